@@ -142,6 +142,9 @@
     <!-- For JVMs that work for minutes: the optimizing compiler, as the launcher restrains it (docs/decisions/0009-launcher.md). -->
     <jit.restrained>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-DoEscapeAnalysis -XX:TypeProfileLevel=0 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0 -XX:Tier4BackEdgeThreshold=2000000000 -XX:CompileCommand=quiet -XX:CompileCommand=MaxNodeLimit,tla2sany.*::*,300</jit.restrained>
 
+    <!-- The compiler gets this option for sources that have not passed it yet: lint/build.xml. -->
+    <lint.options>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Spec</lint.options>
+
     <!-- Formatting is checked; `mvn -q -N verify -Dformat` applies it (docs/decisions/0004-formatting.md). -->
     <format.java.mode>--dry-run</format.java.mode>
   </properties>
@@ -597,7 +600,6 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Spec</arg>
             <!-- The optimizing compiler costs each of these short runs more than it saves. -->
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
@@ -635,6 +637,15 @@
               <compilerArgs combine.children="append">
                 <!-- What the Javadoc tool would complain about, without a run of it. -->
                 <arg>-Xdoclint:all/protected,-missing</arg>
+                <arg>${lint.main}</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>${lint.test}</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -662,6 +673,9 @@
         </executions>
       </plugin>
       <!--
+        Error Prone takes four times as long as the compiler, so Ant finds out in each module whether it has anything new
+        to look at.
+
         Formatting of the whole reactor, once, in the root. Ant collects the files, google-java-format runs on the
         selected JDK (not on Maven's, whose parser may be older than our language level), Ant says what to do.
       -->
@@ -669,7 +683,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.2.0</version>
-        <inherited>false</inherited>
         <dependencies>
           <dependency>
             <groupId>com.google.googlejavaformat</groupId>
@@ -686,14 +699,52 @@
         </dependencies>
         <executions>
           <execution>
-            <id>list-java-files</id>
-            <phase>pre-integration-test</phase>
+            <id>what-to-lint</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <ant antfile="${maven.multiModuleProjectDirectory}/lint/build.xml" target="before-compiling" useNativeBasedir="true">
+                  <property name="lint.tools" value="${errorprone.version} ${nullaway.version}"/>
+                  <property name="classpath.main" refid="maven.compile.classpath"/>
+                  <property name="classpath.test" refid="maven.test.classpath"/>
+                  <property name="classes.main" value="${project.build.outputDirectory}"/>
+                  <property name="classes.test" value="${project.build.testOutputDirectory}"/>
+                </ant>
+                <property file="${project.build.directory}/lint/compiler.properties"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>record-lint</id>
+            <phase>process-test-classes</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <mkdir dir="${project.build.directory}"/>
+                <ant antfile="${maven.multiModuleProjectDirectory}/lint/build.xml" target="after-compiling" useNativeBasedir="true"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>list-java-files</id>
+            <inherited>false</inherited>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <ant antfile="lint/build.xml" target="before-formatting" useNativeBasedir="true">
+                  <property name="lint.tools" value="${google-java-format.version}"/>
+                </ant>
+                <property file="${project.build.directory}/lint/formatter.properties"/>
+                <delete file="${project.build.directory}/java-format.txt"/>
                 <pathconvert property="format.java.files" pathsep="${line.separator}">
                   <fileset dir="${project.basedir}" includes="*/src/*/java/**/*.java"/>
                   <map from="${project.basedir}${file.separator}" to=""/>
@@ -710,6 +761,7 @@
           </execution>
           <execution>
             <id>report-formatting</id>
+            <inherited>false</inherited>
             <phase>post-integration-test</phase>
             <goals>
               <goal>run</goal>
@@ -720,6 +772,7 @@
                 <fail if="format.java.report">These Java files are not formatted:
 ${format.java.report}
 Run `mvn -q -N verify -Dformat`.</fail>
+                <ant antfile="lint/build.xml" target="after-formatting" useNativeBasedir="true"/>
               </target>
             </configuration>
           </execution>
@@ -737,6 +790,7 @@ Run `mvn -q -N verify -Dformat`.</fail>
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${format.java.skip}</skip>
               <executable>java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -881,8 +935,15 @@ Run `mvn -q -N verify -Dformat`.</fail>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
-            <inherited>false</inherited>
             <executions>
+              <execution>
+                <id>what-to-lint</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>record-lint</id>
+                <phase>none</phase>
+              </execution>
               <execution>
                 <id>list-java-files</id>
                 <phase>none</phase>

@@ -11,7 +11,7 @@ class VerifyCommandTest {
 
   @Test
   void a_protocol_that_keeps_its_promise_has_an_answer_to_every_question() throws IOException {
-    CommandRun run = CommandRun.of("verify", "alternating-bit", "--runs", "50", "--format", "json");
+    CommandRun run = CommandRun.of("verify", "failure-classes", "--runs", "50", "--format", "json");
 
     assertThat(run.err()).isEmpty();
     assertThat(run.exitCode()).as(run.out()).isEqualTo(ExitCode.OK);

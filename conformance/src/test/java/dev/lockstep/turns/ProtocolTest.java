@@ -26,6 +26,9 @@ public @interface ProtocolTest {
   /** Which protocols can be tested at all. */
   Having value() default Having.CODE;
 
+  /** The protocols that the test is about, if it is not about all. */
+  String[] of() default {};
+
   /** What a protocol needs to have. */
   enum Having {
     /** A spec: all of them. */

@@ -22,12 +22,14 @@ final class ProtocolsInTurn implements ArgumentsProvider, InvocationInterceptor 
   public Stream<Arguments> provideArguments(
       ParameterDeclarations parameters, ExtensionContext context) {
     Method test = context.getRequiredTestMethod();
-    Having having = test.getAnnotation(ProtocolTest.class).value();
+    ProtocolTest about = test.getAnnotation(ProtocolTest.class);
+    Catalog catalog = Catalog.load();
+    Stream<Protocol> named =
+        about.of().length == 0
+            ? catalog.protocols().stream()
+            : Stream.of(about.of()).map(catalog::protocol);
     List<String> protocols =
-        Catalog.load().protocols().stream()
-            .map(Protocol::name)
-            .filter(name -> has(name, having))
-            .toList();
+        named.map(Protocol::name).filter(name -> has(name, about.value())).toList();
     return Turn.get().of(test, protocols).stream().map(Arguments::of);
   }
 

@@ -34,13 +34,15 @@ public final class Turn {
   private final boolean all;
   private final boolean onlyOne;
   private final boolean keeps;
+  private final List<String> catalog;
+  private final String which;
   private final SortedSet<String> inTurn;
 
   /**
    * Creates a turn.
    *
    * @param protocols all protocols
-   * @param which {@code all}, the number of the protocol whose turn it is, or its name
+   * @param which {@code all}, the number of the turn, or the name of a protocol
    * @param keeps whether what passes is recorded
    */
   Turn(List<String> protocols, String which, boolean keeps, Records records, Sources sources) {
@@ -49,21 +51,24 @@ public final class Turn {
     this.keeps = keeps;
     this.all = which.equals(ALL);
     this.onlyOne = protocols.contains(which);
-    this.inTurn = Collections.unmodifiableSortedSet(new TreeSet<>(chosen(protocols, which)));
+    this.catalog = List.copyOf(protocols);
+    this.which = which;
+    this.inTurn = Collections.unmodifiableSortedSet(new TreeSet<>(chosen(0)));
   }
 
-  private static List<String> chosen(List<String> protocols, String which) {
-    if (which.equals(ALL)) {
-      return protocols;
+  /** Returns the protocols in turn for a test that is so many places ahead in the catalog. */
+  private List<String> chosen(int ahead) {
+    if (all) {
+      return catalog;
     }
-    if (protocols.contains(which)) {
+    if (onlyOne) {
       return List.of(which);
     }
     if (!which.matches("\\d{1,9}")) {
       throw new IllegalArgumentException(
           "-Dlockstep.turn is a number, a protocol or all, not " + which);
     }
-    return List.of(protocols.get(Integer.parseInt(which) % protocols.size()));
+    return List.of(catalog.get(Math.floorMod(Long.parseLong(which) + ahead, catalog.size())));
   }
 
   /** Returns what all tests of this build share. */
@@ -71,7 +76,7 @@ public final class Turn {
     return OfThisBuild.TURN;
   }
 
-  /** Returns the protocols whose turn it is in this build. */
+  /** Returns the protocols in turn for tests that keep no records. */
   public static SortedSet<String> protocols() {
     return get().inTurn;
   }
@@ -88,9 +93,7 @@ public final class Turn {
             Boolean.getBoolean("lockstep.keep"),
             new Records(Path.of("src/test/verified")),
             new Sources(Path.of("..")));
-    System.out.printf(
-        "Protocol in turn: %s (again: -Dlockstep.turn=%s)%n",
-        turn.all ? ALL : String.join(", ", turn.inTurn), which);
+    System.out.println("To test the same protocols again: -Dlockstep.turn=" + which);
     return turn;
   }
 
@@ -110,8 +113,10 @@ public final class Turn {
                   + " `mvn verify -Dlockstep.keep=true` and commit conformance/src/test/verified")
               .formatted(changed.size(), name(test), MOST_CHANGED));
     }
+    // Each test has another protocol, or a build would take long whenever a large one is in turn.
+    List<String> chosen = chosen(name(test).hashCode());
     return protocols.stream()
-        .filter(protocol -> inTurn.contains(protocol) || changed.contains(protocol))
+        .filter(protocol -> chosen.contains(protocol) || changed.contains(protocol))
         .toList();
   }
 

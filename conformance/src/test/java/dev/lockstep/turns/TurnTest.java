@@ -46,9 +46,23 @@ class TurnTest {
   void what_passed_as_it_is_waits_for_its_turn() {
     keep(PROTOCOLS);
 
-    assertThat(turn("1", false).of(test, PROTOCOLS)).containsExactly("raft");
-    assertThat(turn("6", false).of(test, PROTOCOLS)).containsExactly("lamport-clock");
+    assertThat(IntStream.range(0, PROTOCOLS.size()).mapToObj(number -> tested(test, number)))
+        .containsExactlyInAnyOrderElementsOf(PROTOCOLS.stream().map(List::of).toList());
+    assertThat(tested(test, PROTOCOLS.size())).isEqualTo(tested(test, 0));
     assertThat(turn("all", false).of(test, PROTOCOLS)).isEqualTo(PROTOCOLS);
+  }
+
+  @Test
+  void two_tests_of_one_build_have_different_protocols() throws Exception {
+    Method other = TurnTest.class.getDeclaredMethod("keep", List.class);
+    keep(PROTOCOLS);
+    PROTOCOLS.forEach(protocol -> turn("0", true).passed(other, protocol));
+
+    assertThat(tested(other, 0)).hasSize(1).isNotEqualTo(tested(test, 0));
+  }
+
+  private List<String> tested(Method method, int number) {
+    return turn(String.valueOf(number), false).of(method, PROTOCOLS);
   }
 
   @Test
@@ -69,10 +83,11 @@ class TurnTest {
   @Test
   void what_passed_as_something_else_is_tested_again() throws Exception {
     keep(PROTOCOLS);
+    String inTurn = tested(test, 0).getFirst();
     Path record = folder.resolve("saga.txt");
     Files.writeString(record, Files.readString(record).replaceFirst(" \\w{4}", " 0000"));
 
-    assertThat(turn("0", false).of(test, PROTOCOLS)).containsExactly("lamport-clock", "saga");
+    assertThat(tested(test, 0)).containsExactlyInAnyOrder(inTurn, "saga");
   }
 
   @Test

@@ -25,12 +25,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The example in Python. Jython runs it wherever Maven does; where there is a Python, that one runs
- * it as well.
+ * The example in Python. Jython runs it wherever Maven does, but slowly. So where there is a
+ * Python, Jython runs it in the long profile only.
  */
 class PythonExampleTest {
 
@@ -60,6 +61,10 @@ class PythonExampleTest {
     return interpreters.stream();
   }
 
+  private static List<String> quickest() {
+    return interpreters().toList().getLast();
+  }
+
   private static TrialReport run(
       List<String> interpreter, String participants, TrialOptions options, String... words)
       throws Exception {
@@ -84,10 +89,12 @@ class PythonExampleTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("interpreters")
-  void a_vote_that_is_changed_is_found_by_what_the_spec_forbids(List<String> interpreter)
-      throws Exception {
+  @Test
+  void a_vote_that_is_changed_is_found_by_what_the_spec_forbids() throws Exception {
+    findsTheChangedVote(quickest());
+  }
+
+  private static void findsTheChangedVote(List<String> interpreter) throws Exception {
     TrialReport report = run(interpreter, TWO, TrialOptions.ALL);
     Finding finding = report.finding().orElseThrow();
     assertThat(finding.kind()).isEqualTo(Kind.FORBIDDEN);
@@ -96,17 +103,17 @@ class PythonExampleTest {
     assertThat(finding.falseConjunct().orElseThrow().text()).isEqualTo("rmState[r] = \"working\"");
   }
 
-  @ParameterizedTest
-  @MethodSource("interpreters")
-  void without_the_bug_it_is_in_every_state_what_the_spec_wants(List<String> interpreter)
-      throws Exception {
-    assertThat(rightStates(interpreter, "{rm1}")).isEqualTo(272);
+  @Test
+  void without_the_bug_it_is_in_every_state_what_the_spec_wants() throws Exception {
+    assertThat(rightStates(quickest(), "{rm1}")).isEqualTo(272);
   }
 
   @ParameterizedTest
   @MethodSource("interpreters")
   @Tag("long")
-  void with_two_participants_as_well(List<String> interpreter) throws Exception {
+  void with_two_participants_and_each_interpreter_as_well(List<String> interpreter)
+      throws Exception {
+    findsTheChangedVote(interpreter);
     assertThat(rightStates(interpreter, TWO)).isEqualTo(12_960);
   }
 

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
-import org.junit.platform.testkit.engine.Event;
 import org.junit.platform.testkit.engine.Events;
 
 /** What users see of {@link SpecTest}: runs JUnit inside of a test. */
@@ -95,6 +95,11 @@ class SpecTestTest {
       return Map.of("clock", times, "msgs", letters);
     }
   }
+
+  @FollowsSpec(
+      spec = "../specs/time/lamport-clock/MCLamportClock.tla",
+      config = "src/test/resources/TwoClocks.cfg")
+  static final class TwoClocksTestCase extends ClockTestCase {}
 
   static final class ForgetfulTestCase extends ClockTestCase {
     @Override
@@ -188,12 +193,29 @@ class SpecTestTest {
         .toList();
   }
 
+  /** Returns the names of the tests, none of which may fail. */
+  private static List<String> passed(Class<?> test) {
+    Events events = run(test);
+    assertThat(messages(events)).isEmpty();
+    return events.dynamicallyRegistered().stream()
+        .map(event -> event.getTestDescriptor().getDisplayName())
+        .toList();
+  }
+
   @Test
   void code_that_follows_the_spec_passes_a_test_for_each_action() {
-    Events events = run(ClockTestCase.class);
-    assertThat(messages(events)).isEmpty();
-    assertThat(events.dynamicallyRegistered().stream().map(Event::getTestDescriptor))
-        .extracting(descriptor -> descriptor.getDisplayName())
+    assertThat(passed(TwoClocksTestCase.class))
+        .containsExactly(
+            "Receive: 18 of 18 steps",
+            "Send: 42 of 42 steps",
+            "Tick: 42 of 42 steps",
+            "MCLamportClock: the whole");
+  }
+
+  @Test
+  @Tag("long")
+  void with_a_model_of_the_catalog_as_well() {
+    assertThat(passed(ClockTestCase.class))
         .containsExactly(
             "Receive: 1,248 of 1,248 steps",
             "Send: 4,056 of 4,056 steps",

@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The protocols of the specs jar. Found by looking for {@code models.json} two directories below
@@ -43,6 +44,9 @@ public final class Catalog {
 
   /** The folders that the files in a temporary directory were copied from, if they were in any. */
   private static final Map<String, List<Path>> ORIGINS = new ConcurrentHashMap<>();
+
+  /** What is on the class path does not change, and takes longer to read with each protocol. */
+  private static @Nullable Catalog packed;
 
   private final SequencedMap<String, Protocol> protocols;
   private final ProtocolNames names;
@@ -65,7 +69,14 @@ public final class Catalog {
    */
   public static Catalog load() {
     List<Path> folders = SpecFolders.named(System.getProperty(SpecFolders.PROPERTY, ""));
-    return folders.isEmpty() ? load(Catalog.class.getClassLoader()) : of(folders);
+    return folders.isEmpty() ? packed() : of(folders);
+  }
+
+  private static synchronized Catalog packed() {
+    if (packed == null) {
+      packed = load(Catalog.class.getClassLoader());
+    }
+    return packed;
   }
 
   /**

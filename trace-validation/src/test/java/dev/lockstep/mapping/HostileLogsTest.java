@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
@@ -246,6 +247,17 @@ class HostileLogsTest {
   @TestFactory
   @Timeout(600)
   Stream<DynamicTest> hostile_values_do_no_harm() {
+    return hostileValues(3);
+  }
+
+  @TestFactory
+  @Tag("long")
+  Stream<DynamicTest> hostile_values_do_no_harm_in_any_place() {
+    return hostileValues(1);
+  }
+
+  /** Puts each value in every n-th place; which places these are differs from value to value. */
+  private static Stream<DynamicTest> hostileValues(int every) {
     int many = 100_000;
     Map<String, String> values = new TreeMap<>();
     values.put("100,000 nested arrays", "[".repeat(many) + "]".repeat(many));
@@ -282,12 +294,18 @@ class HostileLogsTest {
                 DynamicTest.dynamicTest(
                     value.getKey(),
                     () ->
-                        around(value.getValue())
+                        some(around(value.getValue()).toList(), value.getKey().hashCode(), every)
                             .forEach(
                                 line -> {
                                   readAll(line.getBytes(StandardCharsets.UTF_8));
                                   readAll((header + line).getBytes(StandardCharsets.UTF_8));
                                 })));
+  }
+
+  private static Stream<String> some(List<String> lines, int offset, int every) {
+    return IntStream.iterate(
+            Math.floorMod(offset, every), at -> at < lines.size(), at -> at + every)
+        .mapToObj(lines::get);
   }
 
   private static String sameHash(int number) {

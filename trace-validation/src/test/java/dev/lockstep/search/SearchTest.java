@@ -60,7 +60,7 @@ class SearchTest {
   @Property(tries = 20, edgeCases = EdgeCasesMode.NONE)
   void diving_and_exchanging_names_change_no_verdict_and_no_prefix(
       @ForAll long seed, @ForAll @IntRange(min = 0, max = 2) int damage) throws Exception {
-    changesNothing(seed, damage, 18);
+    changesNothing(seed, damage, 14);
   }
 
   /** The same, for longer logs, of which some take the plain search many seconds. */

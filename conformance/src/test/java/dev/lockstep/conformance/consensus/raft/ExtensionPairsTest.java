@@ -17,6 +17,7 @@ import dev.lockstep.simulation.RunResult;
 import dev.lockstep.simulation.Simulation;
 import dev.lockstep.simulation.Subject;
 import dev.lockstep.simulation.Subjects;
+import dev.lockstep.turns.ProtocolTest;
 import dev.lockstep.turns.Sizes;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Two extensions in one server: what each promises, and what Raft does, in simulated runs with
@@ -54,29 +53,45 @@ class ExtensionPairsTest {
           "raft-snapshot raft-membership", Set.of("ImagesAgree"),
           "raft-snapshot raft-joint", Set.of("ImagesAgree"));
 
-  @ParameterizedTest
-  @CsvSource({
-    "raft-pre-vote, raft-transfer",
-    "raft-pre-vote, raft-read-index",
-    "raft-lease, raft-pre-vote",
-    "raft-pre-vote, raft-snapshot",
-    "raft-pre-vote, raft-membership",
-    "raft-pre-vote, raft-joint",
-    "raft-transfer, raft-read-index",
-    "raft-lease, raft-transfer",
-    "raft-transfer, raft-snapshot",
-    "raft-transfer, raft-membership",
-    "raft-transfer, raft-joint",
-    "raft-read-index, raft-snapshot",
-    "raft-read-index, raft-membership",
-    "raft-read-index, raft-joint",
-    "raft-lease, raft-snapshot",
-    "raft-lease, raft-membership",
-    "raft-lease, raft-joint",
-    "raft-snapshot, raft-membership",
-    "raft-snapshot, raft-joint",
-  })
-  void both_keep_what_they_promise(String one, String other) {
+  private static final List<List<String>> PAIRS =
+      List.of(
+          List.of("raft-pre-vote", "raft-transfer"),
+          List.of("raft-pre-vote", "raft-read-index"),
+          List.of("raft-lease", "raft-pre-vote"),
+          List.of("raft-pre-vote", "raft-snapshot"),
+          List.of("raft-pre-vote", "raft-membership"),
+          List.of("raft-pre-vote", "raft-joint"),
+          List.of("raft-transfer", "raft-read-index"),
+          List.of("raft-lease", "raft-transfer"),
+          List.of("raft-transfer", "raft-snapshot"),
+          List.of("raft-transfer", "raft-membership"),
+          List.of("raft-transfer", "raft-joint"),
+          List.of("raft-read-index", "raft-snapshot"),
+          List.of("raft-read-index", "raft-membership"),
+          List.of("raft-read-index", "raft-joint"),
+          List.of("raft-lease", "raft-snapshot"),
+          List.of("raft-lease", "raft-membership"),
+          List.of("raft-lease", "raft-joint"),
+          List.of("raft-snapshot", "raft-membership"),
+          List.of("raft-snapshot", "raft-joint"));
+
+  @ProtocolTest(
+      of = {
+        "raft-pre-vote",
+        "raft-transfer",
+        "raft-read-index",
+        "raft-lease",
+        "raft-snapshot",
+        "raft-membership",
+        "raft-joint"
+      })
+  void an_extension_keeps_its_promises_beside_each_other_one(String protocol) {
+    assertThat(PAIRS.stream().filter(pair -> pair.contains(protocol)))
+        .isNotEmpty()
+        .allSatisfy(pair -> bothKeepWhatTheyPromise(pair.getFirst(), pair.getLast()));
+  }
+
+  private static void bothKeepWhatTheyPromise(String one, String other) {
     for (int size : new int[] {3, 5}) {
       assertThat(violated(pair(one, other, size)))
           .as("%s and %s, %d servers, seed %d", one, other, size, SEED)

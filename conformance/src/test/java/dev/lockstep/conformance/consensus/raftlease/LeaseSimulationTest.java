@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.conformance.consensus.raft.SimulatedReads;
 import dev.lockstep.consensus.raft.Lease;
+import dev.lockstep.turns.ProtocolTest;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What clients read of a simulated cluster, with the code as it is and with faults. */
 class LeaseSimulationTest {
@@ -21,27 +19,24 @@ class LeaseSimulationTest {
                   .collect(Collectors.toSet()),
           leader -> Lease.lastApplied(leader, LeaseBinding.timing(leader)));
 
-  @Test
-  void reads_that_ask_nobody_see_all_that_was_done() throws Exception {
+  @ProtocolTest(of = "raft-lease")
+  void reads_that_ask_nobody_see_all_that_was_done(String protocol) throws Exception {
     assertThat(READS.assertLinearizable()).as("reads that were answered").isGreaterThan(20);
   }
 
   /** The property that is stated with indexes and the clients' own view agree. */
-  @ParameterizedTest
-  @CsvSource({"not-applied, 7", "no-own-commit, 5"})
-  void clients_see_that_a_read_missed_what_was_done(String mutant, long from) throws Exception {
-    READS.assertSeenByClients(mutant, from);
+  @ProtocolTest(of = "raft-lease")
+  void clients_see_that_a_read_missed_what_was_done(String protocol) throws Exception {
+    READS.assertSeenByClients("not-applied", 7);
+    READS.assertSeenByClients("no-own-commit", 5);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "votes-at-once, PatienceIsKept, 0",
-    "stands-at-once, PatienceIsKept, 0",
-    "acks-impatiently, PatientWhileLeased, 33",
-    "restarts-impatient, PatientWhileLeased, 0",
-    "restarts-sooner, PatientWhileLeased, 22",
-  })
-  void a_fault_breaks_its_property(String mutant, String property, long from) {
-    assertThat(READS.firstViolation(mutant, from)).isEqualTo(property);
+  @ProtocolTest(of = "raft-lease")
+  void a_fault_breaks_its_property(String protocol) {
+    assertThat(READS.firstViolation("votes-at-once", 0)).isEqualTo("PatienceIsKept");
+    assertThat(READS.firstViolation("stands-at-once", 0)).isEqualTo("PatienceIsKept");
+    assertThat(READS.firstViolation("acks-impatiently", 33)).isEqualTo("PatientWhileLeased");
+    assertThat(READS.firstViolation("restarts-impatient", 0)).isEqualTo("PatientWhileLeased");
+    assertThat(READS.firstViolation("restarts-sooner", 22)).isEqualTo("PatientWhileLeased");
   }
 }
