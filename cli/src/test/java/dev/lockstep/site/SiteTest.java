@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -107,6 +108,61 @@ class SiteTest {
           .flatExtracting(Pairs.Side::pairs)
           .anySatisfy(pair -> assertThat(pair.java()).isNotEmpty());
     }
+  }
+
+  @Test
+  void an_action_is_shown_with_the_code_that_says_when_it_happens() throws Exception {
+    Catalog catalog = Catalogs.ofTheProject();
+    JavaCode code = JavaCode.read(Project.around(catalog, catalog.protocols()));
+
+    List<JavaCode.Part> commit = code.of("Raft", "AdvanceCommitIndex");
+    assertThat(commit)
+        .extracting(JavaCode.Part::name)
+        .containsExactly(
+            "Raft.advanceCommitIndex", "Raft.raftStep: when it happens", "Raft.canCommit");
+    assertThat(commit.get(1).text())
+        .startsWith("case Input.Commit() when")
+        .contains("->\n    Optional");
+    assertThat(code.of("Raft", "Restart"))
+        .extracting(JavaCode.Part::name)
+        .containsExactly("Raft.restart");
+    assertThat(code.of("Raft", "Crash")).isEmpty();
+  }
+
+  @Test
+  void an_action_that_is_defined_anew_has_the_code_of_the_extended_protocol() throws Exception {
+    Catalog catalog = Catalogs.ofTheProject();
+    Project project = Project.around(catalog, catalog.protocols());
+
+    Pairs pairs =
+        Pairs.of(project, catalog.protocol("raft-lease-transfer"), JavaCode.read(project));
+
+    assertThat(pairs.modules().getFirst().pairs())
+        .filteredOn(pair -> pair.spec().name().equals("SendTimeoutNow"))
+        .flatExtracting(Pairs.Pair::java)
+        .extracting(JavaCode.Part::name)
+        .contains("Transfer.sendTimeoutNow");
+    assertThat(pairs.find("Tick(i)")).isPresent();
+  }
+
+  @Test
+  void the_first_page_has_the_chapters_in_order() throws Exception {
+    Catalog catalog = Catalogs.ofTheProject();
+    Protocol raft = catalog.protocol("raft");
+    Project project = Project.around(catalog, List.of(raft, catalog.protocol("lamport-clock")));
+
+    String page =
+        FrontPage.body(
+            project,
+            Map.of(),
+            Map.of(),
+            Set.of(raft),
+            Markdown.article("", Optional::of),
+            List.of());
+
+    assertThat(page)
+        .containsSubsequence("Chapter 2", "Chapter 10")
+        .containsOnlyOnce(GraphPage.NAME);
   }
 
   @Test

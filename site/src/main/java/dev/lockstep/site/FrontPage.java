@@ -3,8 +3,10 @@ package dev.lockstep.site;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.site.Article.Section;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,6 +25,7 @@ final class FrontPage {
    *
    * @param articles the documents by their files
    * @param runs the runs of each protocol
+   * @param graphs the protocols that have state graphs
    * @param introduction what the README says before its second heading
    * @param javadoc the modules whose Javadoc is a part of the site
    */
@@ -30,6 +33,7 @@ final class FrontPage {
       Project project,
       Map<String, Article> articles,
       Map<Protocol, List<RunPage>> runs,
+      Set<Protocol> graphs,
       Article introduction,
       List<String> javadoc)
       throws IOException {
@@ -43,7 +47,11 @@ final class FrontPage {
     html.append("<h2 id=\"protocols\">Protocols</h2>\n");
     String manual = project.read(MANUAL);
     String chapter = "";
-    for (Protocol protocol : project.protocols()) {
+    List<Protocol> byChapter =
+        project.protocols().stream()
+            .sorted(Comparator.comparingInt(Protocol::chapterNumber))
+            .toList();
+    for (Protocol protocol : byChapter) {
       String name = chapter(manual, protocol);
       if (!name.equals(chapter)) {
         html.append(chapter.isEmpty() ? "" : "</ul>\n")
@@ -52,7 +60,12 @@ final class FrontPage {
             .append("</h3>\n<ul class=\"protocols\">\n");
         chapter = name;
       }
-      protocol(html, protocol, articles, runs.getOrDefault(protocol, List.of()));
+      protocol(
+          html,
+          protocol,
+          articles,
+          runs.getOrDefault(protocol, List.of()),
+          graphs.contains(protocol));
     }
     html.append("</ul>\n");
     if (!javadoc.isEmpty()) {
@@ -85,7 +98,11 @@ final class FrontPage {
   }
 
   private static void protocol(
-      StringBuilder html, Protocol protocol, Map<String, Article> articles, List<RunPage> runs) {
+      StringBuilder html,
+      Protocol protocol,
+      Map<String, Article> articles,
+      List<RunPage> runs,
+      boolean hasGraphs) {
     String folder = Project.folder(protocol);
     Article article = articles.get(folder + "/README.md");
     // A README often begins with the problem, and not with what the protocol does.
@@ -101,6 +118,9 @@ final class FrontPage {
         .append(Html.link(PairPage.path(protocol), "spec and code"));
     if (!runs.isEmpty()) {
       html.append(Html.link(RunList.path(protocol), Html.count(runs.size(), "run", "runs")));
+    }
+    if (hasGraphs) {
+      html.append(Html.link(GraphPage.path(protocol), "state graphs"));
     }
     html.append("</p></li>\n");
   }

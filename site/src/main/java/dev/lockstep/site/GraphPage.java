@@ -55,9 +55,9 @@ final class GraphPage {
         ? ""
         : "<h1>"
             + Html.text(protocol.title())
-            + ": state graphs</h1>\n<p>Small models, all of their states, and every step that"
-            + " changes something. Only variables that differ are shown, and of functions the"
-            + " results. "
+            + ": state graphs</h1>\n<p>Each graph has all states of a small model, and every step"
+            + " that changes the state. A state shows only the variables that change in the model."
+            + " A function is shown as the list of its values. "
             + Html.link("index.html", "About the protocol")
             + "</p>\n"
             + GraphDrawing.ARROW

@@ -6,14 +6,18 @@ import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.JavaCompiler;
@@ -42,7 +46,7 @@ final class JavaCode {
   private static final int LONGEST_TYPE = 60;
 
   /**
-   * A method or a type.
+   * A method, a type, or a case of a switch.
    *
    * @param name how it is called, with its class: {@code Coordinator.tmCommit}
    * @param line the line where it begins, counted from 1
@@ -50,7 +54,10 @@ final class JavaCode {
    */
   record Part(String file, String name, int line, String text) {}
 
-  private final Map<String, List<Part>> parts = new HashMap<>();
+  private final Map<String, Set<Part>> parts = new HashMap<>();
+
+  /** The methods that take an action, for actions that no tag names, such as {@code Restart}. */
+  private final Map<String, Set<Part>> untagged = new HashMap<>();
 
   private JavaCode() {}
 
@@ -90,17 +97,17 @@ final class JavaCode {
 
   /** Returns the code of a definition, none if no code names it. */
   List<Part> of(String module, String definition) {
-    return parts.getOrDefault(module + "." + definition, List.of());
+    String key = module + "." + definition;
+    return List.copyOf(parts.getOrDefault(key, untagged.getOrDefault(key, Set.of())));
   }
 
-  /** Finds the comments of one file. */
+  /** Finds the parts of one file. */
   private final class Reader extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     private final DocTrees trees;
     private final CompilationUnitTree unit;
     private final String file;
     private final String text;
-    private String type = "";
 
     Reader(DocTrees trees, CompilationUnitTree unit, String file, String text) {
       this.trees = trees;
@@ -110,55 +117,91 @@ final class JavaCode {
     }
 
     @Override
-    public @Nullable Void visitClass(ClassTree tree, @Nullable Void nothing) {
-      String around = type;
-      type = tree.getSimpleName().toString();
-      add(tree, type, LONGEST_TYPE);
-      super.visitClass(tree, null);
-      type = around;
-      return null;
-    }
-
-    @Override
-    public @Nullable Void visitMethod(MethodTree tree, @Nullable Void nothing) {
-      add(tree, type + "." + tree.getName(), Integer.MAX_VALUE);
-      return null;
-    }
-
-    private void add(Tree tree, String name, int longest) {
-      String comment = trees.getDocComment(getCurrentPath());
-      if (comment == null || !comment.contains(".tla")) {
-        return;
+    public @Nullable Void visitClass(ClassTree type, @Nullable Void nothing) {
+      Part whole = part(type, type.getSimpleName().toString(), comment(getCurrentPath()));
+      if (whole.text().lines().count() <= LONGEST_TYPE) {
+        definitions(comment(getCurrentPath())).forEach(key -> add(parts, key, List.of(whole)));
       }
-      int start = (int) trees.getSourcePositions().getStartPosition(unit, tree);
-      int end = (int) trees.getSourcePositions().getEndPosition(unit, tree);
-      String lines = unindented(text.substring(text.lastIndexOf("/**", start), end));
-      if (lines.lines().count() > longest) {
-        return;
-      }
-      Part part =
-          new Part(file, name, (int) unit.getLineMap().getLineNumber(start), withoutSee(lines));
-      Matcher see = SEE.matcher(comment);
-      while (see.find()) {
-        for (String definition : see.group(2).split(",|\\band\\b", -1)) {
-          parts
-              .computeIfAbsent(see.group(1) + "." + definition.strip(), key -> new ArrayList<>())
-              .add(part);
+      List<String> modules =
+          SEE.matcher(text).results().map(see -> see.group(1)).distinct().toList();
+      for (MethodTree method : Calls.methods(type)) {
+        definitions(comment(method)).forEach(key -> add(parts, key, withGuards(type, method)));
+        for (String action : Calls.actions(method)) {
+          modules.forEach(module -> add(untagged, module + "." + action, withGuards(type, method)));
         }
       }
+      return super.visitClass(type, null);
     }
+
+    /**
+     * An action of the spec says when it can happen, but its method does not: that is up to the
+     * case that calls the method. So the case is shown, too, and the conditions that it calls,
+     * unless they are definitions of their own.
+     */
+    private List<Part> withGuards(ClassTree type, MethodTree method) {
+      List<Part> found = new ArrayList<>(List.of(part(type, method)));
+      if (!String.valueOf(method.getReturnType()).contains("Step<")) {
+        return found;
+      }
+      for (Calls.Case call : Calls.cases(type, method)) {
+        found.add(part(call.tree(), name(type, call.method()) + ": when it happens", ""));
+        for (MethodTree condition : Calls.methods(type)) {
+          if (Calls.calls(call.tree().getGuard(), condition)
+              && definitions(comment(condition)).isEmpty()) {
+            found.add(part(type, condition));
+          }
+        }
+      }
+      return found;
+    }
+
+    /** Returns the Javadoc of a member of the present class, empty if it has none. */
+    private String comment(MethodTree method) {
+      return comment(new TreePath(getCurrentPath(), method));
+    }
+
+    private String comment(TreePath path) {
+      return Objects.requireNonNullElse(trees.getDocComment(path), "");
+    }
+
+    private Part part(ClassTree type, MethodTree method) {
+      return part(method, name(type, method), comment(method));
+    }
+
+    private Part part(Tree tree, String name, String comment) {
+      int start = (int) trees.getSourcePositions().getStartPosition(unit, tree);
+      int end = (int) trees.getSourcePositions().getEndPosition(unit, tree);
+      int from = comment.isEmpty() ? start : text.lastIndexOf("/**", start);
+      String before = text.substring(text.lastIndexOf('\n', from) + 1, from);
+      int indent = before.length() - before.stripLeading().length();
+      String lines = text.substring(from, end).replace("\n" + " ".repeat(indent), "\n");
+      return new Part(file, name, (int) unit.getLineMap().getLineNumber(start), withoutSee(lines));
+    }
+  }
+
+  private static String name(ClassTree type, MethodTree method) {
+    return type.getSimpleName() + "." + method.getName();
+  }
+
+  /** Returns the definitions that a comment names, each as {@code Module.Definition}. */
+  private static List<String> definitions(String comment) {
+    List<String> definitions = new ArrayList<>();
+    Matcher see = SEE.matcher(comment);
+    while (see.find()) {
+      for (String definition : see.group(2).split(",|\\band\\b", -1)) {
+        definitions.add(see.group(1) + "." + definition.strip());
+      }
+    }
+    return definitions;
+  }
+
+  private static void add(Map<String, Set<Part>> parts, String definition, List<Part> more) {
+    parts.computeIfAbsent(definition, key -> new LinkedHashSet<>()).addAll(more);
   }
 
   private static String withoutSee(String lines) {
     String shorter = SEE_LINES.matcher(lines).replaceAll("");
     shorter = EMPTY_END.matcher(shorter).replaceFirst("\n$1").replaceFirst("\n\n", "\n");
     return EMPTY.matcher(shorter).replaceFirst("");
-  }
-
-  /** Moves all lines but the first, which is there already, as far to the left as the last one. */
-  private static String unindented(String lines) {
-    String last = lines.substring(lines.lastIndexOf('\n') + 1);
-    int indent = last.length() - last.stripLeading().length();
-    return lines.replace("\n" + " ".repeat(indent), "\n");
   }
 }

@@ -37,8 +37,9 @@ final class PairPage {
   private void write(Protocol protocol, Pairs pairs) {
     html.append("<h1>")
         .append(Html.text(protocol.title()))
-        .append(": spec and code</h1>\n<p>Left the TLA+, right the Java that says that it is the")
-        .append(" same. ")
+        .append(": spec and code</h1>\n<p>Each definition of the spec is shown with its Java code.")
+        .append(" An action has a method, which computes the step, and a case of a switch, which")
+        .append(" says when the step can happen. ")
         .append(Html.link("index.html", "About the protocol"))
         .append("</p>\n<p class=\"jump\">");
     for (Side side : pairs.modules()) {
@@ -75,8 +76,9 @@ final class PairPage {
     figure(module.file(), module.name() + "." + spec.name(), spec.line(), spec.text());
     if (pair.java().isEmpty()) {
       html.append(
-              "<p class=\"none\">No method has this name: it happens to the processes or to the")
-          .append(" network, or is a part of other steps.</p>\n");
+              "<p class=\"none\">No method has the name of this action. It is a step of the"
+                  + " environment, such as")
+          .append(" a crash or a lost message, or it is a part of other actions.</p>\n");
     } else {
       html.append("<div>\n");
       for (JavaCode.Part java : pair.java()) {

@@ -30,7 +30,8 @@ record Pairs(List<Side> modules) {
   /**
    * A definition, and the same in Java.
    *
-   * @param java most often one method; none for what happens to a process, or to the network
+   * @param java most often one method, with the case that calls it; none for what happens to a
+   *     process, or to the network
    */
   record Pair(Definition spec, List<JavaCode.Part> java) {
     Pair {
@@ -43,17 +44,22 @@ record Pairs(List<Side> modules) {
   }
 
   /**
-   * Finds the pairs of a protocol. If its own modules have none, as those that only join two
-   * extensions, these are the pairs of what it extends.
+   * Finds the pairs of a protocol. If its own modules have no code, as those that only join two
+   * extensions, the pairs of what it extends follow.
    */
   static Pairs of(Project project, Protocol protocol, JavaCode code) throws IOException {
     List<Side> sides = sides(project, protocol, code);
-    if (sides.stream().flatMap(side -> side.pairs().stream()).noneMatch(Pairs::isWhole)) {
+    if (sides.stream().noneMatch(side -> hasOwnCode(side, code))) {
       for (String base : protocol.bases()) {
         sides.addAll(sides(project, project.catalog().protocol(base), code));
       }
     }
     return new Pairs(sides);
+  }
+
+  private static boolean hasOwnCode(Side side, JavaCode code) {
+    return side.pairs().stream()
+        .anyMatch(pair -> !code.of(side.module().name(), pair.spec().name()).isEmpty());
   }
 
   private static boolean isWhole(Pair pair) {
@@ -76,7 +82,11 @@ record Pairs(List<Side> modules) {
       List<Pair> pairs = new ArrayList<>();
       for (Definition definition : module.definitions()) {
         List<JavaCode.Part> java = code.of(module.name(), definition.name());
-        if (!java.isEmpty() || (isSpec && module.isAction(definition))) {
+        boolean isAction = isSpec && module.isAction(definition);
+        if (java.isEmpty() && isAction) {
+          java = inherited(project, protocol, definition, code);
+        }
+        if (!java.isEmpty() || isAction) {
           pairs.add(new Pair(definition, java));
         }
       }
@@ -85,6 +95,14 @@ record Pairs(List<Side> modules) {
       }
     }
     return sides;
+  }
+
+  /** An action that an extension defines anew has the code of the action that it extends. */
+  private static List<JavaCode.Part> inherited(
+      Project project, Protocol protocol, Definition action, JavaCode code) {
+    return protocol.bases().stream()
+        .flatMap(base -> code.of(project.catalog().protocol(base).spec(), action.name()).stream())
+        .toList();
   }
 
   /** Says whether something of a file is shown here. */

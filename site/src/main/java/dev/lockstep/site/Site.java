@@ -135,7 +135,7 @@ public final class Site {
         Contents.FRONT,
         "Lockstep",
         Width.TEXT,
-        FrontPage.body(project, articles, runs, introduction, javadoc.modules()));
+        FrontPage.body(project, articles, runs, graphs, introduction, javadoc.modules()));
     sources(javadoc);
     files();
   }

@@ -1,0 +1,81 @@
+package dev.lockstep.site;
+
+import com.sun.source.tree.CaseTree;
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.util.TreeScanner;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds calls in a class that is only parsed: by name and number of arguments, without types. */
+final class Calls {
+
+  /** A case of a switch, and the method that it is in. */
+  record Case(MethodTree method, CaseTree tree) {}
+
+  private Calls() {}
+
+  /** Returns the methods that a class declares itself. */
+  static List<MethodTree> methods(ClassTree type) {
+    return type.getMembers().stream()
+        .filter(MethodTree.class::isInstance)
+        .map(MethodTree.class::cast)
+        .toList();
+  }
+
+  /** Returns the cases of a class that call one of its methods; of nested ones the innermost. */
+  static List<Case> cases(ClassTree type, MethodTree called) {
+    List<Case> cases = new ArrayList<>();
+    for (MethodTree method : methods(type)) {
+      for (CaseTree one : all(CaseTree.class, method)) {
+        if (calls(one.getBody(), called)
+            && all(CaseTree.class, one.getBody()).stream()
+                .noneMatch(inner -> calls(inner, called))) {
+          cases.add(new Case(method, one));
+        }
+      }
+    }
+    return cases;
+  }
+
+  /** Says whether a piece of code calls a method of its own class. */
+  static boolean calls(@Nullable Tree code, MethodTree method) {
+    return all(MethodInvocationTree.class, code).stream()
+        .anyMatch(
+            call ->
+                call.getMethodSelect() instanceof IdentifierTree name
+                    && name.getName().contentEquals(method.getName())
+                    && call.getArguments().size() == method.getParameters().size());
+  }
+
+  /** Returns the actions that a method takes by name, as in {@code Action.of("Restart", i)}. */
+  static List<String> actions(MethodTree method) {
+    List<String> names = new ArrayList<>();
+    for (MethodInvocationTree call : all(MethodInvocationTree.class, method)) {
+      if (call.getMethodSelect().toString().equals("Action.of")
+          && call.getArguments().getFirst() instanceof LiteralTree name) {
+        names.add(String.valueOf(name.getValue()));
+      }
+    }
+    return names.stream().distinct().toList();
+  }
+
+  private static <T extends Tree> List<T> all(Class<T> kind, @Nullable Tree code) {
+    List<T> found = new ArrayList<>();
+    new TreeScanner<@Nullable Void, @Nullable Void>() {
+      @Override
+      public @Nullable Void scan(@Nullable Tree tree, @Nullable Void nothing) {
+        if (kind.isInstance(tree)) {
+          found.add(kind.cast(tree));
+        }
+        return super.scan(tree, null);
+      }
+    }.scan(code, null);
+    return found;
+  }
+}
