@@ -61,6 +61,25 @@ final class BrowserTest {
   }
 
   @Test
+  void the_search_takes_a_number_as_a_whole_and_prefers_words_that_stand_together()
+      throws Exception {
+    List<String> said =
+        ask(
+            Frame.SEARCH,
+            1200,
+            """
+            const field = document.getElementById("query");
+            field.value = "figure 8";
+            field.dispatchEvent(new Event("input"));
+            said.push(/figure.8/i.test(document.querySelector("#results p").textContent));
+            said.push([...document.querySelectorAll("mark")].some(
+              (mark) => mark.textContent === "8" && /^[0-9]/.test(mark.nextSibling.textContent)));
+            """);
+
+    assertThat(said).containsExactly("true", "false");
+  }
+
+  @Test
   void no_page_is_wider_than_a_telephone() throws Exception {
     for (String page :
         List.of(

@@ -9,16 +9,21 @@
   const count = document.getElementById("count");
   const lower = ENTRIES.map((entry) => entry.map((part) => part.toLowerCase()));
 
+  /** Where a word is in a text, or -1. A number has to stand alone: 8 is not in x86, 580 or 1.8. */
+  function place(text, word) {
+    return /^\d+$/.test(word) ? text.search(new RegExp(`(?<!\\d[.,]?)${word}(?![.,]?\\d)`)) : text.indexOf(word);
+  }
+
   /** How well a word fits an entry: the title counts most, and there the whole of it. */
   function fit(word, [, title, of, text]) {
-    const at = title.indexOf(word);
+    const at = place(title, word);
     if (title === word) {
       return 100;
     }
     if (at >= 0) {
       return at === 0 || /\W/.test(title[at - 1]) ? 40 : 20;
     }
-    return of.includes(word) ? 8 : text.includes(word) ? 3 : 0;
+    return place(of, word) >= 0 ? 8 : place(text, word) >= 0 ? 3 : 0;
   }
 
   function find(words) {
@@ -26,21 +31,32 @@
     lower.forEach((entry, index) => {
       const fits = words.map((word) => fit(word, entry));
       if (fits.every((one) => one > 0)) {
-        found.push([fits.reduce((sum, one) => sum + one), index]);
+        const together = words.length > 1 && entry[3].includes(words.join(" ")) ? 30 : 0;
+        found.push([fits.reduce((sum, one) => sum + one, together), index]);
       }
     });
     return found.sort(([one, first], [other, second]) => other - one || first - second);
   }
 
-  /** The text around the first word, with all words marked; text stays text. */
+  /** Where the next blank is, so that an excerpt has whole words. */
+  function blank(text, from) {
+    const at = text.indexOf(" ", from);
+    return at < 0 ? text.length : at;
+  }
+
+  /** The text around the whole query, or else its first word, with all words marked; text stays text. */
   function excerpt(text, words) {
-    const first = Math.min(...words.map((word) => text.toLowerCase().indexOf(word)).filter((at) => at >= 0), text.length);
-    const from = first === text.length ? 0 : Math.max(0, first - AROUND);
-    const part = (from ? "… " : "") + text.slice(from, from + 3 * AROUND) + (from + 3 * AROUND < text.length ? " …" : "");
+    const small = text.toLowerCase();
+    const together = place(small, words.join(" "));
+    const first = together >= 0 ? together
+      : Math.min(...words.map((word) => place(small, word)).filter((at) => at >= 0), text.length);
+    const from = first === text.length || first <= AROUND ? 0 : Math.min(first, blank(text, first - AROUND) + 1);
+    const to = blank(text, from + 3 * AROUND);
+    const part = (from ? "… " : "") + text.slice(from, to) + (to < text.length ? " …" : "");
     const line = document.createElement("p");
     let rest = part;
     while (rest) {
-      const next = words.map((word) => [rest.toLowerCase().indexOf(word), word.length]).filter(([at]) => at >= 0)
+      const next = words.map((word) => [place(rest.toLowerCase(), word), word.length]).filter(([at]) => at >= 0)
         .sort(([one], [other]) => one - other)[0];
       if (!next) {
         break;
