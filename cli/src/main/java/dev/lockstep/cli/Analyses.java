@@ -130,7 +130,7 @@ final class Analyses {
     try {
       if (engine == Engine.TLC || emit.isPresent()) {
         if (!input.search().hidden().isNone()) {
-          throw InputException.of("--engine tlc and --emit know no hidden actions")
+          throw InputException.of("--engine tlc and --emit do not support hidden actions")
               .hint("Log them, or leave these options out.");
         }
         new TlcAnalysis(input, specs, emit, engine == Engine.TLC)

@@ -115,8 +115,7 @@ final class CheckCommand implements Callable<Integer> {
       Jobs.check("--workers", workers.get());
     }
     if (budgetSeconds.filter(seconds -> seconds < 1).isPresent()) {
-      throw InputException.of(
-          "--budget-seconds needs a number from 1 on, not " + budgetSeconds.get());
+      throw InputException.of("--budget-seconds must be at least 1, not " + budgetSeconds.get());
     }
     try (Interruption watching = Interruption.watch()) {
       interruption = watching;
@@ -405,7 +404,8 @@ final class CheckCommand implements Callable<Integer> {
               ? output.paint().good("refuted as expected") + ": " + expected
               : output.paint().good("as expected") + ": " + expected;
       case VIOLATED -> output.paint().bad("not as expected") + ": " + expected;
-      case INCONCLUSIVE -> output.paint().unsure("not compared") + " with " + expected;
+      case INCONCLUSIVE ->
+          output.paint().unsure("not compared") + " with what is expected: " + expected;
     };
   }
 

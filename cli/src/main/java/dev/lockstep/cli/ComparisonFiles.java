@@ -44,8 +44,8 @@ final class ComparisonFiles {
     if (checkpoint.isPresent()) {
       OutputFile.check(checkpoint);
       if (!checkpoint.equals(resume) && Files.exists(checkpoint.get())) {
-        throw InputException.in(checkpoint.get(), "there is such a file already")
-            .hint("Go on from it with --resume, or remove it to start anew.");
+        throw InputException.in(checkpoint.get(), "this file exists already")
+            .hint("Continue from it with --resume, or remove it to start anew.");
       }
     }
     OutputFile.check(scenario);

@@ -227,8 +227,7 @@ final class ConformCommand implements Callable<Integer> {
   private Budget budget() throws InputException {
     Jobs.check("--jobs", threads);
     if (members < 1 || budgetStates.orElse(1L) < 1 || budgetSeconds.orElse(1L) < 1) {
-      throw InputException.of(
-          "--members, --budget-states and --budget-seconds need a number from 1 on");
+      throw InputException.of("--members, --budget-states and --budget-seconds must be at least 1");
     }
     return new Budget(
         budgetStates.orElse(Budget.UNLIMITED.maxStates()),

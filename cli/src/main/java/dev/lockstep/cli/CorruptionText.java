@@ -24,7 +24,7 @@ final class CorruptionText {
     }
     output.line("");
     if (report.runs() == 0) {
-      output.line("No run holds, so that there is none to corrupt.");
+      output.line("No run holds, so there is none to corrupt.");
       return;
     }
     CorruptionReport.Tally total = report.total();

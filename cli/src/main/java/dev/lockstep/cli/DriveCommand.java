@@ -171,11 +171,11 @@ final class DriveCommand implements Callable<Integer> {
     List<String> command = words.subList(Math.min(first, words.size()), words.size());
     if (first == 0 && !words.isEmpty() && isProtocol(words.getFirst())) {
       throw InputException.of("a PROTOCOL and --spec exclude each other: " + words.getFirst())
-          .hint("Leave one of them out; the command stands behind `--`.");
+          .hint("Leave one of them out; write the command after `--`.");
     }
     if (command.isEmpty()) {
       throw InputException.of("there is no command to drive")
-          .hint("It stands behind `--`: lockstep drive two-phase-commit -- python3 drive.py");
+          .hint("Write it after `--`: lockstep drive two-phase-commit -- python3 drive.py");
     }
     if (step && replay.isEmpty()) {
       throw InputException.of("--step is for --replay, which is missing");
@@ -200,10 +200,10 @@ final class DriveCommand implements Callable<Integer> {
 
   private TrialOptions options() throws InputException {
     if (moreSteps.orElse(0L) < 0) {
-      throw InputException.of("--more-steps needs a number from 0 on");
+      throw InputException.of("--more-steps must not be negative");
     }
     if (maxSteps.orElse(1L) < 1 || maxLength < 1) {
-      throw InputException.of("--budget-steps and --max-length need a number from 1 on");
+      throw InputException.of("--budget-steps and --max-length must be at least 1");
     }
     TrialOptions options =
         TrialOptions.ALL
@@ -360,7 +360,7 @@ final class DriveCommand implements Callable<Integer> {
           result.warnings().isEmpty()
               ? output.paint().verdict(verdict)
                   + (finding.isPresent()
-                      ? ": code and spec part"
+                      ? ": code and spec differ"
                       : ": code and spec agree on all " + run.events().size() + " steps")
               : inWords(verdict, result.warnings()));
       new CheckText(output).warnings("", result.warnings());

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -36,6 +38,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
 final class Failures {
 
   private static final String OUTPUT = "output";
+
+  /** What picocli says about a bad number, with the name of a type of Java. */
+  private static final Pattern NO_NUMBER =
+      Pattern.compile(
+          "Invalid value for option '(?<option>[^']+)': '(?<value>.*)' is not an?"
+              + " (?<type>int|long|double)");
 
   private final String version;
 
@@ -145,7 +153,7 @@ final class Failures {
     Optional<String> underWay = outputOf(verb(command, arguments)).flatMap(Output::underWay);
     say(
         InputException.of("interrupted" + underWay.map(far -> "; it was at " + far).orElse(""))
-            .hint("Nothing is said about what it did not get to."),
+            .hint("There is no verdict on the rest."),
         command,
         arguments,
         code);
@@ -253,6 +261,17 @@ final class Failures {
               ? Nearest.to(word, known).map(n -> ". Did you mean '" + n + "'?").orElse("")
               : "";
       return "unknown " + kind + " '" + word + "'" + near;
+    }
+    Matcher number = NO_NUMBER.matcher(String.valueOf(failure.getMessage()));
+    if (number.matches()) {
+      String value = number.group("value");
+      String problem =
+          number.group("type").equals("double")
+              ? "is not a number, such as 0.5"
+              : value.matches("[-+]?[0-9]+")
+                  ? "has too many digits"
+                  : "is not a whole number in plain digits, such as 1000";
+      return "%s: '%s' %s".formatted(number.group("option"), value, problem);
     }
     return String.valueOf(failure.getMessage());
   }

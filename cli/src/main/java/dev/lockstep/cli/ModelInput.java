@@ -64,7 +64,7 @@ final class ModelInput {
   /** Returns how much of the spec may be visited. */
   Budget budget() throws InputException {
     if (maxStates < 1 || budgetSeconds < 1) {
-      throw InputException.of("--budget-states and --budget-seconds need a number from 1 on");
+      throw InputException.of("--budget-states and --budget-seconds must be at least 1");
     }
     return new Budget(maxStates, Duration.ofSeconds(budgetSeconds));
   }

@@ -69,8 +69,9 @@ final class MutantsText {
     }
     details(report, Fate.FAILS, "TLC cannot evaluate these");
     details(report, Fate.INCONCLUSIVE, "Nothing is known about these");
-    details(report, Fate.PROBE_LOST, "No property sees these; a probe is not reached any more");
-    details(report, Fate.OTHER_COUNTS, "No property sees these; the numbers of states do");
+    details(report, Fate.PROBE_LOST, "These violate no property, but a probe is no longer reached");
+    details(
+        report, Fate.OTHER_COUNTS, "These violate no property, but change the number of states");
     survivors(report, compared);
     idle(report);
   }
@@ -222,7 +223,10 @@ final class MutantsText {
       return;
     }
     output.line("");
-    output.line("  " + output.paint().bad("Survivors") + ", holes or no difference:");
+    output.line(
+        "  "
+            + output.paint().bad("Survivors")
+            + " (a property is missing, or the change makes no difference):");
     for (Result result : report.all(Fate.SURVIVED)) {
       boolean seen =
           Optional.ofNullable(compared.get(result.mutant().id()))

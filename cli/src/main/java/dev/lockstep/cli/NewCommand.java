@@ -133,7 +133,9 @@ final class NewCommand implements Callable<Integer> {
     if (!Files.isRegularFile(root.resolve("impl/pom.xml"))
         || !Files.isDirectory(root.resolve("specs"))) {
       throw InputException.of(
-          folder + " is in no clone of Lockstep, where code would go: use --specs DIR");
+          "only a clone of Lockstep has a place for the code of a new protocol, and "
+              + folder
+              + " is not in a clone; to create only the spec, add --specs DIR");
     }
     return root;
   }

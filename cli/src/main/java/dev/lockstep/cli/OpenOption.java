@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 /** The option to see at once what a verb writes for a browser. */
 final class OpenOption {
 
-  @Option(names = "--open", description = "Open the written page in a browser.")
+  @Option(names = "--open", description = "Open the file that was written in a browser.")
   boolean open;
 
   /**

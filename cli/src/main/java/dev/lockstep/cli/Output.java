@@ -187,7 +187,7 @@ final class Output {
   void stopping() {
     if (terminal.err() && !isWaiting) {
       underWay();
-      noteAtOnce("stopping, to say what is known; Ctrl-C once more ends it at once");
+      noteAtOnce("stopping to show the results so far; press Ctrl-C again to end at once");
     }
   }
 
@@ -300,6 +300,11 @@ final class Output {
   /** Returns {@code number} with thousands separators, the same in every locale. */
   static String number(long number) {
     return String.format(Locale.ROOT, "%,d", number);
+  }
+
+  /** Returns a number with a noun whose plural ends in s: {@code 1 path}, {@code 2,000 paths}. */
+  static String count(long number, String noun) {
+    return number(number) + " " + noun + (number == 1 ? "" : "s");
   }
 
   /** Returns {@code duration} as people say it: {@code 0.4 s}, {@code 12 s}, {@code 3 min 5 s}. */

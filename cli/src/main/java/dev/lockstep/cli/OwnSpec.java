@@ -53,7 +53,7 @@ final class OwnSpec {
     }
     Path configuration = config.orElseGet(() -> beside(module));
     if (config.isEmpty() && Files.exists(module) && !Files.exists(configuration)) {
-      throw InputException.of("--spec needs --config, for there is no " + configuration)
+      throw InputException.of("--spec needs --config, because there is no " + configuration)
           .hint(
               "A configuration gives the constants and names Init and Next, or Spec. For example:\n"
                   + "      "

@@ -79,7 +79,7 @@ final class PathsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     if (maxLength < 0) {
-      throw InputException.of("--max-length needs a number from 0 on");
+      throw InputException.of("--max-length must not be negative");
     }
     OutputFile.check(out);
     try (Interruption interruption = Interruption.watch();
@@ -163,17 +163,18 @@ final class PathsCommand implements Callable<Integer> {
   private List<String> lines(Covering covering) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "%s paths with %s steps cover all %s; the longest has %s"
+        "%s with %s %s all %s; the longest has %s"
             .formatted(
-                Output.number(covering.paths().size()),
-                Output.number(covering.steps()),
+                Output.count(covering.paths().size(), "path"),
+                Output.count(covering.steps(), "step"),
+                covering.paths().size() == 1 ? "covers" : "cover",
                 cover.word(),
                 Output.number(covering.longest())));
     long calls = covering.steps() + covering.paths().size();
     lines.add(
         calls == covering.minimum()
-            ? "%s starts and steps, the fewest there can be".formatted(Output.number(calls))
-            : "%s starts and steps; there must be at least %s, so at most %s times the fewest"
+            ? "starts and steps add up to %s, which is the minimum".formatted(Output.number(calls))
+            : "starts and steps add up to %s; the minimum is at least %s, so this is at most %s times the minimum"
                 .formatted(
                     Output.number(calls),
                     Output.number(covering.minimum()),

@@ -231,7 +231,7 @@ final class ScenarioCommand implements Callable<Integer> {
     Paint paint = output.paint();
     for (Played.Difference difference : differences) {
       output.line(
-          "%s, line %d: %s leads to something else than written there:"
+          "%s, line %d: %s has another result than the file says:"
               .formatted(scenario, difference.line(), difference.command()));
       difference.expected().forEach(line -> output.line("  " + paint.bad("- " + line)));
       difference.actual().forEach(line -> output.line("  " + "+ " + line));

@@ -45,7 +45,7 @@ record ShownRun<M>(Film<M> film) {
 
   /**
    * Returns a run worth seeing, of which no more is drawn than fits on a page: a short one in which
-   * several things go wrong, or, if a property falls in some runs, the shortest of these.
+   * several things go wrong, or, if a property is violated in some runs, the shortest of these.
    *
    * @param runs how many there are to choose from
    */
@@ -106,7 +106,7 @@ record ShownRun<M>(Film<M> film) {
             violation -> {
               output.line("");
               output.line(
-                  output.paint().bad(violation.property()) + " falls: " + violation.about());
+                  output.paint().bad(violation.property()) + " is violated: " + violation.about());
             });
     int drawn = film.steps().size() - 1;
     output.line("");

@@ -23,7 +23,7 @@ final class ShrunkText {
     }
     output.line("");
     if (shrunk.isEmpty()) {
-      output.line("No run is violated, so that there is none to shrink.");
+      output.line("No run is violated, so there is none to shrink.");
       return;
     }
     Shrunk run = shrunk.get();

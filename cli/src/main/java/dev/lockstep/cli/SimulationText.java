@@ -79,7 +79,7 @@ final class SimulationText {
       output.table(2, table);
     }
     if (!others.isEmpty()) {
-      output.line("  which made  " + counts(others));
+      output.line("  effects   " + effects(others));
     }
     if (faults.disk() != Disk.SYNCS) {
       output.line("  disk        " + faults.disk() + ": " + faults.disk().about());
@@ -106,7 +106,7 @@ final class SimulationText {
     Violation<M> violation = first.violation().orElseThrow();
     output.line("");
     output.line(
-        "%s falls in run %d: %s"
+        "%s is violated in run %d: %s"
             .formatted(paint.bad(violation.property()), first.run(), violation.about()));
     output.line("  runs with a violation: " + counts(report.summary().violations()));
     List<String> last = SimulationReport.lastSteps(violation.shortLines());
@@ -123,7 +123,7 @@ final class SimulationText {
 
   private <M> void showShortest(ShortestRun<M> shortest) {
     output.line("");
-    output.line("The same in as few steps as were found:");
+    output.line("The shortest run that was found with this violation:");
     int number = 1;
     for (Transition<M> step : shortest.steps()) {
       String sent = step.sent().isEmpty() ? "" : SENDS + Scenario.words(step.sent());
@@ -132,8 +132,8 @@ final class SimulationText {
     String then =
         switch (shortest.ending()) {
           case LAST_STEP -> "";
-          case NEVER_DONE -> "and from there nothing fails any more, but it is never done";
-          case THROWS -> "and from there something may come at which the code throws";
+          case NEVER_DONE -> "from here on nothing fails, but the protocol never reaches its goal";
+          case THROWS -> "in this state, an input can make the code throw an exception";
         };
     if (!then.isEmpty()) {
       output.line("      " + then);
@@ -161,6 +161,12 @@ final class SimulationText {
   private static String counts(Map<String, Long> counts) {
     return counts.entrySet().stream()
         .map(entry -> Output.number(entry.getValue()) + " " + entry.getKey())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String effects(Map<String, Long> counts) {
+    return counts.entrySet().stream()
+        .map(entry -> entry.getKey() + ": " + Output.number(entry.getValue()))
         .collect(Collectors.joining(", "));
   }
 

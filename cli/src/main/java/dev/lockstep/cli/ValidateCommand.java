@@ -318,7 +318,7 @@ final class ValidateCommand implements Callable<Integer> {
   private void noteLeftOut(LogFiles files) {
     if (!files.leftOut().isEmpty()) {
       output.note(
-          "left out, for they are not called like logs: "
+          "left out, because their names are not those of logs: "
               + files.leftOut().stream()
                   .limit(SHOWN_LEFT_OUT)
                   .map(Path::toString)

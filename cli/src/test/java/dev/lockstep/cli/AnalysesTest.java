@@ -129,9 +129,9 @@ class AnalysesTest {
         validate("commit.ndjson", "--shrink", directory.resolve("short.ndjson").toString());
     CommandRun noMutate = validate("early-commit.ndjson", "--mutate");
 
-    assertThat(noShrink.out()).contains("No run is violated, so that there is none to shrink.");
+    assertThat(noShrink.out()).contains("No run is violated, so there is none to shrink.");
     assertThat(directory.resolve("short.ndjson")).doesNotExist();
-    assertThat(noMutate.out()).contains("No run holds, so that there is none to corrupt.");
+    assertThat(noMutate.out()).contains("No run holds, so there is none to corrupt.");
   }
 
   private static CommandRun validate(String log, String... options) {

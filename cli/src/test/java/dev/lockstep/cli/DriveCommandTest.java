@@ -244,7 +244,7 @@ class DriveCommandTest {
   void bad_input_says_what_to_do() {
     CommandRun noCommand = CommandRun.of("drive", "lamport-clock");
     assertThat(noCommand.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(noCommand.err()).contains("It stands behind `--`");
+    assertThat(noCommand.err()).contains("Write it after `--`");
     CommandRun unknown = CommandRun.of("drive", "lamport-clock", "--", "no-such-program-here");
     assertThat(unknown.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(unknown.err()).contains("there is no such program");

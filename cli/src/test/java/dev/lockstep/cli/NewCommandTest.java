@@ -102,7 +102,7 @@ class NewCommandTest {
 
     assertThat(run("Letters").err()).contains("CHAPTER/PROTOCOL in lower case", "not Letters");
     assertThat(run("post/letters").err()).contains("--chapter-number");
-    assertThat(run("messaging/letters").err()).contains("in no clone of Lockstep", "--specs DIR");
+    assertThat(run("messaging/letters").err()).contains("is not in a clone", "--specs DIR");
     assertThat(run("messaging/letters").exitCode()).isEqualTo(ExitCode.BAD_INPUT);
   }
 

@@ -24,7 +24,7 @@ class PathsCommandTest {
             """
             lamport-clock small  2,197 states, 7,332 steps
               3,177 paths with 18,354 steps cover all edges; the longest has 6
-              21,531 starts and steps, the fewest there can be
+              starts and steps add up to 21,531, which is the minimum
             """);
   }
 
@@ -61,6 +61,23 @@ class PathsCommandTest {
     assertThat(run.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
     assertThat(run.out())
         .contains("inconclusive: only a part of the spec is covered: the limit of 100 states");
+  }
+
+  @Test
+  void one_path_is_not_in_the_plural() {
+    assertThat(CommandRun.of("paths", "lamport-clock", "--cover", "actions").out())
+        .containsPattern("\\b1 path with [0-9]+ steps covers all actions");
+  }
+
+  @Test
+  void a_bad_number_is_explained_without_the_types_of_java() {
+    CommandRun fraction = CommandRun.of("watch", "2pc", "-", "--patience", "0.2");
+    assertThat(fraction.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(fraction.err()).contains("--patience: '0.2' is not a whole number");
+    assertThat(CommandRun.of("paths", "2pc", "--max-length", "99999999999").err())
+        .contains("--max-length: '99999999999' has too many digits");
+    assertThat(CommandRun.of("simulate", "2pc", "--loss", "5%").err())
+        .contains("--loss: '5%' is not a number");
   }
 
   @Test

@@ -30,7 +30,7 @@ class SimulateCommandTest {
         .containsPattern("outcomes +[0-9]+ committed, [0-9]+ aborted, 0 undecided")
         .containsPattern("loss +[0-9,]+ +0\\.05 +copy of a message\n")
         .containsPattern("torn-write +[0-9,]+ +0\\.01 +write\n")
-        .containsPattern("which made +[0-9,]+ message at a cut.*reordering")
+        .containsPattern("effects +message at a cut: [0-9,]+.*reordering")
         .containsPattern("actions +16 of 16 of the spec\n")
         .containsPattern("speed +[0-9,]+ steps a second");
   }
@@ -63,8 +63,9 @@ class SimulateCommandTest {
 
     assertThat(first.exitCode()).isEqualTo(ExitCode.VIOLATED);
     assertThat(first.out())
-        .containsPattern("OneDecision falls in run [0-9]+: it does not hold after step [0-9]+")
-        .contains("The same in as few steps as were found:");
+        .containsPattern(
+            "OneDecision is violated in run [0-9]+: it does not hold after step [0-9]+")
+        .contains("The shortest run that was found with this violation:");
     String again =
         first.out().lines().filter(line -> line.startsWith("Again: ")).findFirst().orElseThrow();
     assertThat(again).startsWith("Again: lockstep simulate two-phase-commit --seed 1 --run ");
@@ -77,7 +78,7 @@ class SimulateCommandTest {
 
   private static String violation(CommandRun run) {
     String out = run.out();
-    String from = out.substring(out.indexOf("OneDecision falls"));
+    String from = out.substring(out.indexOf("OneDecision is violated in run"));
     return from.lines()
         .filter(line -> !line.startsWith("  runs with a violation"))
         .toList()
@@ -200,8 +201,8 @@ class SimulateCommandTest {
 
     assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
     assertThat(run.out())
-        .contains("Termination falls in run")
-        .contains("and from there nothing fails any more, but it is never done");
+        .contains("Termination is violated in run")
+        .contains("from here on nothing fails, but the protocol never reaches its goal");
   }
 
   @Test
@@ -231,7 +232,7 @@ class SimulateCommandTest {
             "never-asks");
 
     assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
-    assertThat(run.out()).contains("two-phase-commit: violated", "Termination falls: ");
+    assertThat(run.out()).contains("two-phase-commit: violated", "Termination is violated: ");
   }
 
   @Test
