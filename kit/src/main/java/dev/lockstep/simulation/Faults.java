@@ -121,8 +121,8 @@ public record Faults(
   }
 
   /**
-   * Returns how much virtual time a protocol has to do what it is for when nothing fails any more:
-   * two minutes, after what lasts longest of the faults that have begun.
+   * Returns how much virtual time a protocol has to reach its goal when nothing fails any more: two
+   * minutes, after what lasts longest of the faults that have begun.
    */
   long calmMicros() {
     return CALM_MICROS + spans.values().stream().mapToLong(Span::toMicros).max().orElse(0);

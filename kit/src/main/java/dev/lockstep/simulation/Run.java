@@ -97,7 +97,7 @@ final class Run<M> {
               : "two minutes after the last fault";
       subject
           .liveness()
-          .ifPresent(name -> violate(name, when + " the protocol has not done what it is for"));
+          .ifPresent(name -> violate(name, when + ", the protocol has not reached its goal"));
     }
     return new RunResult<>(
         run,

@@ -30,9 +30,9 @@ public record RunResult<M>(
 
   /** Why a run ended. */
   public enum Ending {
-    /** The protocol has done what it is for, and nothing is on its way any more. */
+    /** The protocol has reached its goal, and nothing is on its way any more. */
     DONE,
-    /** Nothing more can happen, and the protocol has not done what it is for. */
+    /** Nothing more can happen, and the protocol has not reached its goal. */
     STUCK,
     /** Virtual time is up. */
     OUT_OF_TIME,

@@ -25,10 +25,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>No step breaks a liveness property. There the schedule is repeated to its end, and then the
  * run goes on in the calm: nothing fails, who is down comes back, each message that was sent and
  * neither lost nor received since arrives, every timer fires. That takes no chance either. The
- * schedule breaks the property if the protocol still does not do what it is for. A protocol that
- * never rests takes many steps in the calm, so after very many of them the run stays as short as it
- * is by then. Nor does a step show an exception; there the schedule leads to a world in which
- * something makes the code throw.
+ * schedule breaks the property if the protocol still does not reach its goal. A protocol that never
+ * rests takes many steps in the calm, so after very many of them the run stays as short as it is by
+ * then. Nor does a step show an exception; there the schedule leads to a world in which something
+ * makes the code throw.
  *
  * <p>Stateless and safe for use by several threads.
  *

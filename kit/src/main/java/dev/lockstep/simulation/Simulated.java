@@ -91,7 +91,7 @@ public final class Simulated<M> implements Subject<M> {
   }
 
   /**
-   * Returns the same, whose runs are over when the protocol has done what it is for.
+   * Returns the same, whose runs are over when the protocol has reached its goal.
    *
    * @param property the liveness property of the spec that says that this comes true
    */
@@ -122,7 +122,7 @@ public final class Simulated<M> implements Subject<M> {
   }
 
   /**
-   * Returns the same, which gives the protocol nothing new to do once it has done what it is for.
+   * Returns the same, which gives the protocol nothing new to do once it has reached its goal.
    * Without this, a protocol that always has something on its way goes on for long.
    *
    * @param isNew says of an input whether it is new work, for example a request of a user

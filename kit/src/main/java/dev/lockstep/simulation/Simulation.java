@@ -151,7 +151,7 @@ public final class Simulation<M> {
     return maxSteps;
   }
 
-  /** Returns after how many steps a run ends, if not when the protocol has done what it is for. */
+  /** Returns after how many steps a run ends, if not when the protocol has reached its goal. */
   OptionalLong endsAfter() {
     return endsAfter;
   }

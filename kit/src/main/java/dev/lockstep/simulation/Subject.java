@@ -99,12 +99,12 @@ public interface Subject<M> {
     return Optional.empty();
   }
 
-  /** Says whether the protocol has done what it is for. */
+  /** Says whether the protocol has reached its goal. */
   boolean isDone(World<M> world);
 
   /**
    * Says whether a node that gives itself {@code input} has something new to do. Once the protocol
-   * has done what it is for, it gets nothing new, so that the run comes to its end: it lasts until
+   * has reached its goal, it gets nothing new, so that the run comes to its end: it lasts until
    * nothing is on its way any more. Only a run that lasts ({@link Simulation#lasting}) goes on.
    */
   default boolean isNewWork(Object input) {
