@@ -705,7 +705,6 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
                 <ant antfile="${maven.multiModuleProjectDirectory}/lint/build.xml" target="before-compiling" useNativeBasedir="true">
                   <property name="lint.tools" value="${errorprone.version} ${nullaway.version}"/>
@@ -714,7 +713,6 @@
                   <property name="classes.main" value="${project.build.outputDirectory}"/>
                   <property name="classes.test" value="${project.build.testOutputDirectory}"/>
                 </ant>
-                <property file="${project.build.directory}/lint/compiler.properties"/>
               </target>
             </configuration>
           </execution>
@@ -738,12 +736,10 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
                 <ant antfile="lint/build.xml" target="before-formatting" useNativeBasedir="true">
                   <property name="lint.tools" value="${google-java-format.version}"/>
                 </ant>
-                <property file="${project.build.directory}/lint/formatter.properties"/>
                 <delete file="${project.build.directory}/java-format.txt"/>
                 <pathconvert property="format.java.files" pathsep="${line.separator}">
                   <fileset dir="${project.basedir}" includes="*/src/*/java/**/*.java"/>
@@ -774,6 +770,35 @@ ${format.java.report}
 Run `mvn -q -N verify -Dformat`.</fail>
                 <ant antfile="lint/build.xml" target="after-formatting" useNativeBasedir="true"/>
               </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Hands what Ant has decided to the compiler and the formatter. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
+        <version>1.2.1</version>
+        <executions>
+          <execution>
+            <id>read-what-to-lint</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>read-project-properties</goal>
+            </goals>
+            <configuration>
+              <files>${project.build.directory}/lint/compiler.properties</files>
+            </configuration>
+          </execution>
+          <execution>
+            <id>read-what-to-format</id>
+            <inherited>false</inherited>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>read-project-properties</goal>
+            </goals>
+            <configuration>
+              <files>${project.build.directory}/lint/formatter.properties</files>
             </configuration>
           </execution>
         </executions>
@@ -950,6 +975,20 @@ Run `mvn -q -N verify -Dformat`.</fail>
               </execution>
               <execution>
                 <id>report-formatting</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>read-what-to-lint</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>read-what-to-format</id>
                 <phase>none</phase>
               </execution>
             </executions>

@@ -3,12 +3,10 @@ package dev.lockstep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -82,35 +80,14 @@ class InstallationTest {
     }
   }
 
-  /** Runs the Maven that runs this test, with a repository that is empty at first. */
+  /** Runs Maven with a repository that is empty at first. */
   private static String maven(Path project, String... goals) throws Exception {
-    String home =
-        Objects.requireNonNull(System.getProperty("lockstep.maven"), "this test is run by Maven");
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(home, "bin", "mvn").toString(),
-                "--batch-mode",
-                "--no-transfer-progress",
-                "-Dstyle.color=never",
-                "-Dmaven.repo.local=" + folder.resolve("repository")));
-    command.addAll(List.of(goals));
+    List<String> command = OtherProcess.maven(goals);
+    command.add("-Dmaven.repo.local=" + folder.resolve("repository"));
     return run(project, command.toArray(String[]::new));
   }
 
-  /** Runs a command, which has to end well, on the Java that runs this test. */
   private static String run(Path place, String... command) throws Exception {
-    Path output = Files.createTempFile(folder, "output", ".txt");
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(place.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
-    int exitCode = builder.start().waitFor();
-    String said = Files.readString(output, StandardCharsets.UTF_8);
-    assertThat(exitCode).as("%s%n%s", String.join(" ", command), said).isZero();
-    return said;
+    return OtherProcess.run(folder, place, List.of(command), 0);
   }
 }

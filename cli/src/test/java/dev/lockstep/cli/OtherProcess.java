@@ -1,0 +1,52 @@
+package dev.lockstep.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Runs Maven and other commands on the Java that runs the test. */
+final class OtherProcess {
+
+  private OtherProcess() {}
+
+  /** Returns a command line, which can be extended, for the Maven that runs the test. */
+  static List<String> maven(String... goals) {
+    String home =
+        Objects.requireNonNull(System.getProperty("lockstep.maven"), "this test is run by Maven");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(home, "bin", "mvn").toString(),
+                "--batch-mode",
+                "--no-transfer-progress",
+                "-Dstyle.color=never"));
+    command.addAll(List.of(goals));
+    return command;
+  }
+
+  /**
+   * Runs a command, which has to end with {@code exitCode}, and returns what it printed.
+   *
+   * @param scratch a folder for its output and its cache
+   * @param place the folder in which it runs
+   */
+  static String run(Path scratch, Path place, List<String> command, int exitCode) throws Exception {
+    Path output = Files.createTempFile(scratch, "output", ".txt");
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .directory(place.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("XDG_CACHE_HOME", scratch.resolve("cache").toString());
+    int ended = builder.start().waitFor();
+    String said = Files.readString(output, StandardCharsets.UTF_8);
+    assertThat(ended).as("%s%n%s", String.join(" ", command), said).isEqualTo(exitCode);
+    return said;
+  }
+}
