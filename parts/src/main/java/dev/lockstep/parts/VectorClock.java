@@ -19,13 +19,15 @@ import java.util.TreeMap;
  * }</pre>
  *
  * <p>The same works for versions of data: a write ticks the version that it replaces, and {@link
- * Order#CONCURRENT} versions are in conflict. But a name may tick the same version only once: two
- * clients that both replace it by way of one node would get {@link Order#EQUAL} clocks for
- * different data, and one write would be lost. So give each writer a name of its own, or refuse to
- * replace a version that was already replaced.
+ * Order#CONCURRENT} versions are in conflict. But a name may tick only a version that counts all of
+ * its earlier ticks. Otherwise the new clock is {@link Order#EQUAL} to that of a write that it does
+ * not know, or even {@link Order#AFTER} it, and that write is lost. So refuse a write whose version
+ * has a smaller {@link #count} than the latest one that this node has given to these data. Or give
+ * each writer a name of its own, and a version that includes its own latest write.
  *
  * <p>A node that has lost its clock has to go on under another name, and an entry must not be
- * removed while others have it: the old count would come back in the next merge.
+ * removed while others have it: the old count would come back in the next merge. Nor may it be
+ * removed from all clocks while they differ in it: it may be all that makes them concurrent.
  *
  * <p>Immutable and safe for use by several threads.
  *

@@ -159,6 +159,34 @@ class VectorClockTest {
   }
 
   @Test
+  void a_write_hides_an_earlier_one_under_the_same_name_that_its_version_does_not_count() {
+    VectorClock first = VectorClock.zero().tick(A);
+    VectorClock second = first.tick(A);
+    VectorClock other = first.tick(B);
+
+    assertThat(other.tick(A).compare(second)).isEqualTo(Order.AFTER);
+    assertThat(other.count(A)).as("by which A can refuse it").isLessThan(second.count(A));
+  }
+
+  @Test
+  void a_conflict_is_lost_if_an_entry_is_removed_from_all_clocks_while_they_differ_in_it() {
+    VectorClock one = new VectorClock(new TreeMap<>(Map.of(A, 1L, B, 1L)));
+    VectorClock other = new VectorClock(new TreeMap<>(Map.of(A, 2L)));
+    VectorClock withoutB = new VectorClock(one.counts().headMap(B));
+
+    assertThat(one.compare(other)).isEqualTo(Order.CONCURRENT);
+    assertThat(withoutB.compare(other)).isEqualTo(Order.BEFORE);
+  }
+
+  @Test
+  void counts_go_on_beyond_31_bits() {
+    VectorClock clock = new VectorClock(new TreeMap<>(Map.of(A, (long) Integer.MAX_VALUE)));
+
+    assertThat(clock.compare(clock.tick(A))).isEqualTo(Order.BEFORE);
+    assertThat(clock.merge(clock.tick(A)).count(A)).isEqualTo(1L << 31);
+  }
+
+  @Test
   void a_node_that_is_not_there_counts_as_zero() {
     assertThat(new VectorClock(new TreeMap<>(Map.of(A, 0L)))).isEqualTo(VectorClock.zero());
     assertThat(VectorClock.zero().count(A)).isZero();
