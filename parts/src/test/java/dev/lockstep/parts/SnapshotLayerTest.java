@@ -252,6 +252,22 @@ class SnapshotLayerTest {
   }
 
   @Test
+  void of_more_than_1000_names_the_oldest_one_is_forgotten() {
+    List<String> sent = new ArrayList<>();
+    SnapshotLayer<Integer, Integer> layer = new SnapshotLayer<>(List.of(P2), () -> 0, sent::add);
+    for (int i = 0; i <= 1_000; i++) {
+      assertThat(layer.receiveMarker(P2, "snapshot " + i)).isPresent();
+    }
+    sent.clear();
+
+    layer.begin("snapshot 1000");
+    layer.begin("snapshot 1");
+    layer.begin("snapshot 0");
+
+    assertThat(sent).containsExactly("snapshot 0");
+  }
+
+  @Test
   void a_snapshot_whose_markers_could_not_be_sent_has_not_begun() {
     List<String> sent = new ArrayList<>();
     AtomicInteger balance = new AtomicInteger(10);

@@ -52,6 +52,13 @@ class HybridLogicalClockTest {
   }
 
   @Test
+  void stamps_are_in_order_however_far_their_times_are_apart() {
+    for (int bits = 0; bits < 63; bits++) {
+      assertThat(new Stamp(1L << bits, 0)).isGreaterThan(new Stamp(0, 9));
+    }
+  }
+
+  @Test
   void a_message_carries_the_stamp_of_its_own_sending() {
     Step<State, Message> step = step(new State(5, new Stamp(7, 1), new Stamp(9, 0)), send());
 
