@@ -34,17 +34,17 @@ import java.util.stream.Stream;
  *
  * <p><b>What it promises.</b> Members who have heard the same rumours believe the same, in whatever
  * order and however often they have heard them. If every member goes on sending to every other one,
- * to the dead, too, and some of that arrives, all agree some time after the last suspicion on who
- * runs and who is dead.
+ * to the dead, too, and each message has a chance to arrive, all agree some time after the last
+ * suspicion on who runs and who is dead.
  *
  * <p><b>Talk to the dead now and then.</b> A member that runs and is taken for dead hears of it
  * only if somebody sends to it, and begins a new incarnation then. Two halves of a group that were
  * cut apart, and have declared each other dead, find together again that way, and no other.
  *
  * <p><b>How often.</b> A rumour that is new goes first, and to about {@code 3 log2(n)} members in a
- * group of {@code n}. What room is left in a message is for older ones, in turn. So whoever has
- * missed something hears it some day. Only of the dead nobody talks for ever: a member tells a
- * death some {@code 30 log2(n)} times, and again when it hears something older.
+ * group of {@code n}. What room is left in a message is for older ones, in turn for each receiver.
+ * So whoever has missed something hears it some day. Only of the dead nobody talks for ever: a
+ * member tells a death some {@code 30 log2(n)} times, and again when it hears something older.
  *
  * <p><b>Time.</b> While the clock stands still, or if it goes back, no suspicion runs out. If this
  * process itself stops for a while, the clock goes on. So read what has arrived meanwhile before
@@ -75,9 +75,6 @@ public final class Membership {
   private static final Observer OBSERVER = new Observer(new NodeId("self"), List.of());
   private static final Subject SUBJECT = new Subject();
 
-  private static final Comparator<Known> LATEST_TOLD_LAST =
-      Comparator.comparingLong(known -> known.turn);
-
   private final NodeId self;
   private final long refutationNanos;
   private final LongSupplier nanoTime;
@@ -99,9 +96,16 @@ public final class Membership {
     private int told;
     private long turn;
 
+    /**
+     * Whom the last older rumour was about that this member was told. With one turn for all
+     * receivers, those that are told in a fixed order could get the same rumours each time.
+     */
+    private NodeId toldUpTo;
+
     private Known(NodeId member, Rumour rumour) {
       this.member = member;
       this.rumour = rumour;
+      this.toldUpTo = member;
     }
 
     private News news() {
@@ -271,19 +275,23 @@ public final class Membership {
     }
     int often = REPETITIONS * (Integer.SIZE - Integer.numberOfLeadingZeros(all.size()));
     Known receiver = all.get(member);
-    Stream<Known> accusation =
-        receiver == null || receiver.rumour.status() == Status.ALIVE
-            ? Stream.of()
-            : Stream.of(receiver);
+    // Strangers share one turn.
+    Known listener = receiver == null ? known(self) : receiver;
+    List<Known> accusation =
+        listener.rumour.status() == Status.ALIVE ? List.of() : List.of(listener);
     Stream<Known> inTurn =
         all.values().stream()
             .filter(
                 known -> known.rumour.status() != Status.DEAD || known.told < OBITUARIES * often)
             .sorted(
                 Comparator.comparingInt((Known known) -> Math.min(known.told, often))
-                    .thenComparing(LATEST_TOLD_LAST));
-    List<Known> chosen = Stream.concat(accusation, inTurn).distinct().limit(max).toList();
+                    .thenComparingLong(known -> known.told < often ? known.turn : 0)
+                    .thenComparing(known -> known.member.compareTo(listener.toldUpTo) <= 0));
+    List<Known> chosen = Stream.concat(accusation.stream(), inTurn).distinct().limit(max).toList();
     for (Known known : chosen) {
+      if (known.told >= often && !accusation.contains(known)) {
+        listener.toldUpTo = known.member;
+      }
       known.told = Math.min(known.told, OBITUARIES * often) + 1;
       turns++;
       known.turn = turns;

@@ -292,6 +292,29 @@ class MembershipTest {
   }
 
   @Test
+  void receivers_in_a_fixed_order_are_each_told_everything() {
+    Membership group = member("self");
+    group.hear(List.of(news("a", ALIVE, 0), news("b", ALIVE, 0), news("c", ALIVE, 0)));
+    List<News> toA = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      toA.addAll(group.tell(A, 2));
+      group.tell(B, 2);
+    }
+
+    assertThat(toA.subList(toA.size() - 4, toA.size())).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void a_suspicion_that_is_repeated_runs_out_all_the_same() {
+    Membership group = member("self");
+    group.hear(List.of(news("a", SUSPECT, 0)));
+    pass(REFUTATION);
+    group.hear(List.of(news("a", SUSPECT, 0)));
+
+    assertThat(group.expire()).containsExactly(new Event(A, Change.DIED));
+  }
+
+  @Test
   void a_dead_member_is_remembered_until_it_is_forgotten() {
     Membership group = member("self");
     group.hear(List.of(news("a", ALIVE, 0)));
