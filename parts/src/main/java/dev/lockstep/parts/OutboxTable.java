@@ -21,7 +21,9 @@ import java.sql.SQLException;
  * }</pre>
  *
  * <p>The application also deletes rows in which {@code arrived} is set, at any time. If it keeps
- * many of them, the relay needs an index on {@code (arrived, number)}.
+ * many of them, the relay needs an index. In PostgreSQL, that is one on {@code (number) WHERE
+ * arrived IS NULL}: with one on {@code (arrived, number)}, it may read all marked rows for each
+ * message.
  *
  * <p>Safe for use by several threads, each with its own connection. Several relays only cause
  * copies.
