@@ -2,6 +2,7 @@ package dev.lockstep.parts;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
@@ -36,6 +37,7 @@ public final class InboxTable {
   }
 
   private final String insert;
+  private final String select;
 
   /**
    * Uses the table with this name.
@@ -43,7 +45,9 @@ public final class InboxTable {
    * @throws IllegalArgumentException unless it is a name without quotes, with or without a schema
    */
   public InboxTable(String table) {
-    this.insert = "INSERT INTO " + Tables.name(table) + " (sender, number) VALUES (?, ?)";
+    String name = Tables.name(table);
+    this.insert = "INSERT INTO " + name + " (sender, number) VALUES (?, ?)";
+    this.select = "SELECT 1 FROM " + name + " WHERE sender = ? AND number = ?";
   }
 
   /**
@@ -65,6 +69,7 @@ public final class InboxTable {
         return false;
       }
       effect.run();
+      requireRecord(connection, sender, number);
       connection.commit();
       return true;
     } catch (Throwable failure) {
@@ -74,6 +79,24 @@ public final class InboxTable {
         failure.addSuppressed(another);
       }
       throw failure;
+    }
+  }
+
+  /**
+   * If the effect has caught the failure of a statement, the transaction may be over. PostgreSQL
+   * then takes a commit for a rollback, and reports no error.
+   */
+  private void requireRecord(Connection connection, String sender, long number)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(select)) {
+      statement.setString(1, sender);
+      statement.setLong(2, number);
+      try (ResultSet row = statement.executeQuery()) {
+        if (!row.next()) {
+          throw new SQLException(
+              "the transaction was rolled back during the effect: let the effect throw instead");
+        }
+      }
     }
   }
 

@@ -177,6 +177,52 @@ class OutboxTableTest {
   }
 
   @Test
+  void a_message_that_commits_while_a_later_one_is_sent_gets_no_mark() throws SQLException {
+    Connection slow = transaction();
+    Connection fast = transaction();
+    outbox.insert(slow, "tea");
+    outbox.insert(fast, "cake");
+    fast.commit();
+    List<String> sent = new ArrayList<>();
+
+    outbox.relay(connect(), (number, payload) -> slow.commit());
+    outbox.relay(connect(), (number, payload) -> sent.add(payload));
+
+    assertThat(sent).containsExactly("tea");
+  }
+
+  @Test
+  void an_unchecked_exception_in_the_effect_leaves_no_record() throws SQLException {
+    Connection receiver = transaction();
+    InboxTable.Effect broken =
+        () -> {
+          throw new IllegalStateException("no tea");
+        };
+
+    assertThatThrownBy(() -> inbox.apply(receiver, "shop", 1, broken)).hasMessage("no tea");
+
+    assertThat(inbox.apply(receiver, "shop", 1, () -> {})).isTrue();
+  }
+
+  @Test
+  void a_message_whose_transaction_was_rolled_back_is_not_acknowledged() throws SQLException {
+    Connection receiver = transaction();
+
+    assertThatThrownBy(() -> inbox.apply(receiver, "shop", 1, receiver::rollback))
+        .hasMessageContaining("rolled back");
+  }
+
+  @Test
+  void a_record_that_is_refused_for_another_reason_is_no_copy() throws SQLException {
+    try (Statement statement = connect().createStatement()) {
+      statement.execute("ALTER TABLE inbox ADD CHECK (sender <> 'bank')");
+    }
+
+    assertThatThrownBy(() -> inbox.apply(transaction(), "bank", 1, () -> {}))
+        .isInstanceOf(SQLException.class);
+  }
+
+  @Test
   void two_senders_may_use_the_same_number() throws SQLException {
     assertThat(inbox.apply(transaction(), "shop", 1, () -> {})).isTrue();
     assertThat(inbox.apply(transaction(), "bank", 1, () -> {})).isTrue();
