@@ -118,6 +118,15 @@ HearAnything(o, m) ==
   /\ Believe(o, m.rumour)
   /\ UNCHANGED <<subjectVars, msgs>>
 
+\* Believes a suspicion only if it is about a later incarnation, as with "alive".
+HearLaterSuspicion(o, m) ==
+  /\ BagIn(m, msgs)
+  /\ m.type = "Gossip"
+  /\ Newer(m.rumour, view[o])
+  /\ m.rumour.status = "suspect" => m.rumour.incarnation > view[o].incarnation
+  /\ Believe(o, m.rumour)
+  /\ UNCHANGED <<subjectVars, msgs>>
+
 \* Goes on with a probe that is about an earlier incarnation.
 IsMootIfDead(o, r) == r.status = "dead"
 
