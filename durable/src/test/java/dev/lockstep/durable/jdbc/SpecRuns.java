@@ -24,20 +24,22 @@ public final class SpecRuns {
 
   /** Fails if a log is not a run of {@code DurableExecution}, and says why. */
   public static void assertIsRun(Path log) {
-    LogReport report = validated(log);
-    assertThat(report.verdict()).as("%s: %s", log, report).contains(Verdict.HOLDS);
+    assertVerdict(log, Verdict.HOLDS);
   }
 
   /** Fails if a log is a run of {@code DurableExecution}. */
   public static void assertIsNoRun(Path log) {
-    assertThat(validated(log).verdict()).as("%s", log).contains(Verdict.VIOLATED);
+    assertVerdict(log, Verdict.VIOLATED);
   }
 
-  private static LogReport validated(Path log) {
-    RunSpecs specs = RunSpecs.of(CATALOG, CATALOG.protocol("durable-execution"), new TreeMap<>());
-    try {
-      return new LogValidator(specs, Mapping.NONE, SearchOptions.DEFAULT)
-          .validate(log.toString(), () -> TraceReader.open(log));
+  private static void assertVerdict(Path log, Verdict verdict) {
+    // A spec that is closed leaves TLC's classes, loaded and compiled, to the next one.
+    try (RunSpecs specs =
+        RunSpecs.of(CATALOG, CATALOG.protocol("durable-execution"), new TreeMap<>())) {
+      LogReport report =
+          new LogValidator(specs, Mapping.NONE, SearchOptions.DEFAULT)
+              .validate(log.toString(), () -> TraceReader.open(log));
+      assertThat(report.verdict()).as("%s: %s", log, report).contains(verdict);
     } catch (SpecException | IOException e) {
       throw new AssertionError("the spec or " + log + " cannot be read", e);
     }
