@@ -413,20 +413,20 @@ public final class DurableBuilder {
     return delay.compareTo(LONGEST_BACKOFF) < 0 ? delay : LONGEST_BACKOFF;
   }
 
-  /** Tells the listener of metrics, whose own exceptions are its own affair. */
+  /** Tells the listener of metrics, whose own exceptions and errors are its own affair. */
   void measure(Consumer<? super Metrics> what) {
     try {
       what.accept(metrics);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       LOGGER.log(System.Logger.Level.ERROR, "the listener of metrics failed", e);
     }
   }
 
-  /** Tells the listener, whose own exceptions are its own affair. */
+  /** Tells the listener, whose own exceptions and errors are its own affair. */
   void report(DurableException problem) {
     try {
       listener.accept(problem);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       LOGGER.log(System.Logger.Level.ERROR, "the listener of problems failed", e);
     }
   }

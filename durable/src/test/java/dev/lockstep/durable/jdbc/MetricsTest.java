@@ -80,4 +80,43 @@ class MetricsTest {
         .containsExactly("p started", "p REJECTED", "p started", "p CANCELED");
     assertThat(told).containsSubsequence("p/one RESOLVED", "p/two RESOLVED", "p/three REJECTED");
   }
+
+  /** As listeners do whose library is not on the class path. */
+  @Test
+  void an_error_of_a_listener_has_no_effect() throws InterruptedException {
+    Metrics broken =
+        new Metrics() {
+          @Override
+          public void executionStarted(String program) {
+            throw new NoClassDefFoundError("Counter");
+          }
+
+          @Override
+          public void stepEnded(String program, String step, PromiseState state, Duration took) {
+            throw new NoClassDefFoundError("Timer");
+          }
+        };
+    Durable client =
+        fixture.start(
+            fixture
+                .running((context, input) -> input)
+                .program("unknown", String.class, String.class, (context, input) -> input)
+                .concurrency(0));
+    client.run("reported", "unknown", "", LONG);
+    Durable durable =
+        fixture.start(
+            fixture
+                .running((context, input) -> context.run("one", String.class, () -> input))
+                .metrics(broken)
+                .onProblem(
+                    problem -> {
+                      told.add(problem.getClass().getSimpleName());
+                      throw new NoClassDefFoundError("Logger");
+                    }));
+    Fixture.until(() -> !told.isEmpty());
+
+    assertThat(durable.<String>run("e", "p", "own", LONG).get(PATIENCE)).isEqualTo("own");
+    assertThat(client.<String>run("f", "p", "found", LONG).get(PATIENCE)).isEqualTo("found");
+    assertThat(told).containsExactly("UnknownProgramException");
+  }
 }
