@@ -62,6 +62,13 @@ final class StepConnection implements InvocationHandler {
       called = "setAutoCommit(true)";
       return null;
     }
+    if (name.equals("setTransactionIsolation")) {
+      // H2 would commit.
+      if (!Integer.valueOf(connection.getTransactionIsolation()).equals(first)) {
+        called = name + "()";
+      }
+      return null;
+    }
     if (name.equals("equals")) {
       return proxy == first;
     }

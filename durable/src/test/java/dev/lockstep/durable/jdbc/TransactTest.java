@@ -217,6 +217,17 @@ class TransactTest {
         });
   }
 
+  /** H2 commits then. */
+  @Test
+  void an_action_that_changes_the_isolation_has_failed() {
+    assertMayNot(
+        "setTransactionIsolation()",
+        connection -> {
+          connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+          return "committed";
+        });
+  }
+
   @Test
   void an_action_that_rolls_back_has_failed_for_its_own_reason_if_it_says_one() {
     assertMayNot(
