@@ -69,7 +69,8 @@ public interface Context {
    * @param name unlike that of any other call of this execution, since it is settled by its name
    * @param within it times out after this time; a millisecond or more
    * @param type of what comes of it
-   * @throws IllegalArgumentException if the execution has a call of that name
+   * @throws IllegalArgumentException if the execution has a call of that name, or the time is
+   *     negative
    */
   <T> Call<T> call(String name, Duration within, Class<T> type);
 
@@ -104,6 +105,10 @@ public interface Context {
     throw new UnsupportedOperationException("this context has no other programs");
   }
 
-  /** Waits. While it waits, no process has the execution, and no thread. */
+  /**
+   * Waits. While it waits, no process has the execution, and no thread.
+   *
+   * @throws IllegalArgumentException if the duration is negative
+   */
   void sleep(String name, Duration duration);
 }

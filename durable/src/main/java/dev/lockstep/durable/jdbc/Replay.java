@@ -6,7 +6,6 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.durable.Promise;
 import dev.lockstep.durable.PromiseId;
 import dev.lockstep.durable.PromiseState;
-import dev.lockstep.durable.TaskState;
 import dev.lockstep.durable.Value;
 import dev.lockstep.durable.execution.ExecutionWorker.Run;
 import dev.lockstep.durable.execution.Message;
@@ -27,7 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -334,7 +333,7 @@ final class Replay implements Context {
 
   /** The last step says what came of the program; then it waits for all that is open. */
   private void ends(Result result) {
-    int i = ++position;
+    int i = next();
     if (!isThere(i, StepName.RETURN)) {
       // A parent has to hear of the end in the same transaction, which takes more than one trip.
       boolean isLast = Program.openSteps(run.steps()).isEmpty() && row.origin().parent() == null;
@@ -347,7 +346,7 @@ final class Replay implements Context {
       suspend(open);
       open = Program.openSteps(run.steps());
     }
-    ask(time -> new Asked(Action.of("Fulfill", w, e), fulfill()), null);
+    ask(() -> new Asked(Action.of("Fulfill", w, e), fulfill()), null);
   }
 
   private Message fulfill() {
@@ -369,7 +368,7 @@ final class Replay implements Context {
 
   private <T> T run(String name, Retry retry, Type type, Callable<? extends T> action) {
     StepName step = begin(Kind.RUN, name);
-    int i = ++position;
+    int i = next();
     if (!isThere(i, step)) {
       long start = System.nanoTime();
       Result result = attempt(i, step, retry, action);
@@ -416,7 +415,7 @@ final class Replay implements Context {
   /** Begins a call that somebody settles, or a child. */
   private <T> Call<T> call(String name, Duration within, Type type, @Nullable Row child) {
     StepName step = begin(Kind.CALL, name);
-    for (int other = 1; other <= position; other++) {
+    for (int other = 1; other <= taken(); other++) {
       if (run.steps().get(other - 1).name().equals(step.text())) {
         throw new IllegalArgumentException(
             ("execution \"%s\" has a %s already, step %d; calls are settled by their names, so give"
@@ -424,10 +423,7 @@ final class Replay implements Context {
                 .formatted(row.id(), step, other));
       }
     }
-    int i = ++position;
-    if (!isThere(i, step)) {
-      create(i, step, within, child);
-    }
+    int i = begun(step, within, child);
     return () -> {
       check();
       await(i);
@@ -438,11 +434,23 @@ final class Replay implements Context {
   @Override
   public void sleep(String name, Duration duration) {
     StepName step = begin(Kind.SLEEP, name);
-    int i = ++position;
-    if (!isThere(i, step)) {
-      create(i, step, duration, null);
+    await(begun(step, duration, null));
+  }
+
+  /** Begins a step that others settle, or time, unless the journal has it; returns its number. */
+  private int begun(StepName step, Duration within, @Nullable Row child) {
+    int i = taken() + 1;
+    // It takes no number, so a replay finds there what the program did after the exception.
+    if (within.isNegative()
+        && (i > run.steps().size() || !run.steps().get(i - 1).name().equals(step.text()))) {
+      throw new IllegalArgumentException(
+          "execution \"%s\", step %d (%s): %s is negative; give zero or more"
+              .formatted(row.id(), i, step, within));
     }
-    await(i);
+    if (!isThere(next(), step)) {
+      hear(requested(new Begin(i, step, within), null, child));
+    }
+    return i;
   }
 
   private StepName begin(Kind kind, String name) {
@@ -465,6 +473,20 @@ final class Replay implements Context {
 
   // The journal.
 
+  /**
+   * Returns how many steps the program has taken. One that threw before it was in the journal does
+   * not count: after a gap, the store would record nothing, and the last step would be the result.
+   */
+  private int taken() {
+    return Math.min(position, run.steps().size());
+  }
+
+  /** Returns the number of the step that the program asks for now. */
+  private int next() {
+    position = taken() + 1;
+    return position;
+  }
+
   /** Says whether a step is in the journal; if there is another one, nobody goes on. */
   private boolean isThere(int i, StepName asked) {
     if (i > run.steps().size()) {
@@ -477,7 +499,7 @@ final class Replay implements Context {
       fork = i;
       worker.settings().report(problem);
       ask(
-          time -> new Asked(Action.of("Mismatch", w, e), new Message.Mismatch(w, e, version)),
+          () -> new Asked(Action.of("Mismatch", w, e), new Message.Mismatch(w, e, version)),
           problem.getMessage());
       throw new ExecutionLostError(row.id());
     }
@@ -567,10 +589,10 @@ final class Replay implements Context {
       if (isRecorded(execute(i, name, result), isLast)) {
         return isLast;
       }
-      ask(time -> execute(i, name, result), null);
+      ask(() -> execute(i, name, result), null);
     } catch (ValueException refused) {
       // The database does not take it, today or tomorrow.
-      ask(time -> execute(i, name, failed(refused)), null);
+      ask(() -> execute(i, name, failed(refused)), null);
     }
     return false;
   }
@@ -584,10 +606,21 @@ final class Replay implements Context {
         run = run.knowing(after.execution().steps());
       }
       return after != null;
-    } catch (DatabaseException e) {
-      // Whether it was recorded, nobody knows: who asks again loads the journal.
-      worker.settings().report(e);
+    } catch (ValueException refused) {
+      throw refused;
+    } catch (RuntimeException | Error e) {
+      // Whether it was recorded, nobody knows: who asks again loads the journal. The program must
+      // not take this for what came of its step.
       known = known.unsure();
+      worker
+          .settings()
+          .report(
+              e instanceof DurableException own
+                  ? own
+                  : new DatabaseException(
+                      "execution \"%s\": recording a step failed: %s; it is asked for again"
+                          .formatted(row.id(), e),
+                      e));
       return false;
     }
   }
@@ -599,22 +632,41 @@ final class Replay implements Context {
         new Message.Done(w, e, version, i, name.text(), result.state(), value));
   }
 
-  private void create(int i, StepName name, Duration within, @Nullable Row child) {
-    if (within.isNegative()) {
-      throw new IllegalArgumentException(
-          "execution \"%s\", step %d (%s): %s is negative".formatted(row.id(), i, name, within));
+  /** The beginning of a step that others settle, or time. */
+  private final class Begin implements Requests.Request {
+
+    private final int i;
+    private final StepName name;
+    private final Duration within;
+    private final int before = unwritten.size();
+    private @Nullable Message said;
+
+    Begin(int i, StepName name, Duration within) {
+      this.i = i;
+      this.name = name;
+      this.within = within;
     }
-    hear(
-        answer(
-            time -> {
-              long deadline = Durable.later(time, within);
-              return new Asked(
-                  Action.of("Call", w, e, deadline),
-                  new Message.Create(
-                      w, e, version, i, name.text(), deadline, name.kind() == Kind.SLEEP));
-            },
-            null,
-            child));
+
+    /**
+     * Says the same again if an earlier attempt may have been committed. Otherwise the time counts
+     * from now: after an outage, it would be over before anybody could answer.
+     */
+    @Override
+    public Message in(Transaction transaction) {
+      Row now = transaction.get();
+      if (said == null || (transaction.isHeldBy(row) && now.execution().steps().size() < i)) {
+        unwritten.subList(before, unwritten.size()).clear();
+        long deadline = Durable.later(transaction.time(), within);
+        if (name.kind() == Kind.CALL && now.care().early() > 0) {
+          // A call has to be open for a moment to take the answer that came before it.
+          deadline = Math.max(deadline, transaction.time() + 1);
+        }
+        note(null, Action.of("Call", w, e, deadline));
+        said =
+            new Message.Create(w, e, version, i, name.text(), deadline, name.kind() == Kind.SLEEP);
+      }
+      return said;
+    }
   }
 
   private void await(int i) {
@@ -625,7 +677,7 @@ final class Replay implements Context {
 
   private void suspend(SortedSet<Integer> on) {
     ask(
-        time -> new Asked(Action.of("Suspend", w, e, on), new Message.Suspend(w, e, version, on)),
+        () -> new Asked(Action.of("Suspend", w, e, on), new Message.Suspend(w, e, version, on)),
         null);
   }
 
@@ -633,8 +685,8 @@ final class Replay implements Context {
   private record Asked(Action action, Message message) {}
 
   /** Asks, and hears what is in the journal now. */
-  private void ask(LongFunction<Asked> request, @Nullable String problem) {
-    hear(answer(request, problem, null));
+  private void ask(Supplier<Asked> request, @Nullable String problem) {
+    hear(answer(request, problem));
   }
 
   private void hear(Message answer) {
@@ -652,22 +704,27 @@ final class Replay implements Context {
     }
   }
 
-  private Message answer(
-      LongFunction<Asked> request, @Nullable String problem, @Nullable Row child) {
-    int before = unwritten.size();
+  private Message answer(Supplier<Asked> request, @Nullable String problem) {
     Message[] said = new Message[1];
     Requests.Request once =
         transaction -> {
           // What is said again is the same, and was done once.
           if (said[0] == null) {
-            Asked asked = request.apply(transaction.time());
+            Asked asked = request.get();
             note(null, asked.action());
             said[0] = asked.message();
           }
           return said[0];
         };
+    return requested(once, problem, null);
+  }
+
+  /** Sends a request; what the database will never take was not said. */
+  private Message requested(
+      Requests.Request request, @Nullable String problem, @Nullable Row child) {
+    int before = unwritten.size();
     try {
-      return sent(once, problem, child);
+      return sent(request, problem, child);
     } catch (ValueException refused) {
       unwritten.subList(before, unwritten.size()).clear();
       throw refused;
@@ -710,7 +767,7 @@ final class Replay implements Context {
 
   private <T> T transact(String name, Type type, InTransaction<? extends T> action) {
     StepName step = begin(Kind.RUN, name);
-    int i = ++position;
+    int i = next();
     if (!isThere(i, step)) {
       int before = unwritten.size();
       long start = System.nanoTime();
@@ -719,7 +776,7 @@ final class Replay implements Context {
       } catch (ThrewInTransaction | ValueException failure) {
         unwritten.subList(before, unwritten.size()).clear();
         Throwable what = failure instanceof ValueException ? failure : failure.getCause();
-        ask(time -> execute(i, step, failed(Objects.requireNonNull(what))), null);
+        ask(() -> execute(i, step, failed(Objects.requireNonNull(what))), null);
       }
       ended(name, run.steps().get(i - 1).promise().state(), start);
     }
@@ -749,12 +806,7 @@ final class Replay implements Context {
     public Message in(Transaction transaction) throws SQLException {
       unwritten.subList(before, unwritten.size()).clear();
       String value = "null";
-      Row now = transaction.get();
-      boolean counts =
-          now.execution().version() == version
-              && now.execution().state() == TaskState.ACQUIRED
-              && !now.execution().promise().isOverdue(transaction.time());
-      isDone = counts && now.execution().steps().size() < i;
+      isDone = transaction.isHeldBy(row) && transaction.get().execution().steps().size() < i;
       if (isDone) {
         value = done(transaction.connection());
       }

@@ -123,6 +123,7 @@ final class Requests {
                             PromiseId e = new PromiseId(id);
                             return new Answer(new Message.Lost(name, e, 0), null);
                           }
+                          boolean counts = transaction.isHeldBy(known);
                           Message message = request.in(transaction);
                           transaction.recordAll(before, isAgain);
                           Message answer =
@@ -130,14 +131,17 @@ final class Requests {
                                   .step(new Input.Received(message))
                                   .orElseThrow()
                                   .getFirst();
-                          if (message instanceof Create create) {
+                          // What the core refuses has no effect beside the core either.
+                          if (counts && message instanceof Create create) {
                             answerEarly(transaction, create);
-                            if (child != null && answer instanceof Message.Journal) {
+                            if (child != null) {
                               Children.start(transaction, create.index(), child);
                             }
                           }
                           if (problem != null) {
-                            transaction.mismatched(problem);
+                            if (counts) {
+                              transaction.mismatched(problem);
+                            }
                             mismatched.accept(id);
                           }
                           if (answer instanceof Message.Journal) {

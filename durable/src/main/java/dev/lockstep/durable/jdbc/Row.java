@@ -124,6 +124,12 @@ record Row(
         && now.execution().version() == execution.version();
   }
 
+  /** Says whether its deadline, or that of a step, has come at a time and is not written down. */
+  boolean hasOverdue(long time) {
+    return execution.promise().isOverdue(time)
+        || execution.steps().stream().anyMatch(step -> step.promise().isOverdue(time));
+  }
+
   /** Says whether it was so before another moment; of two executions, the first is the earlier. */
   boolean isBefore(Row other) {
     return Comparator.comparingLong((Row row) -> row.origin().startedAt())

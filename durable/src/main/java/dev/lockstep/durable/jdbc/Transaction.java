@@ -62,6 +62,9 @@ final class Transaction {
     this.written = row;
     this.row = row;
     this.time = time;
+    // Whoever sees that a deadline has come may act on it, so no later change may have an earlier
+    // time: not one that read the clock before it got the lock, and not after the clock went back.
+    this.isTouched = row != null && row.hasOverdue(time);
   }
 
   /** Returns the connection, on which nothing is committed yet. */
@@ -89,6 +92,11 @@ final class Transaction {
       throw new UnknownExecutionException(e.name());
     }
     return row;
+  }
+
+  /** Says whether the requests of a worker count that got the execution as {@code got}. */
+  boolean isHeldBy(Row got) {
+    return got.isHeld(row) && !get().execution().promise().isOverdue(time);
   }
 
   /**

@@ -177,6 +177,106 @@ class BrokenDatabaseTest {
     }
   }
 
+  /** Returns connections that tell the name of each method before it is called. */
+  private DataSource telling(Told told) {
+    ClassLoader loader = BrokenDatabaseTest.class.getClassLoader();
+    return (DataSource)
+        Proxy.newProxyInstance(
+            loader,
+            new Class<?>[] {DataSource.class},
+            (source, get, none) -> {
+              Connection connection = fixture.pool.getConnection();
+              return Proxy.newProxyInstance(
+                  loader,
+                  new Class<?>[] {Connection.class},
+                  (proxy, method, arguments) -> {
+                    told.before(method.getName());
+                    try {
+                      return method.invoke(connection, arguments);
+                    } catch (InvocationTargetException e) {
+                      throw e.getCause();
+                    }
+                  });
+            });
+  }
+
+  private interface Told {
+    void before(String method) throws SQLException;
+  }
+
+  @Test
+  void the_time_of_a_call_does_not_run_out_before_it_has_begun(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    Fixture.HandClock clock = fixture.new HandClock();
+    CountDownLatch answered = new CountDownLatch(1);
+    ThreadLocal<Boolean> breaks = new ThreadLocal<>();
+    DataSource database =
+        telling(
+            method -> {
+              if (method.equals("commit") && breaks.get() != null) {
+                breaks.remove();
+                clock.move(Duration.ofSeconds(2));
+                throw new SQLException("the connection broke", "08006");
+              }
+            });
+    DurableProgram<String, String> program =
+        (context, input) -> {
+          answered.await();
+          breaks.set(true);
+          return context.call("paid", Duration.ofSeconds(1), String.class).await();
+        };
+    Durable durable =
+        fixture.start(
+            clock.of(
+                fixture
+                    .on(database)
+                    .recording()
+                    .program("p", String.class, String.class, program)));
+    Handle<String> handle = durable.run("e", "p", "", LONG);
+    durable.resolve("e", "paid", "4999 cents");
+    answered.countDown();
+
+    assertThat(handle.get(PATIENCE)).isEqualTo("4999 cents");
+    assertThat(fixture.problems).hasSize(1);
+    Path log = directory.resolve("again.ndjson");
+    durable.writeLog("e", log);
+    SpecRuns.assertIsRun(log);
+  }
+
+  @Test
+  void what_a_pool_throws_after_a_step_is_recorded_is_not_what_came_of_the_step()
+      throws InterruptedException {
+    ThreadLocal<Boolean> breaks = new ThreadLocal<>();
+    DataSource database =
+        telling(
+            method -> {
+              if (method.equals("close") && breaks.get() != null) {
+                breaks.remove();
+                throw new IllegalStateException("the pool is confused");
+              }
+            });
+    DurableProgram<String, String> program =
+        (context, input) ->
+            "the program, after "
+                + context.run(
+                    "one",
+                    String.class,
+                    () -> {
+                      breaks.set(true);
+                      return "the step";
+                    });
+    Durable durable =
+        fixture.start(
+            fixture
+                .on(database)
+                .lease(Duration.ofSeconds(1))
+                .program("p", String.class, String.class, program));
+
+    assertThat(durable.<String>run("e", "p", "", LONG).get(PATIENCE))
+        .isEqualTo("the program, after the step");
+    assertThat(fixture.problems).anyMatch(e -> e.toString().contains("the pool is confused"));
+  }
+
   @Test
   void a_database_that_stops_and_starts(@TempDir Path directory)
       throws SQLException, InterruptedException {

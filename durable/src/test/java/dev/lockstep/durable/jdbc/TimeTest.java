@@ -5,6 +5,7 @@ import static dev.lockstep.durable.jdbc.Fixture.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.TaskState;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -297,5 +298,36 @@ class TimeTest {
           .as("after %d steps", steps)
           .isIn(TaskState.PENDING, TaskState.SUSPENDED);
     }
+  }
+
+  /** The same happens to an answer that reads the clock, and then has to wait for the lock. */
+  @Test
+  void a_call_that_a_program_has_seen_time_out_is_not_answered_at_an_earlier_time()
+      throws InterruptedException {
+    CountDownLatch seen = new CountDownLatch(1);
+    CountDownLatch answered = new CountDownLatch(1);
+    Durable durable =
+        fixture.start(
+            clock.of(
+                fixture.running(
+                    (context, input) -> {
+                      Call<String> call = context.call("ask", Duration.ofMillis(10), String.class);
+                      clock.move(Duration.ofMillis(20));
+                      try {
+                        return call.await();
+                      } catch (StepTimedOutException e) {
+                        clock.move(Duration.ofMillis(-20));
+                        seen.countDown();
+                        answered.await();
+                        return "no answer";
+                      }
+                    })));
+    Handle<String> handle = durable.run("e", "p", "", LONG);
+    seen.await();
+    Outcome outcome = durable.resolve("e", "ask", "late");
+    answered.countDown();
+
+    assertThat(outcome.state()).isEqualTo(PromiseState.TIMED_OUT);
+    assertThat(handle.get(PATIENCE)).isEqualTo("no answer");
   }
 }
