@@ -108,11 +108,11 @@ public final class Durable implements AutoCloseable {
    * @throws UnknownProgramException if this process does not have its program
    */
   public <R> Handle<R> handle(String id) {
-    return handle(id, settings.known(requireNonNull(store.glance(id).row()).program(), id));
+    return handle(requireNonNull(store.glance(id).row()));
   }
 
-  private <R> Handle<R> handle(String id, Registered<?, ?> program) {
-    return new Handle<>(this, id, program.resultType());
+  private <R> Handle<R> handle(Row row) {
+    return new Handle<>(this, row, settings.known(row.program(), row.id()).resultType());
   }
 
   /**
@@ -164,20 +164,21 @@ public final class Durable implements AutoCloseable {
     }
     String fork = blank.origin().forkOf();
     Row there = null;
-    while (there == null
-        && !(fork == null ? worker.begin(blank, within) : worker.fork(blank, within, steps))) {
+    while (there == null) {
+      Row begun = fork == null ? worker.begin(blank, within) : worker.fork(blank, within, steps);
+      if (begun != null) {
+        return handle(begun);
+      }
       // Whoever had the id may have been deleted since then.
       there = store.ask(tables -> tables.glance(id)).row();
     }
-    if (there != null) {
-      refuseOther(there, blank.program(), blank.input());
-      if (fork != null && !fork.equals(there.origin().forkOf())) {
-        throw new ConflictException(
-            "there was an execution \"%s\" before, which is not this fork; nothing was changed. Take another id"
-                .formatted(id));
-      }
+    refuseOther(there, blank.program(), blank.input());
+    if (fork != null && !fork.equals(there.origin().forkOf())) {
+      throw new ConflictException(
+          "there was an execution \"%s\" before, which is not this fork; nothing was changed. Take another id"
+              .formatted(id));
     }
-    return handle(id, settings.known(blank.program(), id));
+    return handle(there);
   }
 
   private void refuseOther(Row row, String program, String input) {
@@ -443,6 +444,11 @@ public final class Durable implements AutoCloseable {
   /** Says whether an execution is run by this process, which has not told of its end yet. */
   boolean holds(String id) {
     return worker.holds(id);
+  }
+
+  /** Says whether this process remembers that an execution is not one of its programs. */
+  boolean isMismatched(String id) {
+    return worker.isMismatched(id);
   }
 
   Json json() {

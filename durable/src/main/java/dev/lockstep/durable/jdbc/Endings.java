@@ -1,33 +1,39 @@
 package dev.lockstep.durable.jdbc;
 
 import dev.lockstep.durable.Promise;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Stream;
 
 /** Tells those who wait for an execution in this process what came of it, if it ends here. */
 final class Endings {
 
-  private final ConcurrentMap<String, Waiting> waiting = new ConcurrentHashMap<>();
+  private final ConcurrentMap<String, List<Waiting>> waiting = new ConcurrentHashMap<>();
 
-  /** How many wait for the same execution, and what they wait for. */
-  private record Waiting(int count, CompletableFuture<Promise> end) {}
+  /** Somebody who waits for the execution that was started at a time. */
+  private record Waiting(long startedAt, CompletableFuture<Promise> end) {}
 
-  /** Returns what will be there if the execution ends here. */
-  CompletableFuture<Promise> await(String id) {
-    return waiting
-        .merge(
-            id,
-            new Waiting(1, new CompletableFuture<>()),
-            (old, more) -> new Waiting(old.count() + 1, old.end()))
-        .end();
+  /** Returns what will be there if the execution that was started at a time ends here. */
+  CompletableFuture<Promise> await(String id, long startedAt) {
+    CompletableFuture<Promise> end = new CompletableFuture<>();
+    waiting.merge(
+        id,
+        List.of(new Waiting(startedAt, end)),
+        (old, more) -> Stream.concat(old.stream(), more.stream()).toList());
+    return end;
   }
 
   /** Somebody does not wait any more. */
-  void leave(String id) {
+  void leave(String id, CompletableFuture<Promise> end) {
     waiting.computeIfPresent(
-        id, (key, old) -> old.count() == 1 ? null : new Waiting(old.count() - 1, old.end()));
+        id,
+        (key, old) -> {
+          List<Waiting> rest = old.stream().filter(one -> !one.end().equals(end)).toList();
+          return rest.isEmpty() ? null : rest;
+        });
   }
 
   /** Returns the executions that somebody waits for here. */
@@ -35,10 +41,12 @@ final class Endings {
     return Set.copyOf(waiting.keySet());
   }
 
-  void ended(String id, Promise promise) {
-    Waiting those = waiting.get(id);
-    if (those != null) {
-      those.end().complete(promise);
+  /** Tells of an end, which may be so late that a new execution has the id. */
+  void ended(Row row) {
+    for (Waiting one : waiting.getOrDefault(row.id(), List.of())) {
+      if (one.startedAt() <= row.origin().startedAt()) {
+        one.end().complete(row.execution().promise());
+      }
     }
   }
 }

@@ -34,11 +34,13 @@ public final class Handle<R> {
 
   private final Durable durable;
   private final String id;
+  private final long startedAt;
   private final Type type;
 
-  Handle(Durable durable, String id, Type type) {
+  Handle(Durable durable, Row row, Type type) {
     this.durable = durable;
-    this.id = id;
+    this.id = row.id();
+    this.startedAt = row.origin().startedAt();
     this.type = type;
   }
 
@@ -67,11 +69,11 @@ public final class Handle<R> {
    */
   public R get(Duration atMost) throws InterruptedException {
     Endings endings = durable.store().endings();
-    CompletableFuture<Promise> end = endings.await(id);
+    CompletableFuture<Promise> end = endings.await(id, startedAt);
     try {
       return result(await(end, atMost));
     } finally {
-      endings.leave(id);
+      endings.leave(id, end);
     }
   }
 

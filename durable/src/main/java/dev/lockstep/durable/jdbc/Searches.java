@@ -36,6 +36,7 @@ final class Searches {
    * @param version the version of the programs; null if nobody said one
    * @param queues those of the worker, with how many executions each lets run
    * @param free how many executions the worker could run besides those that it runs
+   * @param halted how many that are halted
    * @param most how many others
    */
   List<Due> due(
@@ -44,6 +45,7 @@ final class Searches {
       Map<String, Integer> queues,
       int free,
       long since,
+      int halted,
       int most)
       throws SQLException {
     List<Object> arguments = new ArrayList<>();
@@ -90,7 +92,7 @@ final class Searches {
               + ") AND "
               + ofVersion(version)
               + " ORDER BY due_at FETCH FIRST "
-              + most
+              + halted
               + " ROWS ONLY) UNION ALL ";
       arguments.add(since);
       arguments.addAll(programs);
@@ -131,6 +133,15 @@ final class Searches {
             + " AND deadline <= "
             + tables.nowOfStatement()
             + " FETCH FIRST 64 ROWS ONLY");
+  }
+
+  /** Returns those of some executions that are there and have not ended. */
+  List<String> open(List<String> ids) throws SQLException {
+    return tables.texts(
+        "SELECT id FROM durable_execution WHERE task_state <> 'FULFILLED' AND id IN ("
+            + Tables.places(ids.size())
+            + ")",
+        ids.toArray());
   }
 
   /** Returns the programs that executions wait for. */

@@ -277,7 +277,7 @@ final class Store {
     } else if (state == TaskState.SUSPENDED) {
       work.ringIn(row.due() - time);
     } else if (state == TaskState.FULFILLED) {
-      endings.ended(row.id(), row.execution().promise());
+      endings.ended(row);
     }
   }
 
@@ -410,11 +410,7 @@ final class Store {
   Row current(String id) {
     Tables.Head head = look(id);
     Row row = requireNonNull(head.row());
-    boolean isOverdue =
-        row.execution().promise().isOverdue(head.time())
-            || row.execution().steps().stream()
-                .anyMatch(step -> step.promise().isOverdue(head.time()));
-    return isOverdue ? expired(id) : row;
+    return row.hasOverdue(head.time()) ? expired(id) : row;
   }
 
   /** Writes down that deadlines have come. */

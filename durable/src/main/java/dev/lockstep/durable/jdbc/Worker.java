@@ -37,6 +37,9 @@ final class Worker {
   /** How many executions whose time has come one look brings, at most. */
   private static final int BATCH = 64;
 
+  /** How many ids one question has, at most. */
+  private static final int MOST_IDS = 1000;
+
   /** How many intervals there are from one look to the next that takes all that waits. */
   private static final int INTERVALS = 20;
 
@@ -129,7 +132,7 @@ final class Worker {
         if (codes.contains(Notifications.code(id))) {
           Row row = store.ask(tables -> tables.glance(id)).row();
           if (row != null && row.execution().promise().isSettled()) {
-            store.endings().ended(id, row.execution().promise());
+            store.endings().ended(row);
           }
         }
       }
@@ -292,7 +295,8 @@ final class Worker {
                         settings.limits(),
                         free == 0 ? 0 : free + others,
                         begin,
-                        BATCH + others));
+                        BATCH + others,
+                        BATCH));
     due.sort(Comparator.comparingLong(Searches.Due::inMillis));
     long pending = due.stream().filter(one -> one.state() == TaskState.PENDING).count();
     if (free == 0 || pending >= free) {
@@ -331,6 +335,22 @@ final class Worker {
         .filter(queue -> !settings.queues.containsKey(queue))
         .filter(unknownQueues::add)
         .forEach(this::reportUnknownQueue);
+    forgetEnded();
+  }
+
+  /** Forgets what did not match and is over, or each look would ask for more and more. */
+  private void forgetEnded() {
+    List<String> ids = List.copyOf(mismatched.keySet());
+    for (int from = 0; from < ids.size(); from += MOST_IDS) {
+      List<String> some = ids.subList(from, Math.min(ids.size(), from + MOST_IDS));
+      Set<String> open = Set.copyOf(store.ask(tables -> new Searches(tables).open(some)));
+      some.stream().filter(id -> !open.contains(id)).forEach(mismatched::remove);
+    }
+  }
+
+  /** Says whether this worker remembers that an execution is not one of its programs. */
+  boolean isMismatched(String id) {
+    return mismatched.containsKey(id);
   }
 
   private void reportUnknownQueue(String queue) {
@@ -446,9 +466,9 @@ final class Worker {
   /**
    * Starts an execution, and runs it if there is a place.
    *
-   * @return whether it was started: if not, there is one of that id
+   * @return the execution; null if there is one of that id already
    */
-  boolean begin(Row blank, Duration within) {
+  @Nullable Row begin(Row blank, Duration within) {
     boolean hasPlace = blank.queue() == null && !isClosing() && places.tryAcquire();
     if (!hasPlace) {
       mayWait = true;
@@ -469,7 +489,7 @@ final class Worker {
                         ? new Got(true, transaction.row(), answer)
                         : Got.NOTHING;
                   });
-      return got.isNew();
+      return got.row();
     } catch (DatabaseException e) {
       doubt(blank.id());
       throw e;
@@ -485,20 +505,24 @@ final class Worker {
   /**
    * Starts an execution with steps that were done in another one.
    *
-   * @return whether it was started: if not, there is one of that id
+   * @return the execution; null if there is one of that id already
    */
-  boolean fork(Row blank, Duration within, List<ProgramStep> steps) {
-    return store.add(
-        blank.id(),
-        transaction -> {
-          boolean isNew =
-              transaction.start(blank, Durable.later(transaction.time(), within))
-                  && transaction.flush();
-          if (isNew && !steps.isEmpty()) {
-            new Fork(this, transaction).take(steps);
-          }
-          return isNew && transaction.flush();
-        });
+  @Nullable Row fork(Row blank, Duration within, List<ProgramStep> steps) {
+    Got got =
+        store.add(
+            blank.id(),
+            transaction -> {
+              boolean isNew =
+                  transaction.start(blank, Durable.later(transaction.time(), within))
+                      && transaction.flush();
+              if (isNew && !steps.isEmpty()) {
+                new Fork(this, transaction).take(steps);
+              }
+              return isNew && transaction.flush()
+                  ? new Got(true, transaction.row(), null)
+                  : Got.NOTHING;
+            });
+    return got.row();
   }
 
   /** Does the same in one trip: the core counts the times from now, and the database knows now. */

@@ -310,6 +310,23 @@ class FaultsTest {
   }
 
   @Test
+  void a_process_forgets_what_did_not_match_when_it_is_over() throws InterruptedException {
+    Durable old =
+        fixture.start(
+            fixture.running((context, input) -> context.call("old", LONG, String.class).await()));
+    old.run("e", "p", "", LONG);
+    Fixture.until(() -> old.status("e").taskState() == TaskState.SUSPENDED);
+    old.close();
+    Durable changed = fixture.start(program("new"));
+    changed.resolve("e", "old", "");
+    Fixture.until(() -> changed.status("e").taskState() == TaskState.HALTED);
+    assertThat(changed.isMismatched("e")).isTrue();
+    changed.cancel("e");
+
+    Fixture.until(() -> !changed.isMismatched("e"));
+  }
+
+  @Test
   void an_execution_belongs_to_the_version_that_began_it() throws InterruptedException {
     Durable one = fixture.start(program("old").version("1").concurrency(0));
     Handle<String> handle = one.run("e", "p", "", LONG);

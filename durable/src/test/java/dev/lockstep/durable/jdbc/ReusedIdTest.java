@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -167,5 +169,26 @@ class ReusedIdTest {
     endAndDelete(other);
 
     assertThat(slow.<String>run("f", "p", "free", LONG).get(PATIENCE)).isEqualTo("free");
+  }
+
+  @Test
+  void the_end_of_an_old_execution_that_is_told_late_is_not_that_of_a_new_one() throws Exception {
+    Durable durable =
+        fixture.start(
+            fixture.running(
+                (context, input) ->
+                    input.equals("old") ? input : context.call("ask", LONG, String.class).await()));
+    assertThat(durable.<String>run("e", "p", "old", LONG).get(PATIENCE)).isEqualTo("old");
+    Row old = Objects.requireNonNull(durable.store().look("e").row());
+    Fixture.until(() -> !durable.runs("e"));
+    assertThat(durable.deleteEnded(Duration.ZERO)).isEqualTo(1);
+    Handle<String> handle = durable.run("e", "p", "new", LONG);
+    FutureTask<String> result = new FutureTask<>(() -> handle.get(PATIENCE));
+    Thread.ofPlatform().start(result);
+    Fixture.until(() -> durable.store().endings().awaited().contains("e"));
+    durable.store().tell(old, old.changedAt(), /* isNew= */ false, /* hasEnded= */ true);
+    durable.resolve("e", "ask", "new");
+
+    assertThat(result.get()).isEqualTo("new");
   }
 }
