@@ -47,6 +47,9 @@ public final class DurableBuilder {
   /** How long to wait before the next attempt to listen; tests do not wait so long. */
   Duration deafness = Duration.ofSeconds(5);
 
+  /** How long an attempt to listen may take; tests on a busy machine give it more. */
+  Duration hearing = Duration.ofSeconds(1);
+
   Json values = new Json(new ObjectMapper());
 
   private final DataSource database;

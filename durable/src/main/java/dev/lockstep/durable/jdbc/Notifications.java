@@ -249,7 +249,7 @@ final class Notifications {
       try {
         // Others may wait for this connection, so it is kept only if they get another one: whoever
         // sends takes one of those.
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + settings.hearing.toNanos();
         while (closing.count() == 0 && (isConnected || System.nanoTime() - end < 0)) {
           if (!isConnected) {
             send(HELLO);

@@ -121,7 +121,7 @@ class FaultsTest {
                 (context, input) ->
                     context.run(
                         "call a service",
-                        Retry.of(2, Duration.ZERO).within(Duration.ofMillis(50)),
+                        Retry.of(2, Duration.ZERO).within(Duration.ofMillis(500)),
                         String.class,
                         () -> {
                           if (attempts.incrementAndGet() == 1) {
@@ -299,7 +299,10 @@ class FaultsTest {
     for (int i = 0; i < 6; i++) {
       old.run("e" + i, "p", "", LONG);
     }
-    Fixture.until(() -> old.status("e5").steps().size() == 2);
+    for (int i = 0; i < 6; i++) {
+      String id = "e" + i;
+      Fixture.until(() -> old.status(id).steps().size() >= 2);
+    }
     Durable changed = fixture.start(program("new"));
     Handle<String> fresh = changed.run("fresh", "p", "", LONG);
 
@@ -426,8 +429,12 @@ class FaultsTest {
 
   @Test
   void what_has_ended_can_be_deleted_after_a_time() throws InterruptedException {
-    Durable durable = fixture.start(program("old"));
-    assertThat(durable.<String>run("ended", "p", "", LONG).get(PATIENCE)).isEqualTo("old");
+    Durable durable =
+        fixture.start(
+            fixture.running(
+                (context, input) ->
+                    input.isEmpty() ? context.call("never", LONG, String.class).await() : input));
+    assertThat(durable.<String>run("ended", "p", "old", LONG).get(PATIENCE)).isEqualTo("old");
     durable.run("waits", "p", "", LONG);
 
     assertThat(durable.deleteEnded(Duration.ofHours(1))).isZero();

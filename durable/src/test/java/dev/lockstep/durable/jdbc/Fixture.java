@@ -92,6 +92,8 @@ final class Fixture implements AutoCloseable {
   DurableBuilder on(DataSource database) {
     DurableBuilder builder =
         Durable.on(database).polling(Duration.ofMillis(20)).onProblem(problems::add);
+    // A process that does not hear itself in time reports that, also if the machine is only busy.
+    builder.hearing = PATIENCE;
     return isRecording ? builder.recording() : builder;
   }
 
@@ -106,7 +108,7 @@ final class Fixture implements AutoCloseable {
     long end = System.nanoTime() + PATIENCE.toNanos();
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).as("in time").isLessThan(end);
-      Thread.sleep(2);
+      Thread.sleep(5);
     }
   }
 

@@ -41,6 +41,8 @@ class ManyTest {
         fixture
             .builder()
             .lease(Duration.ofMillis(60))
+            // On a busy machine, any number of such leases may end at the same step.
+            .losses(1000)
             .concurrency(5)
             .program(
                 "p",

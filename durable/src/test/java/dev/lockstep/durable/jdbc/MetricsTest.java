@@ -60,7 +60,7 @@ class MetricsTest {
                     (context, input) -> {
                       context.run("one", String.class, () -> "");
                       context.transact("two", String.class, connection -> "");
-                      context.sleep("nap", Duration.ofMillis(5));
+                      context.sleep("nap", input.isEmpty() ? Duration.ofMillis(5) : LONG);
                       return context.run(
                           "three",
                           String.class,
@@ -72,7 +72,7 @@ class MetricsTest {
     durable.run("e", "p", "", LONG);
     durable.run("e", "p", "", LONG);
     Fixture.until(() -> told.contains("p REJECTED"));
-    durable.run("f", "p", "", LONG);
+    durable.run("f", "p", "until it is canceled", LONG);
     durable.cancel("f");
     Fixture.until(() -> told.contains("p CANCELED"));
 

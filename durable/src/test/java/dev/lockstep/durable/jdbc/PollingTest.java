@@ -33,6 +33,8 @@ class PollingTest {
 
   private static final Duration SHORT = Duration.ofMillis(20);
 
+  private static final Duration HEARING = Duration.ofMillis(400);
+
   private final Database database;
   private final Fixture fixture;
   private final AtomicInteger statements = new AtomicInteger();
@@ -66,6 +68,16 @@ class PollingTest {
           permits.acquire();
           return telling(fixture.pool.getConnection(), "close", permits::release);
         });
+  }
+
+  /** Describes a process with so many connections, which soon gives up an attempt to listen. */
+  private DurableBuilder with(Semaphore connections) {
+    DurableBuilder builder =
+        fixture
+            .on(limited(connections))
+            .program("p", String.class, String.class, (context, input) -> input);
+    builder.hearing = HEARING;
+    return builder;
   }
 
   private Connection counting(Connection connection) {
@@ -138,11 +150,7 @@ class PollingTest {
 
   @Test
   void who_listens_leaves_a_single_connection_to_others() throws InterruptedException {
-    Durable durable =
-        fixture.start(
-            fixture
-                .on(limited(new Semaphore(1)))
-                .program("p", String.class, String.class, (context, input) -> input));
+    Durable durable = fixture.start(with(new Semaphore(1)));
 
     assertThat(durable.<String>run("e", "p", "done", LONG).get(PATIENCE)).isEqualTo("done");
     if (database == Database.POSTGRESQL) {
@@ -158,16 +166,13 @@ class PollingTest {
       return;
     }
     Semaphore connections = new Semaphore(1);
-    DurableBuilder builder =
-        fixture
-            .on(limited(connections))
-            .program("p", String.class, String.class, (context, input) -> input);
+    DurableBuilder builder = with(connections);
     builder.deafness = SHORT;
     Durable durable = fixture.start(builder);
     Durable unused = fixture.start(waiting().concurrency(0));
     Fixture.until(() -> !fixture.problems.isEmpty());
     // Several attempts more.
-    Thread.sleep(4000);
+    Thread.sleep(HEARING.multipliedBy(4));
     assertThat(durable.isListening()).isFalse();
     assertThat(durable.<String>run("e", "p", "done", LONG).get(PATIENCE)).isEqualTo("done");
     connections.release(5);

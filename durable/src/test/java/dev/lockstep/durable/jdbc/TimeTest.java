@@ -25,6 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("dev.lockstep.durable.jdbc.Database#present")
 class TimeTest {
 
+  /** By the clock in the test's hands, so that a busy machine ends no lease. */
+  private static final Duration LEASE = Duration.ofMillis(300);
+
   private final Fixture fixture;
   private final Fixture.HandClock clock;
 
@@ -142,7 +145,7 @@ class TimeTest {
     DurableBuilder builder =
         fixture
             .builder()
-            .lease(Duration.ofMillis(600))
+            .lease(LEASE)
             .program(
                 "p",
                 String.class,
@@ -155,15 +158,25 @@ class TimeTest {
                           goOn.await();
                           return "done";
                         }));
-    Durable first = fixture.start(builder);
-    Durable second = fixture.start(builder);
+    Durable first = fixture.start(clock.of(builder));
+    Durable second = fixture.start(clock.of(builder));
     Handle<String> handle = first.run("e", "p", "", LONG);
+    assertIsProlonged("e", 3);
     assertThatExceptionOfType(StillRunningException.class)
-        .isThrownBy(() -> handle.get(Duration.ofMillis(900)));
+        .isThrownBy(() -> handle.get(Duration.ofMillis(100)));
     assertThat(second.status("e").attempts()).isEqualTo(1);
     goOn.countDown();
 
     assertThat(handle.get(PATIENCE)).isEqualTo("done");
+  }
+
+  /** Lets most of a lease pass several times, and waits each time until it is prolonged. */
+  private void assertIsProlonged(String id, int times) throws InterruptedException {
+    for (int i = 0; i < times; i++) {
+      long before = leaseOf(id);
+      clock.move(LEASE.multipliedBy(2).dividedBy(3));
+      Fixture.until(() -> leaseOf(id) > before);
+    }
   }
 
   private long leaseOf(String id) {
@@ -185,27 +198,25 @@ class TimeTest {
     CountDownLatch goOn = new CountDownLatch(1);
     Durable durable =
         fixture.start(
-            fixture
-                .running(
-                    (context, input) ->
-                        context.run(
-                            "wait",
-                            String.class,
-                            () -> {
-                              goOn.await();
-                              return input;
-                            }))
-                .lease(Duration.ofMillis(600)));
+            clock.of(
+                fixture
+                    .running(
+                        (context, input) ->
+                            context.run(
+                                "wait",
+                                String.class,
+                                () -> {
+                                  goOn.await();
+                                  return input;
+                                }))
+                    .lease(LEASE)));
     Handle<String> locked = durable.run("locked", "p", "locked", LONG);
     Handle<String> free = durable.run("free", "p", "free", LONG);
     try (Connection other = fixture.pool.getConnection();
         Statement statement = other.createStatement()) {
       other.setAutoCommit(false);
       statement.execute("SELECT id FROM durable_execution WHERE id = 'locked' FOR UPDATE");
-      for (int i = 0; i < 2; i++) {
-        long before = leaseOf("free");
-        Fixture.until(() -> leaseOf("free") > before);
-      }
+      assertIsProlonged("free", 2);
       other.rollback();
       other.setAutoCommit(true);
     }
@@ -224,34 +235,36 @@ class TimeTest {
     CountDownLatch goOn = new CountDownLatch(1);
     Durable first =
         fixture.start(
-            fixture
-                .running(
-                    (context, input) ->
-                        context.run(
-                            "wait",
-                            String.class,
-                            () -> {
-                              goOn.await();
-                              return input;
-                            }))
-                .lease(Duration.ofMillis(600))
-                .polling(LONG)
-                .withoutListening()
-                .recording());
+            clock.of(
+                fixture
+                    .running(
+                        (context, input) ->
+                            context.run(
+                                "wait",
+                                String.class,
+                                () -> {
+                                  goOn.await();
+                                  return input;
+                                }))
+                    .lease(LEASE)
+                    .polling(LONG)
+                    .withoutListening()
+                    .recording()));
     first.run("lost", "p", "", LONG);
     Handle<String> kept = first.run("kept", "p", "kept", LONG);
     Durable second =
         fixture.start(
-            fixture.running(
-                (context, input) ->
-                    context.transact(
-                        "wait",
-                        String.class,
-                        connection -> {
-                          locked.countDown();
-                          goOn.await();
-                          return "";
-                        })));
+            clock.of(
+                fixture.running(
+                    (context, input) ->
+                        context.transact(
+                            "wait",
+                            String.class,
+                            connection -> {
+                              locked.countDown();
+                              goOn.await();
+                              return "";
+                            }))));
     Fixture.until(
         () -> {
           try {
@@ -266,10 +279,7 @@ class TimeTest {
           }
           return locked.getCount() == 0;
         });
-    for (int i = 0; i < 4; i++) {
-      long before = leaseOf("kept");
-      Fixture.until(() -> leaseOf("kept") > before);
-    }
+    assertIsProlonged("kept", 4);
     goOn.countDown();
 
     assertThat(kept.get(PATIENCE)).isEqualTo("kept");

@@ -283,6 +283,8 @@ class TransactTest {
   @Test
   void a_step_that_takes_longer_than_the_lease_keeps_it() throws InterruptedException {
     Duration lease = Duration.ofMillis(600);
+    // Only the step takes time by this clock, so that a busy machine ends no lease.
+    Fixture.HandClock clock = fixture.new HandClock();
     DurableProgram<String, String> program =
         (context, input) -> {
           context.transact(
@@ -290,6 +292,7 @@ class TransactTest {
               String.class,
               connection -> {
                 Thread.sleep(lease.plusMillis(50));
+                clock.move(lease.plusMillis(50));
                 return "";
               });
           return context.run(
@@ -301,9 +304,9 @@ class TransactTest {
                 return "" + attempts.incrementAndGet();
               });
         };
-    Durable first = fixture.start(fixture.running(program).lease(lease));
+    Durable first = fixture.start(clock.of(fixture.running(program).lease(lease)));
     Handle<String> handle = first.run("e", "p", "", LONG);
-    Durable unused = fixture.start(fixture.running(program).lease(lease));
+    Durable unused = fixture.start(clock.of(fixture.running(program).lease(lease)));
 
     assertThat(handle.get(PATIENCE)).isEqualTo("1");
     assertThat(handle.status().attempts()).isEqualTo(1);
