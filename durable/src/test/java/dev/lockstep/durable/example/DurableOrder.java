@@ -101,7 +101,7 @@ public final class DurableOrder {
   private static DurableBuilder builder(String url, Services services) {
     return Durable.on(JdbcConnectionPool.create(url, "", ""))
         .lease(Duration.ofSeconds(1))
-        .polling(Duration.ofMillis(20))
+        .polling(Duration.ofMillis(200))
         .recording()
         .program(
             "order", Order.class, Receipt.class, (context, order) -> buy(context, order, services));
@@ -123,8 +123,12 @@ public final class DurableOrder {
 
   // The process that starts and kills the others.
 
-  /** Runs an order to its end, whatever is killed, and returns its receipt. */
-  static Receipt run(long seed, Path folder)
+  /**
+   * Runs an order to its end, whatever is killed, and returns its receipt.
+   *
+   * @param java the command for workers, up to the name of the main class
+   */
+  static Receipt run(long seed, Path folder, List<String> java)
       throws IOException, SQLException, InterruptedException {
     Files.createDirectories(folder);
     Path effects = folder.resolve("effects.txt");
@@ -138,10 +142,12 @@ public final class DurableOrder {
     try (Durable durable =
         builder(url, new Services(effects, new Semaphore(0))).concurrency(0).start()) {
       Handle<Receipt> handle = durable.run(ID, "order", ORDER, WEEK);
+      List<String> worker = new ArrayList<>(java);
+      worker.addAll(List.of(DurableOrder.class.getName(), "worker", url, effects.toString()));
       int kills = 0;
       boolean isLast = false;
       while (!isLast) {
-        isLast = !employ(url, effects, durable, kills < MOST_KILLS ? random : null);
+        isLast = !employ(worker, durable, kills < MOST_KILLS ? random : null);
         kills += isLast ? 0 : 1;
       }
       Receipt receipt = handle.get(Duration.ofSeconds(30));
@@ -174,29 +180,19 @@ public final class DurableOrder {
    * @return whether it was killed
    */
   private static boolean employ(
-      String url, Path effects, Durable durable, @Nullable SplittableRandom random)
+      List<String> command, Durable durable, @Nullable SplittableRandom random)
       throws IOException, InterruptedException {
     Process worker =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                DurableOrder.class.getName(),
-                "worker",
-                url,
-                effects.toString())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     try (BufferedReader said = worker.inputReader(StandardCharsets.UTF_8);
         BufferedWriter tell = worker.outputWriter(StandardCharsets.UTF_8)) {
-      while (!durable.status(ID).hasEnded()) {
-        deliver(durable);
+      for (Status status = durable.status(ID); !status.hasEnded(); status = durable.status(ID)) {
+        deliver(durable, status);
         if (!said.ready()) {
           if (!worker.isAlive()) {
             throw new IllegalStateException("the worker ended by itself: " + worker.exitValue());
           }
-          Thread.sleep(5);
+          Thread.sleep(50);
           continue;
         }
         String point = said.readLine();
@@ -217,9 +213,8 @@ public final class DurableOrder {
   }
 
   /** Somebody else's part: brings what was shipped. */
-  private static void deliver(Durable durable) {
-    boolean isShipped =
-        durable.status(ID).steps().stream().anyMatch(step -> step.name().equals("deliver"));
+  private static void deliver(Durable durable, Status status) {
+    boolean isShipped = status.steps().stream().anyMatch(step -> step.name().equals("deliver"));
     if (isShipped) {
       durable.resolve(ID, "deliver", "the neighbour");
     }
@@ -245,9 +240,17 @@ public final class DurableOrder {
       seeds.addAll(List.of(random.nextLong(1_000_000), random.nextLong(1_000_000)));
     }
     Path folder = Files.createTempDirectory("durable-order");
+    List<String> java =
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            // A worker lives for a second, so it pays to compile little.
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-cp",
+            System.getProperty("java.class.path"));
     List<Receipt> receipts = new ArrayList<>();
     for (long seed : seeds) {
-      receipts.add(run(seed, folder.resolve("seed-" + seed)));
+      receipts.add(run(seed, folder.resolve("seed-" + seed), java));
     }
     boolean isSame = receipts.stream().distinct().count() == 1;
     System.out.println(isSame ? "the same receipt each time" : "DIFFERENT receipts");

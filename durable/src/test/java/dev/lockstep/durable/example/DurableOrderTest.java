@@ -2,6 +2,7 @@ package dev.lockstep.durable.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.durable.jdbc.QuickJvm;
 import dev.lockstep.durable.jdbc.SpecRuns;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,8 +18,8 @@ class DurableOrderTest {
   @Test
   void killed_or_not_the_receipt_is_the_same_and_each_effect_is_there_once(@TempDir Path folder)
       throws IOException, SQLException, InterruptedException {
-    DurableOrder.Receipt one = DurableOrder.run(7, folder.resolve("7"));
-    DurableOrder.Receipt other = DurableOrder.run(8, folder.resolve("8"));
+    DurableOrder.Receipt one = DurableOrder.run(7, folder.resolve("7"), QuickJvm.command());
+    DurableOrder.Receipt other = DurableOrder.run(8, folder.resolve("8"), QuickJvm.command());
 
     assertThat(one).isEqualTo(other);
     for (String seed : List.of("7", "8")) {

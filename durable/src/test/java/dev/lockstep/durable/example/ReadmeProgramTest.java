@@ -17,10 +17,12 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program in the README does what the README says, as it is printed there. */
+@Isolated("it reads what is printed")
 class ReadmeProgramTest {
 
   /** What the README leaves to its reader. */

@@ -101,7 +101,8 @@ class CrashTest {
     Process worker = CrashWorker.start(url, effects, LEASE);
     try (BufferedReader output = worker.inputReader(StandardCharsets.UTF_8)) {
       int lines = 0;
-      while (lines <= steps && !handle.status().hasEnded()) {
+      // The kill has to come in time, but the database need not be asked so often.
+      for (int i = 1; lines <= steps && (i % 100 != 0 || !handle.status().hasEnded()); i++) {
         if (output.ready()) {
           output.readLine();
           lines++;

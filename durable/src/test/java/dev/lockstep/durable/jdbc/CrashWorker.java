@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ final class CrashWorker {
   /** Describes a process that has the program of the test. */
   static DurableBuilder builder(DataSource database, Path effects) {
     return Durable.on(database)
-        .polling(Duration.ofMillis(10))
+        .polling(Duration.ofMillis(100))
         .losses(1000)
         .program("sum", Integer.class, Integer.class, (context, input) -> sum(context, input))
         .program(
@@ -55,24 +56,33 @@ final class CrashWorker {
 
   private static int sum(Context context, int input) {
     int one = context.run("one", Integer.class, () -> input + 1);
-    int two = context.run("two", Integer.class, () -> input + 2);
+    int two =
+        context.run(
+            "two",
+            Integer.class,
+            () -> {
+              // So that most kills find something under way.
+              Thread.sleep(input % 100);
+              return input + 2;
+            });
+    context.transact(
+        "book",
+        Integer.class,
+        connection -> {
+          try (Statement statement = connection.createStatement()) {
+            return statement.executeUpdate("INSERT INTO booked VALUES (" + input + ")");
+          }
+        });
     context.sleep("nap", Duration.ofMillis(20));
     return one + two + context.run("three", Integer.class, () -> input + 3);
   }
 
   /** Starts a process that runs executions until it is killed. */
-  static Process start(String url, Path effects, Duration lease) throws IOException {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            CrashWorker.class.getName(),
-            url,
-            effects.toString(),
-            lease.toString())
-        .redirectError(ProcessBuilder.Redirect.DISCARD)
-        .start();
+  static Process start(String url, Path effects, Duration lease)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(QuickJvm.command());
+    command.addAll(List.of(CrashWorker.class.getName(), url, effects.toString(), lease.toString()));
+    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
   }
 
   /** Returns connections to H2 or PostgreSQL. */

@@ -138,7 +138,11 @@ final class Postgres {
   }
 
   private void start() throws IOException, InterruptedException {
-    String options = "-p " + port + " -c listen_addresses=127.0.0.1 -c unix_socket_directories=";
+    // With many cores, all test classes run at the same time.
+    String options =
+        "-p "
+            + port
+            + " -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c max_connections=400";
     run(
         programs,
         "pg_ctl",

@@ -4,28 +4,36 @@ import static dev.lockstep.durable.jdbc.Fixture.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.durable.PromiseState;
+import dev.lockstep.durable.TaskState;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.h2.tools.Server;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Many executions, while their processes are killed with SIGKILL, the server is cut off and started
  * again, and somebody holds locks: on PostgreSQL, or on H2 where there is none.
  */
+@Isolated("it crashes the server of all tests")
 class TortureTest {
 
   private static final int PROCESSES = 2;
@@ -56,20 +64,34 @@ class TortureTest {
     List<Process> processes = new ArrayList<>();
     try (Durable durable = starter(pool).recording().start();
         Durable plain = starter(pool).start()) {
-      for (int i = 0; i < executions; i++) {
-        (i % 2 == 0 ? durable : plain).run("t" + i, "sum", i, LONG);
+      try (Connection connection = pool.getConnection();
+          Statement statement = connection.createStatement()) {
+        statement.execute("CREATE TABLE booked (input INTEGER)");
       }
       for (int i = 0; i < PROCESSES; i++) {
         processes.add(worker(url));
       }
+      int interrupted = 0;
       for (int kill = 0; kill < kills; kill++) {
         int victim = kill % PROCESSES;
-        while (!hasBegun(processes.get(victim))) {
+        String name = nameOf(processes.get(victim));
+        while (name == null) {
           processes.set(victim, worker(url));
+          name = nameOf(processes.get(victim));
         }
-        TimeUnit.MILLISECONDS.sleep(random.nextInt(300));
-        holdALock(pool, random.nextInt(executions));
+        // Each kill has executions of its own, or the late ones would find nothing to interrupt.
+        int from = kill * executions / kills;
+        int to = (kill + 1) * executions / kills;
+        for (int i = from; i < to; i++) {
+          int input = i;
+          again(() -> (input % 2 == 0 ? durable : plain).run("t" + input, "sum", input, LONG));
+          if (i == (from + to) / 2) {
+            holdALock(pool, random.nextInt(from, i + 1));
+          }
+        }
+        TimeUnit.MILLISECONDS.sleep(random.nextInt(100));
         processes.get(victim).destroyForcibly().waitFor();
+        interrupted += heldBy(durable, name) > 0 ? 1 : 0;
         if (h2 == null && kill % (kills / restarts) == 0) {
           Postgres.server().orElseThrow().crash();
         }
@@ -78,6 +100,12 @@ class TortureTest {
       for (int i = 0; i < executions; i++) {
         assertEnded(durable, i, seed);
       }
+      assertThat(booked(url))
+          .as("seed %d: each step in a transaction is done once", seed)
+          .isEqualTo(IntStream.range(0, executions).boxed().toList());
+      System.out.printf(
+          "TortureTest: seed %d, %d executions, %d kills, of which %d interrupted executions%n",
+          seed, executions, kills, interrupted);
       Path log = directory.resolve("torture.ndjson");
       durable.writeLog("t" + 2 * random.nextInt(executions / 2), log);
       SpecRuns.assertIsRun(log);
@@ -93,29 +121,49 @@ class TortureTest {
     return CrashWorker.builder(pool, directory).onProblem(problem -> {}).concurrency(0);
   }
 
-  /** Waits until a process says that it runs executions; it ends if the database is away. */
-  private static boolean hasBegun(Process process) throws IOException {
+  /** Waits until a process says its name; null if it has ended, since the database was away. */
+  private static @Nullable String nameOf(Process process) throws IOException {
     try (BufferedReader said = process.inputReader(StandardCharsets.UTF_8)) {
-      return said.readLine() != null;
+      return said.readLine();
     }
   }
 
-  private static void assertEnded(Durable durable, int i, long seed) throws InterruptedException {
-    Handle<Integer> handle = durable.handle("t" + i);
-    assertThat(result(handle)).as("seed %d, execution %d", seed, i).isEqualTo(3 * i + 6);
-    assertThat(handle.status().steps())
+  private static void assertEnded(Durable durable, int i, long seed) throws Exception {
+    Handle<Integer> handle = again(() -> durable.handle("t" + i));
+    assertThat(again(() -> handle.get(Duration.ofMinutes(10))))
         .as("seed %d, execution %d", seed, i)
-        .hasSize(5)
+        .isEqualTo(3 * i + 6);
+    assertThat(again(handle::status).steps())
+        .as("seed %d, execution %d", seed, i)
+        .hasSize(6)
         .allMatch(step -> step.state() == PromiseState.RESOLVED);
   }
 
-  /** Asks again while the database is away. */
-  private static Integer result(Handle<Integer> handle) throws InterruptedException {
+  private static long heldBy(Durable durable, String worker) throws Exception {
+    return again(() -> durable.find(Search.all().taskState(TaskState.ACQUIRED))).stream()
+        .filter(execution -> worker.equals(execution.worker()))
+        .count();
+  }
+
+  private static List<Integer> booked(String url) throws SQLException {
+    List<Integer> inputs = new ArrayList<>();
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT input FROM booked ORDER BY input")) {
+      while (rows.next()) {
+        inputs.add(rows.getInt(1));
+      }
+    }
+    return inputs;
+  }
+
+  /** Asks again while the pool has connections from before the server was cut off. */
+  private static <T> T again(Callable<T> question) throws Exception {
     for (int i = 0; ; i++) {
       try {
-        return handle.get(Duration.ofMinutes(10));
+        return question.call();
       } catch (DatabaseException e) {
-        if (i == 5) {
+        if (i == 20) {
           throw e;
         }
       }
@@ -151,7 +199,7 @@ class TortureTest {
     return url;
   }
 
-  private Process worker(String url) throws IOException {
+  private Process worker(String url) throws IOException, InterruptedException {
     return CrashWorker.start(url, directory.resolve("effects"), LEASE);
   }
 }

@@ -1,0 +1,109 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.Fixture.LONG;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import org.h2.tools.Server;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The command for processes that tests kill. There are dozens of them, and each spends most of its
+ * short life loading classes. So one process runs a program first, and leaves an archive of its
+ * classes to the others, which halves their time. A JVM that cannot use the archive runs without.
+ */
+public final class QuickJvm {
+
+  private static final Path FOLDER = Path.of("target", "quick-jvm").toAbsolutePath();
+
+  private static @Nullable List<String> command;
+
+  private QuickJvm() {}
+
+  /** Returns the command up to the name of the main class. */
+  public static synchronized List<String> command() throws IOException, InterruptedException {
+    if (command == null) {
+      Files.createDirectories(FOLDER);
+      Path archive = FOLDER.resolve("classes.jsa");
+      String jars = jars();
+      rehearse(java(jars, "-XX:ArchiveClassesAtExit=" + archive));
+      command = java(jars, "-XX:SharedArchiveFile=" + archive);
+    }
+    return command;
+  }
+
+  private static List<String> java(String jars, String archive) {
+    return List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:TieredStopAtLevel=1",
+        "-XX:CompileThresholdScaling=10",
+        "-XX:+UseSerialGC",
+        // Tests read what these processes print.
+        "-Xlog:disable",
+        archive,
+        "-cp",
+        jars);
+  }
+
+  /** Returns the class path with a jar for each folder: only classes of jars are archived. */
+  private static String jars() {
+    List<String> jars = new ArrayList<>();
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      if (new File(entry).isDirectory()) {
+        String jar = FOLDER.resolve(jars.size() + ".jar").toString();
+        ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
+        assertThat(tool.run(System.out, System.err, "cf0M", jar, "-C", entry, ".")).isZero();
+        jars.add(jar);
+      } else if (!entry.isEmpty()) {
+        jars.add(entry);
+      }
+    }
+    return String.join(File.pathSeparator, jars);
+  }
+
+  private static void rehearse(List<String> java) throws IOException, InterruptedException {
+    List<String> all = new ArrayList<>(java);
+    all.add(QuickJvm.class.getName());
+    Server h2;
+    try {
+      h2 = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
+    } catch (SQLException e) {
+      throw new IOException(e);
+    }
+    try (Fixture last = new Fixture(Database.present().getLast())) {
+      all.add(FOLDER.resolve("effects").toString());
+      all.add("jdbc:h2:tcp://localhost:" + h2.getPort() + "/mem:rehearsal");
+      all.add(last.url);
+      Process process =
+          new ProcessBuilder(all)
+              .redirectErrorStream(true)
+              .redirectOutput(FOLDER.resolve("rehearsal.txt").toFile())
+              .start();
+      try {
+        // If it fails, the others are only slower.
+        int unused = process.waitFor();
+      } finally {
+        process.destroyForcibly();
+      }
+    } finally {
+      h2.stop();
+    }
+  }
+
+  /** Runs a program on each database; the arguments are a file for its effects, and the URLs. */
+  public static void main(String[] arguments) throws InterruptedException {
+    for (String url : List.of(arguments).subList(1, arguments.length)) {
+      try (Durable durable =
+          CrashWorker.builder(CrashWorker.pool(url), Path.of(arguments[0])).recording().start()) {
+        durable.run("e", "count", 0, LONG).get(Fixture.PATIENCE);
+      }
+    }
+  }
+}
