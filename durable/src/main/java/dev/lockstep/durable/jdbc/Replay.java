@@ -350,6 +350,10 @@ final class Replay implements Context {
   }
 
   private Message fulfill() {
+    // The core takes the last step for the result, whatever step that is.
+    if (!run.steps().getLast().name().equals(StepName.RETURN.text())) {
+      throw new IllegalStateException("the journal does not end with the result of the program");
+    }
     return new Message.Fulfill(
         w, e, version, Program.resultState(run.steps()), Program.resultValue(run.steps()));
   }
