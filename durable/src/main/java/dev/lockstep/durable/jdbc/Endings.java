@@ -14,24 +14,22 @@ final class Endings {
   private final ConcurrentMap<String, List<Waiting>> waiting = new ConcurrentHashMap<>();
 
   /** Somebody who waits for the execution that was started at a time. */
-  private record Waiting(long startedAt, CompletableFuture<Promise> end) {}
+  record Waiting(long startedAt, CompletableFuture<Promise> end) {}
 
-  /** Returns what will be there if the execution that was started at a time ends here. */
-  CompletableFuture<Promise> await(String id, long startedAt) {
-    CompletableFuture<Promise> end = new CompletableFuture<>();
+  /** Begins to wait for the execution that was started at a time, in case it ends here. */
+  Waiting await(String id, long startedAt) {
+    Waiting one = new Waiting(startedAt, new CompletableFuture<>());
     waiting.merge(
-        id,
-        List.of(new Waiting(startedAt, end)),
-        (old, more) -> Stream.concat(old.stream(), more.stream()).toList());
-    return end;
+        id, List.of(one), (old, more) -> Stream.concat(old.stream(), more.stream()).toList());
+    return one;
   }
 
   /** Somebody does not wait any more. */
-  void leave(String id, CompletableFuture<Promise> end) {
+  void leave(String id, Waiting who) {
     waiting.computeIfPresent(
         id,
         (key, old) -> {
-          List<Waiting> rest = old.stream().filter(one -> !one.end().equals(end)).toList();
+          List<Waiting> rest = old.stream().filter(one -> !one.equals(who)).toList();
           return rest.isEmpty() ? null : rest;
         });
   }

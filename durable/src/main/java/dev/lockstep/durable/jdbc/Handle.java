@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 /**
  * An execution that somebody has started. Safe for use by several threads.
@@ -69,11 +70,11 @@ public final class Handle<R> {
    */
   public R get(Duration atMost) throws InterruptedException {
     Endings endings = durable.store().endings();
-    CompletableFuture<Promise> end = endings.await(id, startedAt);
+    Endings.Waiting waiting = endings.await(id, startedAt);
     try {
-      return result(await(end, atMost));
+      return result(await(waiting.end(), atMost));
     } finally {
-      endings.leave(id, end);
+      endings.leave(id, waiting);
     }
   }
 
@@ -142,14 +143,25 @@ public final class Handle<R> {
   }
 
   private static StillRunningException stillRunning(Status status, Duration atMost) {
-    String why =
-        status.problem() != null
-            ? status.problem()
-            : status.taskState() == TaskState.SUSPENDED
-                ? "it waits for one of its steps"
-                : "it is " + status.taskState().name().toLowerCase(Locale.ROOT);
     return new StillRunningException(
         "execution \"%s\" has not ended after %s: %s; ask again later"
-            .formatted(status.id(), atMost, why));
+            .formatted(status.id(), atMost, why(status)));
+  }
+
+  private static String why(Status status) {
+    String problem = status.problem();
+    if (problem != null) {
+      return status.taskState() == TaskState.HALTED ? "it is halted: " + problem : problem;
+    }
+    if (status.taskState() != TaskState.SUSPENDED) {
+      return "it is " + status.taskState().name().toLowerCase(Locale.ROOT);
+    }
+    // Whoever has answered under another name sees the right one here.
+    return "it waits for one of its steps: "
+        + Json.shortened(
+            status.steps().stream()
+                .filter(step -> step.state() == PromiseState.PENDING)
+                .map(step -> step.kind() + " \"" + step.name() + "\"")
+                .collect(Collectors.joining(", ")));
   }
 }

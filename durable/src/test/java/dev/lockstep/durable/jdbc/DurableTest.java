@@ -249,7 +249,7 @@ class DurableTest {
     assertThatExceptionOfType(StillRunningException.class)
         .isThrownBy(() -> handle.get(Duration.ofMillis(1)))
         .withMessageContaining("execution \"e\" has not ended after PT0.001S")
-        .withMessageContaining("ask again later");
+        .withMessageContaining("it waits for one of its steps: call \"one\"; ask again later");
     durable.resolve("e", "one", "");
 
     assertThat(handle.get(PATIENCE)).isEqualTo("done");

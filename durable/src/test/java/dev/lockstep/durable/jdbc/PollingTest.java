@@ -125,7 +125,7 @@ class PollingTest {
     Durable client = fixture.start(waiting().polling(polling).concurrency(0));
     Durable worker = fixture.start(waiting().polling(polling));
     Fixture.until(() -> client.isListening() == listens && worker.isListening() == listens);
-    CompletableFuture<Promise> end = client.store().endings().await("e", 0);
+    CompletableFuture<Promise> end = client.store().endings().await("e", 0).end();
     Handle<String> handle = client.run("e", "p", "", LONG);
     Fixture.until(() -> handle.status().taskState() == TaskState.SUSPENDED);
     client.resolve("e", "ask", "answer");

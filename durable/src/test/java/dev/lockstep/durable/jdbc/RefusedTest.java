@@ -81,6 +81,9 @@ class RefusedTest {
 
     // What is halted for another program, a process with the old one would go on with by itself.
     assertThat(changed.status("e").problem()).isEqualTo("somebody looks at it");
+    assertThatExceptionOfType(StillRunningException.class)
+        .isThrownBy(() -> changed.handle("e").get(Duration.ZERO))
+        .withMessageContaining("it is halted: somebody looks at it");
   }
 
   @Test
