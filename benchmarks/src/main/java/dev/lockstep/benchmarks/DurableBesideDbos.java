@@ -16,12 +16,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -73,6 +76,8 @@ public final class DurableBesideDbos {
     String url = arguments[0];
     int seconds = Integer.parseInt(arguments[1]);
     int rounds = Integer.parseInt(arguments[2]);
+    System.out.println(server(url) + "\n");
+    Map<Integer, Double> busiest = new TreeMap<>();
     System.out.println("| processes | programs at a time | lockstep | DBOS | ratio |");
     System.out.println("|---|---|---|---|---|");
     List<String> all = List.of(arguments).subList(3, arguments.length);
@@ -96,8 +101,35 @@ public final class DurableBesideDbos {
               median(ours),
               median(theirs),
               median(ours).aSecond() / median(theirs).aSecond());
+          busiest.put(processes, median(ours).aSecond());
         }
       }
+    }
+    Double alone = busiest.remove(1);
+    if (alone != null) {
+      busiest.forEach(
+          (processes, rate) ->
+              System.out.printf(
+                  "%nlockstep, 16 programs at a time: %d processes are %.2f times as fast as one%n",
+                  processes, rate / alone));
+    }
+  }
+
+  /** Says what the figures depend on: a server that does not wait for its disk flatters both. */
+  private static String server(String url) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT current_setting('server_version'), current_setting('fsync'),"
+                    + " current_setting('synchronous_commit')")) {
+      row.next();
+      return "PostgreSQL %s, fsync %s, synchronous_commit %s; %d cores here"
+          .formatted(
+              row.getString(1),
+              row.getString(2),
+              row.getString(3),
+              Runtime.getRuntime().availableProcessors());
     }
   }
 
