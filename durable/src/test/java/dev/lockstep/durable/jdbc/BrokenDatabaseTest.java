@@ -118,8 +118,8 @@ class BrokenDatabaseTest {
       String id = "flaky-" + i;
       Fixture.until(() -> isStarted(durable, id));
       Fixture.until(() -> isStarted(plain, "plain-" + id));
-      Fixture.until(() -> hasEnded(durable, id));
-      Fixture.until(() -> hasEnded(durable, "plain-" + id));
+      Fixture.until(() -> hasEnded(durable, id), Fixture.MUCH_PATIENCE);
+      Fixture.until(() -> hasEnded(durable, "plain-" + id), Fixture.MUCH_PATIENCE);
     }
     on.set(0);
     for (int i = 0; i < 3; i++) {

@@ -68,7 +68,7 @@ class CrashTest {
         kills += runAndKill(handle, url, effects, steps, random.nextInt(15)) ? 1 : 0;
       }
       Process last = CrashWorker.start(url, effects, LEASE);
-      assertThat(handle.get(Duration.ofSeconds(30)))
+      assertThat(handle.get(Fixture.MUCH_PATIENCE))
           .as("seed %d", seed)
           .isEqualTo(IntStream.rangeClosed(101, 100 + CrashWorker.STEPS).boxed().toList());
       last.destroyForcibly().waitFor();

@@ -62,7 +62,7 @@ final class CrashWorker {
             Integer.class,
             () -> {
               // So that most kills find something under way.
-              Thread.sleep(input % 100);
+              Thread.sleep(100 + input * 37L % 200);
               return input + 2;
             });
     context.transact(
@@ -97,6 +97,8 @@ final class CrashWorker {
     try (Durable durable =
         builder(pool(arguments[0]), Path.of(arguments[1]))
             .lease(Duration.parse(arguments[2]))
+            // So that one process does not take all the work.
+            .concurrency(4)
             .start()) {
       System.out.println(durable.name());
       while (System.in.read() >= 0) {

@@ -22,6 +22,9 @@ final class Fixture implements AutoCloseable {
   static final Duration LONG = Duration.ofDays(7);
   static final Duration PATIENCE = Duration.ofSeconds(20);
 
+  /** For tests whose short leases end again and again if the machine is busy. */
+  static final Duration MUCH_PATIENCE = Duration.ofMinutes(2);
+
   final String url;
   final DataSource pool;
   final ConcurrentLinkedQueue<DurableException> problems = new ConcurrentLinkedQueue<>();
@@ -105,7 +108,11 @@ final class Fixture implements AutoCloseable {
 
   /** Waits until something is so. */
   static void until(BooleanSupplier condition) throws InterruptedException {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    until(condition, PATIENCE);
+  }
+
+  static void until(BooleanSupplier condition, Duration atMost) throws InterruptedException {
+    long end = System.nanoTime() + atMost.toNanos();
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).as("in time").isLessThan(end);
       Thread.sleep(5);

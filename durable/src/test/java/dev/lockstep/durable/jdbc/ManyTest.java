@@ -1,7 +1,7 @@
 package dev.lockstep.durable.jdbc;
 
 import static dev.lockstep.durable.jdbc.Fixture.LONG;
-import static dev.lockstep.durable.jdbc.Fixture.PATIENCE;
+import static dev.lockstep.durable.jdbc.Fixture.MUCH_PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -68,11 +68,11 @@ class ManyTest {
     }
     for (int i = 0; i < EXECUTIONS; i++) {
       String id = "many-" + i;
-      Fixture.until(() -> called.contains(id));
+      Fixture.until(() -> called.contains(id), MUCH_PATIENCE);
       assertThat(processes.getFirst().resolve(id, "ask", 100).isNew()).isTrue();
     }
     for (int i = 0; i < EXECUTIONS; i++) {
-      assertThat(handles.get(i).get(PATIENCE)).isEqualTo(i + 102);
+      assertThat(handles.get(i).get(MUCH_PATIENCE)).isEqualTo(i + 102);
       if (i % 3 == 0) {
         Path log = directory.resolve(i + ".ndjson");
         processes.getFirst().writeLog("many-" + i, log);

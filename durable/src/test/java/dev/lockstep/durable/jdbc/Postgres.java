@@ -70,7 +70,7 @@ final class Postgres {
         .formatted(port, schema);
   }
 
-  /** Stops the server as a power failure does, and starts it again. */
+  /** Stops the server at once, so that it has to recover when it is started again. */
   void crash() throws IOException, InterruptedException {
     run(programs, "pg_ctl", "-D", DATA.toString(), "-m", "immediate", "-w", "stop");
     start();
@@ -138,11 +138,14 @@ final class Postgres {
   }
 
   private void start() throws IOException, InterruptedException {
-    // With many cores, all test classes run at the same time.
+    // With many cores, all test classes run at the same time. Only the server crashes, and never
+    // the
+    // machine, so what it has written is there without fsync.
     String options =
         "-p "
             + port
-            + " -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c max_connections=400";
+            + " -c listen_addresses=127.0.0.1 -c unix_socket_directories="
+            + " -c max_connections=400 -c fsync=off";
     run(
         programs,
         "pg_ctl",

@@ -89,6 +89,9 @@ class TortureTest {
             holdALock(pool, random.nextInt(from, i + 1));
           }
         }
+        while (heldBy(durable, name) == 0 && isAnyOpen(durable)) {
+          TimeUnit.MILLISECONDS.sleep(20);
+        }
         TimeUnit.MILLISECONDS.sleep(random.nextInt(100));
         processes.get(victim).destroyForcibly().waitFor();
         interrupted += heldBy(durable, name) > 0 ? 1 : 0;
@@ -145,6 +148,10 @@ class TortureTest {
         .count();
   }
 
+  private static boolean isAnyOpen(Durable durable) throws Exception {
+    return !again(() -> durable.find(Search.all().state(PromiseState.PENDING).limit(1))).isEmpty();
+  }
+
   private static List<Integer> booked(String url) throws SQLException {
     List<Integer> inputs = new ArrayList<>();
     try (Connection connection = DriverManager.getConnection(url);
@@ -195,6 +202,8 @@ class TortureTest {
         Statement statement = connection.createStatement()) {
       statement.execute("DROP SCHEMA IF EXISTS torture CASCADE");
       statement.execute("CREATE SCHEMA torture");
+      // Or the server would redo what all other tests have done.
+      statement.execute("CHECKPOINT");
     }
     return url;
   }
