@@ -12,6 +12,7 @@ import dev.lockstep.mutants.MutantSet;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.turns.ProtocolTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,10 +44,11 @@ class MutantsDrivenTest {
   }
 
   /** One participant is enough for all but the mutants that treat several differently. */
-  @Test
-  void the_code_of_two_phase_commit_holds_and_every_mutant_is_found() throws Exception {
-    List<String> missed = missed("two-phase-commit", TWO, ONE);
-    assertThat(missed("two-phase-commit", TWO, TWO_WITHOUT_FAULTS, missed::contains)).isEmpty();
+  @ProtocolTest(of = "two-phase-commit")
+  void the_code_of_two_phase_commit_holds_and_every_mutant_is_found(String protocol)
+      throws Exception {
+    List<String> missed = missed(protocol, TWO, ONE);
+    assertThat(missed(protocol, TWO, TWO_WITHOUT_FAULTS, missed::contains)).isEmpty();
   }
 
   @Test

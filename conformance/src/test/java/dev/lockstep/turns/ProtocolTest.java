@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
  * longer with every protocol; docs/what-is-checked-when.md has the rules.
  */
 @Documented
-@ParameterizedTest(allowZeroInvocations = true)
+@ParameterizedTest(name = "{0}", allowZeroInvocations = true)
 @ArgumentsSource(ProtocolsInTurn.class)
 @ExtendWith(ProtocolsInTurn.class)
 @Retention(RUNTIME)

@@ -30,7 +30,9 @@ final class ProtocolsInTurn implements ArgumentsProvider, InvocationInterceptor 
             : Stream.of(about.of()).map(catalog::protocol);
     List<String> protocols =
         named.map(Protocol::name).filter(name -> has(name, about.value())).toList();
-    return Turn.get().of(test, protocols).stream().map(Arguments::of);
+    Turn turn = Turn.get();
+    return turn.of(test, protocols).stream()
+        .map(name -> Arguments.of(name, turn.sample(test, name)));
   }
 
   private static boolean has(String protocol, Having having) {

@@ -42,6 +42,10 @@ final class Sources {
   private static final Pattern COMMENTS =
       Pattern.compile("(?m)^[ \\t]*(?:\\\\\\*.*|\\(\\*(?:(?!\\*\\)).)*\\*\\)[ \\t]*)$");
 
+  /** In Java, the lines that are nothing but a comment, and Javadoc. */
+  private static final Pattern JAVA_COMMENTS =
+      Pattern.compile("(?m)^ *(?://.*|/\\*\\*(?>(?s:.*?)\\*/))\n");
+
   /** What joins code and spec of a protocol is below this package, which is the comparison. */
   private static final String FACES = "dev.lockstep.conformance.";
 
@@ -125,6 +129,9 @@ final class Sources {
       String text = Files.readString(file);
       if (file.toString().endsWith(".tla")) {
         return COMMENTS.matcher(text).replaceAll("");
+      }
+      if (file.toString().endsWith(".java")) {
+        return JAVA_COMMENTS.matcher(text).replaceAll("");
       }
       return file.endsWith("models.json") ? WORDS.matcher(text).replaceAll("") : text;
     } catch (IOException e) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -118,6 +119,13 @@ public final class Turn {
     return protocols.stream()
         .filter(protocol -> chosen.contains(protocol) || changed.contains(protocol))
         .toList();
+  }
+
+  /** Returns how much of a protocol a test has to look at. */
+  Sample sample(Method test, String protocol) {
+    return all || onlyOne || !isRecorded(test, protocol)
+        ? Sample.ALL
+        : new Sample(OptionalInt.of(Integer.parseInt(which) / catalog.size()));
   }
 
   /** Is told that a protocol passed a test. */

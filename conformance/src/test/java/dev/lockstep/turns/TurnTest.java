@@ -3,6 +3,8 @@ package dev.lockstep.turns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Model;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +61,49 @@ class TurnTest {
     PROTOCOLS.forEach(protocol -> turn("0", true).passed(other, protocol));
 
     assertThat(tested(other, 0)).hasSize(1).isNotEqualTo(tested(test, 0));
+  }
+
+  @Test
+  void a_protocol_that_is_only_in_turn_has_other_models_checked_each_time() {
+    List<Model> models =
+        Catalog.load().protocol("raft").models().stream().filter(Sizes::isSmall).toList();
+    assertThat(turn("0", false).sample(test, "raft").of(models)).isEqualTo(models);
+    keep(PROTOCOLS);
+
+    List<List<Model>> samples =
+        IntStream.range(0, models.size())
+            .mapToObj(round -> turn(String.valueOf(round * PROTOCOLS.size()), false))
+            .map(turn -> turn.sample(test, "raft").of(models))
+            .toList();
+
+    assertThat(samples.stream().flatMap(List::stream)).containsAll(models);
+    assertThat(samples.stream().filter(few -> few.size() > 1))
+        .isNotEmpty()
+        .allMatch(
+            few ->
+                few.stream().mapToLong(model -> model.total().orElseThrow()).sum()
+                    <= Sample.MOST_STATES);
+    assertThat(turn("all", false).sample(test, "raft").of(models)).isEqualTo(models);
+    assertThat(turn("raft", false).sample(test, "raft").of(models)).isEqualTo(models);
+  }
+
+  @Test
+  void a_comment_changes_no_digest_and_code_does() throws Exception {
+    String plain = digestOfTest("class TurnTest {\n  int x;\n}\n");
+
+    assertThat(digestOfTest("/**\n * Why.\n */\nclass TurnTest {\n  // Why.\n  int x;\n}\n"))
+        .isEqualTo(plain);
+    assertThat(digestOfTest("/** A. */\nclass TurnTest {\n  /** B. */\n  int y;\n}\n"))
+        .isNotEqualTo(plain);
+    assertThat(digestOfTest("class TurnTest {\n  /** A. */ int y;\n  /** B. */\n  int x;\n}\n"))
+        .isNotEqualTo(plain);
+  }
+
+  private String digestOfTest(String source) throws Exception {
+    Path tests =
+        Files.createDirectories(folder.resolve("conformance/src/test/java/dev/lockstep/turns"));
+    Files.writeString(tests.resolve("TurnTest.java"), source);
+    return new Sources(folder).digest("saga", TurnTest.class);
   }
 
   private List<String> tested(Method method, int number) {

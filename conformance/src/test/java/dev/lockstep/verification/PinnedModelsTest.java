@@ -11,6 +11,7 @@ import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.turns.ProtocolTest;
 import dev.lockstep.turns.ProtocolTest.Having;
+import dev.lockstep.turns.Sample;
 import dev.lockstep.turns.Sizes;
 import java.util.List;
 import java.util.function.Predicate;
@@ -23,21 +24,22 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class PinnedModelsTest {
 
   @ProtocolTest(Having.SPEC)
-  void every_model_is_as_pinned(String protocol) throws Exception {
-    assertThat(areAsPinned(protocol, Sizes::isSmall)).isPositive();
+  void every_model_is_as_pinned(String protocol, Sample sample) throws Exception {
+    assertThat(areAsPinned(protocol, Sizes::isSmall, sample)).isPositive();
   }
 
   @ProtocolTest(Having.SPEC)
   @Tag("long")
-  void every_large_model_is_as_pinned(String protocol) throws Exception {
-    areAsPinned(protocol, model -> !Sizes.isSmall(model));
+  void every_large_model_is_as_pinned(String protocol, Sample sample) throws Exception {
+    areAsPinned(protocol, model -> !Sizes.isSmall(model), sample);
   }
 
   /** Returns how many there are. */
-  private static int areAsPinned(String name, Predicate<Model> which) throws Exception {
+  private static int areAsPinned(String name, Predicate<Model> which, Sample sample)
+      throws Exception {
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol(name);
-    List<Model> models = protocol.models().stream().filter(which).toList();
+    List<Model> models = sample.of(protocol.models().stream().filter(which).toList());
     try (SpecFiles files = catalog.extract(protocol)) {
       for (Model model : models) {
         PinnedCheck check = PinnedCheck.run(files, model, Options.deterministic());

@@ -186,7 +186,7 @@ public class PreVote implements Extension<PreVote.Touch> {
   /**
    * Another one would vote for this server.
    *
-   * @see "RaftPreVote.tla, RcvPreVoteGrantedGranted"
+   * @see "RaftPreVote.tla, RcvPreVoteGranted"
    */
   protected Step<State, Message> rcvPreVoteGranted(
       Raft raft, State state, Touch mine, PreVoteGranted m) {
