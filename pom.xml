@@ -127,7 +127,7 @@
     <examples.phase>package</examples.phase>
 
     <!-- What a build tests of each protocol, and how much of it: docs/what-is-checked-when.md. -->
-    <maven.build.timestamp.format>mmss</maven.build.timestamp.format>
+    <maven.build.timestamp.format>DDDHHmmss</maven.build.timestamp.format>
     <lockstep.turn>${maven.build.timestamp}</lockstep.turn>
     <lockstep.events>1000</lockstep.events>
     <lockstep.runs>1</lockstep.runs>
@@ -591,6 +591,8 @@
         <configuration>
           <release>${java.release}</release>
           <fork>true</fork>
+          <!-- Whatever the command line says: sources that compile are recorded as having passed. -->
+          <failOnError>true</failOnError>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
@@ -603,6 +605,13 @@
             <!-- The optimizing compiler costs each of these short runs more than it saves. -->
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <!-- Most methods of the compiler run too seldom to be worth compiling. -->
+            <arg>-J-XX:Tier3InvocationThreshold=1000</arg>
+            <arg>-J-XX:Tier3MinInvocationThreshold=500</arg>
+            <arg>-J-XX:Tier3CompileThreshold=5000</arg>
+            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+            <arg>-J-XX:+UseTransparentHugePages</arg>
+            <arg>-J-Xlog:pagesize=off</arg>
             <!-- By itself, javac begins with a heap of 8 MB, and collects garbage all the time. -->
             <arg>-J-Xms512m</arg>
             <arg>-J-XX:MetaspaceSize=256m</arg>
@@ -707,7 +716,8 @@
             <configuration>
               <target>
                 <ant antfile="${maven.multiModuleProjectDirectory}/lint/build.xml" target="before-compiling" useNativeBasedir="true">
-                  <property name="lint.tools" value="${errorprone.version} ${nullaway.version}"/>
+                  <property name="packaging" value="${project.packaging}"/>
+                  <property name="lint.tools" value="${java.release} ${errorprone.version} ${nullaway.version}"/>
                   <property name="classpath.main" refid="maven.compile.classpath"/>
                   <property name="classpath.test" refid="maven.test.classpath"/>
                   <property name="classes.main" value="${project.build.outputDirectory}"/>
@@ -724,7 +734,9 @@
             </goals>
             <configuration>
               <target>
-                <ant antfile="${maven.multiModuleProjectDirectory}/lint/build.xml" target="after-compiling" useNativeBasedir="true"/>
+                <ant antfile="${maven.multiModuleProjectDirectory}/lint/build.xml" target="after-compiling" useNativeBasedir="true">
+                  <property name="packaging" value="${project.packaging}"/>
+                </ant>
               </target>
             </configuration>
           </execution>
@@ -787,7 +799,9 @@ Run `mvn -q -N verify -Dformat`.</fail>
               <goal>read-project-properties</goal>
             </goals>
             <configuration>
-              <files>${project.build.directory}/lint/compiler.properties</files>
+              <files>
+                <file>${project.build.directory}/lint/compiler.properties</file>
+              </files>
             </configuration>
           </execution>
           <execution>
@@ -798,7 +812,9 @@ Run `mvn -q -N verify -Dformat`.</fail>
               <goal>read-project-properties</goal>
             </goals>
             <configuration>
-              <files>${project.build.directory}/lint/formatter.properties</files>
+              <files>
+                <file>${project.build.directory}/lint/formatter.properties</file>
+              </files>
             </configuration>
           </execution>
         </executions>

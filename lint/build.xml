@@ -9,32 +9,46 @@
 <project name="lint" basedir=".." xmlns:if="ant:if" xmlns:unless="ant:unless">
 
   <property name="work" location="${project.build.directory}/lint"/>
+
+  <!-- The folder of the parent can have any name, also that of a module. -->
+  <condition property="module" value="no-module">
+    <equals arg1="${packaging}" arg2="pom"/>
+  </condition>
   <basename property="module" file="${project.build.directory}/.."/>
 
-  <!-- Sets SUBJECT.digest, and sets SUBJECT.due if the subject has to be looked at. -->
+  <!-- Sets SUBJECT.digest, and SUBJECT.due if the subject has to be looked at; SUBJECT.drawn if it is in turn. -->
   <macrodef name="decide">
     <attribute name="subject"/>
     <attribute name="sources" description="patterns of files, from the root of the project"/>
     <attribute name="tools" description="what else the result depends on, in any words"/>
     <sequential>
-      <echo file="${work}/@{subject}.tools" message="@{tools}" encoding="UTF-8"/>
+      <sort id="@{subject}.files">
+        <fileset dir="${basedir}" includes="@{sources}"/>
+      </sort>
+      <pathconvert property="@{subject}.names" refid="@{subject}.files" pathsep=" " dirsep="/">
+        <map from="${basedir}" to=""/>
+      </pathconvert>
+      <echo file="${work}/@{subject}.tools" message="@{tools} ${@{subject}.names}" encoding="UTF-8"/>
       <concat destfile="${work}/@{subject}.all" binary="true">
         <file file="${work}/@{subject}.tools"/>
-        <sort>
-          <fileset dir="${basedir}" includes="@{sources}"/>
-        </sort>
+        <resources refid="@{subject}.files"/>
       </concat>
       <checksum file="${work}/@{subject}.all" algorithm="SHA-256" property="@{subject}.digest"/>
-      <delete file="${work}/@{subject}.all"/>
+      <delete file="${work}/@{subject}.all" quiet="true"/>
       <echo file="${work}/@{subject}.digest" message="${@{subject}.digest}&#10;"/>
 
       <!-- The JDK is in no digest, so each subject is also looked at in one of 32 builds. -->
       <echo file="${work}/@{subject}.lot" message="@{subject} ${lockstep.turn}"/>
       <checksum file="${work}/@{subject}.lot" algorithm="SHA-256" property="@{subject}.lot"/>
-      <condition property="@{subject}.due">
+      <condition property="@{subject}.drawn">
         <or>
           <equals arg1="${lockstep.turn}" arg2="all"/>
           <matches string="${@{subject}.lot}" pattern="^0[0-7]"/>
+        </or>
+      </condition>
+      <condition property="@{subject}.due">
+        <or>
+          <isset property="@{subject}.drawn"/>
           <not>
             <filesmatch file1="${work}/@{subject}.digest" file2="${basedir}/lint/passed/@{subject}.txt"/>
           </not>
@@ -78,12 +92,15 @@
 
       <!-- Maven compiles nothing if the classes are up to date, even if they were made without Error Prone. -->
       <condition property="@{set}.unseen">
-        <and>
-          <isset property="${module}-@{set}.due"/>
-          <not>
-            <filesmatch file1="${work}/${module}-@{set}.digest" file2="${work}/@{set}.seen"/>
-          </not>
-        </and>
+        <or>
+          <isset property="${module}-@{set}.drawn"/>
+          <and>
+            <isset property="${module}-@{set}.due"/>
+            <not>
+              <filesmatch file1="${work}/${module}-@{set}.digest" file2="${work}/@{set}.seen"/>
+            </not>
+          </and>
+        </or>
       </condition>
       <delete file="${work}/@{set}.seeing"/>
       <sequential if:set="@{set}.unseen">
@@ -108,20 +125,23 @@
   </target>
 
   <target name="after-compiling">
-    <after set="main"/>
+    <after set="main" unless:true="${maven.main.skip}"/>
     <after set="test" unless:true="${maven.test.skip}"/>
   </target>
 
   <!-- Writes into formatter.properties whether the formatter has anything to do. -->
   <target name="before-formatting">
     <decide subject="format" sources="*/src/*/java/**/*.java" tools="${lint.tools}"/>
+    <property name="format.due" value="true" if:set="format"/>
     <propertyfile file="${work}/formatter.properties">
       <entry key="format.java.skip" value="false" if:set="format.due"/>
       <entry key="format.java.skip" value="true" unless:set="format.due"/>
     </propertyfile>
   </target>
 
-  <target name="after-formatting">
-    <keep subject="format"/>
+  <!-- With -Dformat, the digest is that of the sources before they were formatted. -->
+  <target name="after-formatting" unless="format">
+    <available file="${project.build.directory}/java-format.txt" property="format.checked"/>
+    <keep subject="format" if:set="format.checked"/>
   </target>
 </project>

@@ -35,6 +35,8 @@ final class Sources {
 
   private static final Pattern PACKAGE = Pattern.compile("\\bdev\\.lockstep(?:\\.[a-z]\\w*)+");
 
+  private static final Pattern IMPORT = Pattern.compile("(?m)^import ([\\w.]+);");
+
   /** In a {@code models.json}, the lines with names and words for people. */
   private static final Pattern WORDS = Pattern.compile("(?m)^  \"(?:about|aliases)\": .*\n");
 
@@ -63,10 +65,32 @@ final class Sources {
 
   /** Returns a digest of a protocol and of the test that looks at it. */
   String digest(String protocol, Class<?> test) {
-    Path source = Path.of("conformance/src/test/java", test.getName().replace('.', '/') + ".java");
     return ofProtocols.computeIfAbsent(protocol, name -> digest(files(name)))
         + "-"
-        + digest(List.of(root.resolve(source)));
+        + digest(files(test));
+  }
+
+  /** Returns a test, and the helpers that stand beside it or beside a helper that it imports. */
+  List<Path> files(Class<?> test) {
+    Path source = testSource(test.getName());
+    Stream<Path> imported =
+        IMPORT
+            .matcher(read(source))
+            .results()
+            .map(found -> testSource(found.group(1)))
+            .filter(Files::exists);
+    Stream<Path> helpers =
+        Stream.concat(Stream.of(source), imported)
+            .map(file -> file.resolveSibling(""))
+            .filter(folder -> !folder.endsWith("turns"))
+            .distinct()
+            .flatMap(folder -> list(folder, ".*(?<!Test)\\.java").stream());
+    return Stream.concat(Stream.of(source), helpers).toList();
+  }
+
+  private Path testSource(String className) {
+    return root.resolve(
+        Path.of("conformance/src/test/java", className.replace('.', '/') + ".java"));
   }
 
   /** Returns the files that a protocol is made of. */

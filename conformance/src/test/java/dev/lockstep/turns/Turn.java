@@ -30,11 +30,15 @@ public final class Turn {
 
   private static final String ALL = "all";
 
+  /** Follows a digest if the test had the sizes of the long profile, which include the others. */
+  private static final String LONG = "-long";
+
   private final Records records;
   private final Sources sources;
   private final boolean all;
   private final boolean onlyOne;
   private final boolean keeps;
+  private final boolean isLong;
   private final List<String> catalog;
   private final String which;
   private final SortedSet<String> inTurn;
@@ -45,11 +49,19 @@ public final class Turn {
    * @param protocols all protocols
    * @param which {@code all}, the number of the turn, or the name of a protocol
    * @param keeps whether what passes is recorded
+   * @param isLong whether tests have the sizes of the long profile
    */
-  Turn(List<String> protocols, String which, boolean keeps, Records records, Sources sources) {
+  Turn(
+      List<String> protocols,
+      String which,
+      boolean keeps,
+      boolean isLong,
+      Records records,
+      Sources sources) {
     this.records = records;
     this.sources = sources;
     this.keeps = keeps;
+    this.isLong = isLong;
     this.all = which.equals(ALL);
     this.onlyOne = protocols.contains(which);
     this.catalog = List.copyOf(protocols);
@@ -92,6 +104,7 @@ public final class Turn {
             protocols,
             which,
             Boolean.getBoolean("lockstep.keep"),
+            Sizes.runs() > 1,
             new Records(Path.of("src/test/verified")),
             new Sources(Path.of("..")));
     System.out.println("To test the same protocols again: -Dlockstep.turn=" + which);
@@ -130,15 +143,17 @@ public final class Turn {
 
   /** Is told that a protocol passed a test. */
   void passed(Method test, String protocol) {
-    if (keeps) {
-      records.put(protocol, name(test), sources.digest(protocol, test.getDeclaringClass()));
+    if (keeps && !isRecorded(test, protocol)) {
+      String digest = sources.digest(protocol, test.getDeclaringClass());
+      records.put(protocol, name(test), isLong ? digest + LONG : digest);
     }
   }
 
   private boolean isRecorded(Method test, String protocol) {
+    String digest = sources.digest(protocol, test.getDeclaringClass());
     return records
         .get(protocol, name(test))
-        .filter(sources.digest(protocol, test.getDeclaringClass())::equals)
+        .filter(kept -> kept.equals(digest + LONG) || (!isLong && kept.equals(digest)))
         .isPresent();
   }
 

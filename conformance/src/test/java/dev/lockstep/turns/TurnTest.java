@@ -31,7 +31,7 @@ class TurnTest {
   }
 
   private Turn turn(String number, boolean keeps) {
-    return new Turn(PROTOCOLS, number, keeps, new Records(folder), SOURCES);
+    return new Turn(PROTOCOLS, number, keeps, /* isLong= */ false, new Records(folder), SOURCES);
   }
 
   private void keep(List<String> protocols) {
@@ -85,6 +85,34 @@ class TurnTest {
                     <= Sample.MOST_STATES);
     assertThat(turn("all", false).sample(test, "raft").of(models)).isEqualTo(models);
     assertThat(turn("raft", false).sample(test, "raft").of(models)).isEqualTo(models);
+  }
+
+  @Test
+  void a_long_run_counts_for_a_short_one_and_not_the_other_way_round() {
+    keep(PROTOCOLS);
+    Turn first = longTurn();
+    assertThat(first.of(test, PROTOCOLS)).isEqualTo(PROTOCOLS);
+
+    PROTOCOLS.forEach(protocol -> first.passed(test, protocol));
+    keep(PROTOCOLS);
+
+    assertThat(tested(test, 0)).hasSize(1);
+    assertThat(longTurn().of(test, PROTOCOLS)).hasSize(1);
+  }
+
+  private Turn longTurn() {
+    return new Turn(
+        PROTOCOLS, "0", /* keeps= */ true, /* isLong= */ true, new Records(folder), SOURCES);
+  }
+
+  @Test
+  void a_test_is_made_of_its_helpers_too() throws Exception {
+    Class<?> lease =
+        Class.forName("dev.lockstep.conformance.consensus.raftlease.LeaseSimulationTest");
+
+    assertThat(SOURCES.files(lease))
+        .extracting(file -> String.valueOf(file.getFileName()))
+        .containsExactly("LeaseSimulationTest.java", "ClientHistory.java", "SimulatedReads.java");
   }
 
   @Test

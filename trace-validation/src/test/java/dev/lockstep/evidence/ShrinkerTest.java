@@ -130,11 +130,9 @@ class ShrinkerTest {
   @ParameterizedTest
   @EnumSource
   void what_is_left_of_a_corrupted_walk_is_minimal(Walk.Detail detail) throws Exception {
-    // With this detail, the second walk takes longer than all other tests of this class.
-    int walks = detail == Walk.Detail.S && Integer.getInteger("lockstep.runs", 1) == 1 ? 1 : 2;
     for (Spec spec : List.of(TestSpec.workshop(), TestSpec.twoPhase())) {
       int shrunken = 0;
-      for (long seed = 1; seed <= walks; seed++) {
+      for (long seed = 1; seed <= 2; seed++) {
         List<TraceEvent> events = Walk.random(spec, seed, 14).events(detail);
         for (Fault fault : new Faults(spec, events, seed).draw(8)) {
           List<TraceEvent> run = new ArrayList<>(events.subList(0, fault.at()));
