@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -44,7 +46,8 @@ import java.util.stream.Stream;
  * <p><b>How often.</b> A rumour that is new goes first, and to about {@code 3 log2(n)} members in a
  * group of {@code n}. What room is left in a message is for older ones, in turn for each receiver.
  * So whoever has missed something hears it some day. Only of the dead nobody talks for ever: a
- * member tells a death some {@code 30 log2(n)} times, and again when it hears something older.
+ * member tells a death some {@code 30 log2(n)} times. When it hears something older, it does so
+ * again, and tells each of the living at least once.
  *
  * <p><b>Time.</b> While the clock stands still, or if it goes back, no suspicion runs out. If this
  * process itself stops for a while, the clock goes on. So read what has arrived meanwhile before
@@ -101,6 +104,12 @@ public final class Membership {
      * receivers, those that are told in a fixed order could get the same rumours each time.
      */
     private NodeId toldUpTo;
+
+    /**
+     * Who may have missed its death, and has not been told since. Otherwise, messages to busy
+     * receivers could use up all repetitions each time.
+     */
+    private final Set<NodeId> owedTo = new HashSet<>();
 
     private Known(NodeId member, Rumour rumour) {
       this.member = member;
@@ -211,6 +220,11 @@ public final class Membership {
       // Somebody has missed the death, and would go on to talk of the living.
       if (known.rumour.status() == Status.DEAD && known.rumour.isNewerThan(news.rumour())) {
         known.told = 0;
+        for (Known other : all.values()) {
+          if (other.rumour.status() != Status.DEAD) {
+            known.owedTo.add(other.member);
+          }
+        }
       }
       take(
           known,
@@ -282,7 +296,10 @@ public final class Membership {
     Stream<Known> inTurn =
         all.values().stream()
             .filter(
-                known -> known.rumour.status() != Status.DEAD || known.told < OBITUARIES * often)
+                known ->
+                    known.rumour.status() != Status.DEAD
+                        || known.told < OBITUARIES * often
+                        || known.owedTo.contains(member))
             .sorted(
                 Comparator.comparingInt((Known known) -> Math.min(known.told, often))
                     .thenComparingLong(known -> known.told < often ? known.turn : 0)
@@ -293,6 +310,7 @@ public final class Membership {
         listener.toldUpTo = known.member;
       }
       known.told = Math.min(known.told, OBITUARIES * often) + 1;
+      known.owedTo.remove(member);
       turns++;
       known.turn = turns;
     }
@@ -357,6 +375,7 @@ public final class Membership {
     known.rumour = rumour;
     known.sinceNanos = nanoTime.getAsLong();
     known.told = 0;
+    known.owedTo.clear();
   }
 
   /** Says what has happened, so that whoever is suspected or dies was here before. */

@@ -362,6 +362,18 @@ class MembershipTest {
   }
 
   @Test
+  void a_busy_receiver_does_not_use_up_a_death_that_another_one_has_missed() {
+    Membership group = member("self");
+    NodeId quiet = new NodeId("quiet");
+    group.hear(List.of(news("a", DEAD, 0), news("b", ALIVE, 0), news("quiet", ALIVE, 0)));
+    group.hear(List.of(news("a", ALIVE, 0)));
+    IntStream.range(0, 1_000).forEach(i -> group.tell(B, 6));
+
+    assertThat(group.tell(quiet, 6)).contains(news("a", DEAD, 0));
+    assertThat(group.tell(quiet, 6)).doesNotContain(news("a", DEAD, 0));
+  }
+
+  @Test
   void many_threads_can_use_one_membership() {
     Membership group = member("self");
 
