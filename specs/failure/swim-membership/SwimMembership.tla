@@ -337,12 +337,16 @@ OnlyUp == [][\A o \in Observer : view'[o] = view[o] \/ M!Newer(view'[o], view[o]
 NobodyAhead == \A o \in Observer : view[o].incarnation <= incarnation
 
 \* Whoever declares the subject dead has suspected it in this incarnation, or
-\* has heard it from somebody else.
+\* has heard it from somebody else.  And a rumour of a death begins with an
+\* observer that believes it.
 SuspectedFirst ==
-  [][\A o \in Observer :
-       view'[o] # view[o] /\ view'[o].status = "dead"
-         => \/ view[o] = [view'[o] EXCEPT !.status = "suspect"]
-            \/ BagIn(Gossip(view'[o]), msgs)]_vars
+  [][/\ \A o \in Observer :
+          view'[o] # view[o] /\ view'[o].status = "dead"
+            => \/ view[o] = [view'[o] EXCEPT !.status = "suspect"]
+               \/ BagIn(Gossip(view'[o]), msgs)
+     /\ \A m \in BagToSet(msgs') \ BagToSet(msgs) :
+          m.type = "Gossip" /\ m.rumour.status = "dead"
+            => \E o \in Observer : view'[o] = m.rumour]_vars
 
 \* Where answers come in time, no live subject is suspected in its present
 \* incarnation, not even by an observer whose pings do not reach it: others ping

@@ -159,6 +159,12 @@ SpreadNoSuspicion(o) ==
   /\ Tell(view[o])
   /\ UNCHANGED <<subjectVars, view, probe>>
 
+\* Tells others only whether the subject is alive, so a suspicion sounds like a death.
+SpreadSuspicionAsDeath(o) ==
+  /\ view[o] # First
+  /\ Tell(IF view[o].status = "suspect" THEN [view[o] EXCEPT !.status = "dead"] ELSE view[o])
+  /\ UNCHANGED <<subjectVars, view, probe>>
+
 \* Leaves it to the subject to say that it is alive.
 SpreadBadNews(o) ==
   /\ view[o].status # "alive"
