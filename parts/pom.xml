@@ -34,11 +34,6 @@
       <artifactId>lockstep-trace-validation</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -62,4 +57,24 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Apart, since the goal that copies the libraries of the example would download it, too. -->
+    <profile>
+      <id>test-libraries</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.h2database</groupId>
+          <artifactId>h2</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -56,6 +56,33 @@
           <plugin>
             <!-- Maven Central asks for documentation: there is no Java, but a page for each protocol. -->
             <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>pages</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/reports/apidocs</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${project.basedir}</directory>
+                      <includes>
+                        <include>**/*.md</include>
+                      </includes>
+                      <excludes>
+                        <exclude>target/**</exclude>
+                      </excludes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-jar-plugin</artifactId>
             <executions>
               <execution>
@@ -65,13 +92,7 @@
                 </goals>
                 <configuration>
                   <classifier>javadoc</classifier>
-                  <classesDirectory>${project.basedir}</classesDirectory>
-                  <includes>
-                    <include>**/*.md</include>
-                  </includes>
-                  <excludes>
-                    <exclude>target/**</exclude>
-                  </excludes>
+                  <classesDirectory>${project.build.directory}/reports/apidocs</classesDirectory>
                 </configuration>
               </execution>
             </executions>
