@@ -39,15 +39,22 @@ ComesBackForNow(i) == i <= MaxIncarnation
 -----------------------------------------------------------------------------
 (* Observers can crash, too: all but the one that probes may do nothing any more. *)
 
+Survivor == Prober
+
+\* Or all probe, each at its own pace, and all but one may stop, for example when
+\* they have told of a suspicion.
+SurvivorOfAll == {CHOOSE o \in Prober : TRUE}
+IsTimeIfOwnIsOver(o) == OfProbe(o) = {}
+
 FairnessOfOne ==
-  \A o \in Prober :
+  \A o \in Survivor :
     /\ WF_vars(Probe(o))
     /\ WF_vars(Travel(o))
     /\ WF_vars(AskOthers(o))
     /\ WF_vars(Suspect(o))
     /\ WF_vars(Expire(o))
 
-CompletenessOfOne == <>[](~ up) => <>[](\A o \in Prober : view[o].status = "dead")
+CompletenessOfOne == <>[](~ up) => <>[](\A o \in Survivor : view[o].status = "dead")
 
 -----------------------------------------------------------------------------
 (***************************************************************************)

@@ -94,6 +94,24 @@ ExpireIfSeconded(o) ==
   /\ Believe(o, [view[o] EXCEPT !.status = "dead"])
   /\ UNCHANGED <<subjectVars, msgs>>
 
+\* Starts no timer for a suspicion of which it has only heard, and probes no more:
+\* it waits for the verdict of the accuser.
+HearAndWait(o, m) ==
+  /\ BagIn(m, msgs)
+  /\ m.type = "Gossip"
+  /\ Newer(m.rumour, view[o])
+  /\ IF m.rumour.status = "suspect" /\ probe[o] = "none"
+     THEN /\ view' = [view EXCEPT ![o] = m.rumour]
+          /\ probe' = [probe EXCEPT ![o] = "waiting"]
+     ELSE Believe(o, m.rumour)
+  /\ UNCHANGED <<subjectVars, msgs>>
+
+ExpireUnlessWaiting(o) ==
+  /\ view[o].status = "suspect"
+  /\ probe[o] # "waiting"
+  /\ Believe(o, [view[o] EXCEPT !.status = "dead"])
+  /\ UNCHANGED <<subjectVars, msgs>>
+
 \* Forgets the dead.
 ExpireAndForget(o) ==
   /\ view[o].status # "alive"
