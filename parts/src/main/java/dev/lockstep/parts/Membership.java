@@ -43,11 +43,13 @@ import java.util.stream.Stream;
  * only if somebody sends to it, and begins a new incarnation then. Two halves of a group that were
  * cut apart, and have declared each other dead, find together again that way, and no other.
  *
- * <p><b>How often.</b> A rumour that is new goes first, and to about {@code 3 log2(n)} members in a
- * group of {@code n}. What room is left in a message is for older ones, in turn for each receiver.
- * So whoever has missed something hears it some day. Only of the dead nobody talks for ever: a
- * member tells a death some {@code 30 log2(n)} times. When it hears something older, it does so
- * again, and tells each of the living at least once.
+ * <p><b>How often.</b> A rumour that is new goes first in about {@code 3 log2(n)} messages in a
+ * group of {@code n}, even if all of them go to one member. What room is left in a message is for
+ * older ones, in turn for each receiver. So whoever has missed something hears it some day, but if
+ * one receiver gets most messages, another one may need {@code n / max} of them to hear a
+ * refutation: allow time for that. Only of the dead nobody talks for ever: a member tells a death
+ * some {@code 30 log2(n)} times. When it hears something older, it does so again, and tells each of
+ * the living at least once.
  *
  * <p><b>Time.</b> While the clock stands still, or if it goes back, no suspicion runs out. If this
  * process itself stops for a while, the clock goes on. So read what has arrived meanwhile before
