@@ -32,7 +32,8 @@ EXTENDS Naturals, Bags
 CONSTANTS
   Observer,                 \* the members other than the subject
   Synchronous,              \* whether all answers come in time
-  Cut,                      \* the observers whose pings never reach the subject
+  Cut,                      \* the observers whose pings never reach the subject, and
+                            \* to which its answers can be lost
   Leap                      \* how many incarnations a restart can go forward: 1 if
                             \* the subject counts, more if it looks at a clock
 
@@ -105,7 +106,9 @@ OfProbe(o) == {m \in BagToSet(msgs) : m.type # "Gossip" /\ m.asker = o}
 TimeIsUp(o) == Synchronous => OfProbe(o) = {}
 
 \* Whether there is somebody to receive m.
-GetsThrough(m) == m.type = "Ping" => up /\ m.from \notin Cut
+GetsThrough(m) ==
+  /\ m.type = "Ping" => up /\ m.from \notin Cut
+  /\ m.type = "Ack" => m.to \notin Cut
 
 \* Whether r leaves o's probe without a purpose: a probe is about one incarnation,
 \* and about a subject that may be alive.  A suspicion is no reason to end it.

@@ -231,6 +231,14 @@ AnswerForAnother(m) ==
   /\ Reply(m, {Ack(m.from, m.asker)})
   /\ UNCHANGED <<subjectVars, view, probe>>
 
+\* Sends its answer to the asker, and not back by way of the helper.
+AnswerToAsker(m) ==
+  /\ BagIn(m, msgs)
+  /\ m.type = "Ping"
+  /\ GetsThrough(m)
+  /\ Reply(m, {Ack(m.asker, m.asker)})
+  /\ UNCHANGED <<subjectVars, view, probe>>
+
 \* Refutes all that is said against it, even if it has done so before.
 RefuteAgain(m) ==
   /\ BagIn(m, msgs)
