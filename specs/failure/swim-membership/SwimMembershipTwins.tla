@@ -65,6 +65,14 @@ PassOnToAnother(o, m) ==
      IN  Reply(m, {Relay(o, IF another = {} THEN m.asker ELSE CHOOSE p \in another : TRUE)})
   /\ UNCHANGED <<subjectVars, view, probe>>
 
+\* While it probes, takes the answer for the asker for its own.
+PassOnUnlessProbing(o, m) ==
+  /\ BagIn(m, msgs)
+  /\ m.type = "Ack" /\ m.to = o /\ m.asker # o
+  /\ Reply(m, IF probe[o] = "none" THEN {Relay(o, m.asker)} ELSE {})
+  /\ EndProbe(o)
+  /\ UNCHANGED <<subjectVars, view>>
+
 \* Asks itself, too.
 OthersAndSelf(o) == Observer
 
