@@ -185,6 +185,13 @@ SpreadNoSuspicion(o) ==
   /\ Tell(view[o])
   /\ UNCHANGED <<subjectVars, view, probe>>
 
+\* Tells of a suspicion only in the first incarnation, as if later ones were repetitions.
+SpreadFirstSuspicion(o) ==
+  /\ view[o] # First
+  /\ view[o].status = "suspect" => view[o].incarnation = 0
+  /\ Tell(view[o])
+  /\ UNCHANGED <<subjectVars, view, probe>>
+
 \* Tells others only whether the subject is alive, so a suspicion sounds like a death.
 SpreadSuspicionAsDeath(o) ==
   /\ view[o] # First
