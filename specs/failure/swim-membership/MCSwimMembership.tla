@@ -36,6 +36,11 @@ CanErrForNow(o) == ~ Synchronous => view[o].incarnation < MaxIncarnation
 
 ComesBackForNow(i) == i <= MaxIncarnation
 
+\* Where answers come in time, a timeout waits for the messages of its probe.  One
+\* that its receiver never takes would put it off for ever, and NoFalseSuspicion
+\* would hold for that reason alone.
+NothingIgnored == \A o \in Observer : OfProbe(o) # {} => ENABLED Travel(o)
+
 -----------------------------------------------------------------------------
 (* Observers can crash, too: all but the one that probes may do nothing any more. *)
 

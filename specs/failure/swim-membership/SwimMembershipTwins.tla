@@ -57,6 +57,14 @@ HelpAtOnce(o, m) ==
   /\ Reply(m, {Relay(o, m.asker)})
   /\ UNCHANGED <<subjectVars, view, probe>>
 
+\* Does not ping for others a subject that it takes for dead.
+HelpUnlessDead(o, m) ==
+  /\ BagIn(m, msgs)
+  /\ m.type = "PingReq" /\ m.to = o
+  /\ view[o].status # "dead"
+  /\ Reply(m, {Ping(o, m.asker)})
+  /\ UNCHANGED <<subjectVars, view, probe>>
+
 \* Tells another observer, if there is one, and not the one who has asked.
 PassOnToAnother(o, m) ==
   /\ BagIn(m, msgs)
