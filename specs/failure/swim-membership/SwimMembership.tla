@@ -105,7 +105,7 @@ OfProbe(o) == {m \in BagToSet(msgs) : m.type # "Gossip" /\ m.asker = o}
 \* Whether a timeout of o's probe can run out.
 TimeIsUp(o) == Synchronous => OfProbe(o) = {}
 
-\* Whether there is somebody to receive m.
+\* Whether m is sure to find its receiver.
 GetsThrough(m) ==
   /\ m.type = "Ping" => up /\ m.from \notin Cut
   /\ m.type = "Ack" => m.to \notin Cut
