@@ -23,8 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -77,16 +75,14 @@ public final class DurableBesideDbos {
     int seconds = Integer.parseInt(arguments[1]);
     int rounds = Integer.parseInt(arguments[2]);
     System.out.println(server(url) + "\n");
-    Map<Integer, Double> busiest = new TreeMap<>();
     System.out.println("| processes | programs at a time | lockstep | DBOS | ratio |");
     System.out.println("|---|---|---|---|---|");
     List<String> all = List.of(arguments).subList(3, arguments.length);
     for (int processes : all.stream().mapToInt(Integer::parseInt).toArray()) {
       try (Workers lockstep = new Workers(ENGINES.get(0), url, processes);
           Workers dbos = new Workers(ENGINES.get(1), url, processes)) {
-        for (Workers workers : List.of(lockstep, dbos)) {
-          Rate unused = workers.rate(4 * processes, WARM_UP * processes * seconds);
-        }
+        lockstep.warmUp(seconds);
+        dbos.warmUp(seconds);
         for (int clients : List.of(1, 4, 16)) {
           List<Rate> ours = new ArrayList<>();
           List<Rate> theirs = new ArrayList<>();
@@ -101,22 +97,13 @@ public final class DurableBesideDbos {
               median(ours),
               median(theirs),
               median(ours).aSecond() / median(theirs).aSecond());
-          busiest.put(processes, median(ours).aSecond());
         }
       }
-    }
-    Double alone = busiest.remove(1);
-    if (alone != null) {
-      busiest.forEach(
-          (processes, rate) ->
-              System.out.printf(
-                  "%nlockstep, 16 programs at a time: %d processes are %.2f times as fast as one%n",
-                  processes, rate / alone));
     }
   }
 
   /** Says what the figures depend on: a server that does not wait for its disk flatters both. */
-  private static String server(String url) throws SQLException {
+  static String server(String url) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement();
         ResultSet row =
@@ -134,14 +121,14 @@ public final class DurableBesideDbos {
   }
 
   /** How many programs ended in a second, and the processor time of each in the processes. */
-  private record Rate(double aSecond, double millis) {
+  record Rate(double aSecond, double millis) {
     @Override
     public String toString() {
       return "%.0f/s (%.1f ms)".formatted(aSecond, millis);
     }
   }
 
-  private static Rate median(List<Rate> rates) {
+  static Rate median(List<Rate> rates) {
     List<Rate> sorted = rates.stream().sorted(Comparator.comparingDouble(Rate::aSecond)).toList();
     Rate low = sorted.get((rates.size() - 1) / 2);
     Rate high = sorted.get(rates.size() / 2);
@@ -149,12 +136,12 @@ public final class DurableBesideDbos {
   }
 
   /** The processes of one library, which all work at the same time when they are told to. */
-  private static final class Workers implements AutoCloseable {
+  static final class Workers implements AutoCloseable {
 
     private final List<Process> all = new ArrayList<>();
 
     Workers(String engine, String url, int processes) throws SQLException, IOException {
-      String own = emptyDatabase(url, engine);
+      String own = emptyDatabase(url, engine + processes);
       for (int i = 0; i < processes; i++) {
         Process process =
             new ProcessBuilder(
@@ -171,6 +158,11 @@ public final class DurableBesideDbos {
         // The first one has made the tables then.
         String unused = answer(process);
       }
+    }
+
+    /** Lets Java compile what rounds of so many seconds will run. */
+    void warmUp(int seconds) throws IOException {
+      Rate unused = rate(4 * all.size(), WARM_UP * all.size() * seconds);
     }
 
     /** Returns how many programs ended in a second, in all processes together. */
