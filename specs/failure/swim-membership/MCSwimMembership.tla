@@ -28,6 +28,9 @@ IsTimeIfFewAreUnderWay(o) ==
   /\ \A p \in Others(o) : probe[p] = "none"
   /\ FewAreUnderWay
 
+\* Only those probe that need help, and so they ask the same helper at the same time.
+IsTimeIfCut(o) == o \in Cut /\ up /\ OfProbe(o) = {}
+
 TimeIsUpUnlessLate(o) == ~ Late => OfProbe(o) = {}
 
 \* A live subject is not suspected in its last incarnation.  Where answers come
@@ -39,7 +42,7 @@ ComesBackForNow(i) == i <= MaxIncarnation
 \* Where answers come in time, a timeout waits for the messages of its probe.  One
 \* that its receiver never takes would put it off for ever, and NoFalseSuspicion
 \* would hold for that reason alone.
-NothingIgnored == \A o \in Observer : OfProbe(o) # {} => ENABLED Travel(o)
+NothingIgnored == \A o \in Observer : OfProbe(o) # {} => ENABLED <<Travel(o)>>_vars
 
 -----------------------------------------------------------------------------
 (* Observers can crash, too: all but the one that probes may do nothing any more. *)

@@ -65,6 +65,29 @@ HelpUnlessDead(o, m) ==
   /\ Reply(m, {Ping(o, m.asker)})
   /\ UNCHANGED <<subjectVars, view, probe>>
 
+\* The same, but it looks at the request again and again.
+HelpLaterIfDead(o, m) ==
+  /\ BagIn(m, msgs)
+  /\ m.type = "PingReq" /\ m.to = o
+  /\ IF view[o].status = "dead" THEN UNCHANGED msgs ELSE Reply(m, {Ping(o, m.asker)})
+  /\ UNCHANGED <<subjectVars, view, probe>>
+
+\* Serves no requests while it waits for an answer of its own.
+HelpUnlessBusy(o, m) ==
+  /\ BagIn(m, msgs)
+  /\ m.type = "PingReq" /\ m.to = o
+  /\ probe[o] = "none"
+  /\ Reply(m, {Ping(o, m.asker)})
+  /\ UNCHANGED <<subjectVars, view, probe>>
+
+\* Drops a request while it waits for an answer for somebody else.
+HelpOneAtATime(o, m) ==
+  LET busy == \E p \in Others(o) \ {m.asker} : BagIn(Ping(o, p), msgs) \/ BagIn(Ack(o, p), msgs)
+  IN  /\ BagIn(m, msgs)
+      /\ m.type = "PingReq" /\ m.to = o
+      /\ Reply(m, IF busy THEN {} ELSE {Ping(o, m.asker)})
+      /\ UNCHANGED <<subjectVars, view, probe>>
+
 \* Tells another observer, if there is one, and not the one who has asked.
 PassOnToAnother(o, m) ==
   /\ BagIn(m, msgs)

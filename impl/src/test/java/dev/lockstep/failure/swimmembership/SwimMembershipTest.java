@@ -17,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SwimMembershipTest {
 
@@ -130,9 +131,10 @@ class SwimMembershipTest {
     assertThat(asker.step(again, timer)).isEmpty();
   }
 
-  @Test
-  void a_subject_that_has_forgotten_its_incarnation_learns_of_it_from_what_others_say() {
-    Rumour others = new Rumour(Status.ALIVE, 100);
+  @ParameterizedTest
+  @EnumSource
+  void a_subject_that_has_forgotten_its_incarnation_learns_of_it_from_what_others_say(Status said) {
+    Rumour others = new Rumour(said, 100);
 
     Subject.State state =
         subject
