@@ -110,6 +110,11 @@
     -->
     <tests.left.out>external | browser | long</tests.left.out>
 
+    <!-- Compiler and programs run on the JDK that is found; the profile one-jdk changes that. -->
+    <jdk.of.maven>Never</jdk.of.maven>
+    <compiler.forks>true</compiler.forks>
+    <java.command>java</java.command>
+
     <!-- Modules whose tests take long, and hold up others or the end of the build, have more. -->
     <tests.jvms>1</tests.jvms>
 
@@ -557,8 +562,7 @@
             </goals>
             <configuration>
               <version>[21,)</version>
-              <!-- Also where Maven's own JDK is new enough: programs would run on the java that is on the path. -->
-              <useJdk>Never</useJdk>
+              <useJdk>${jdk.of.maven}</useJdk>
             </configuration>
           </execution>
         </executions>
@@ -590,7 +594,7 @@
         <version>3.16.0</version>
         <configuration>
           <release>${java.release}</release>
-          <fork>true</fork>
+          <fork>${compiler.forks}</fork>
           <!-- Whatever the command line says: sources that compile are recorded as having passed. -->
           <failOnError>true</failOnError>
           <parameters>true</parameters>
@@ -832,7 +836,7 @@ Run `mvn -q -N verify -Dformat`.</fail>
             </goals>
             <configuration>
               <skip>${format.java.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.command}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseParallelGC</argument>
@@ -894,6 +898,24 @@ Run `mvn -q -N verify -Dformat`.</fail>
   </build>
 
   <profiles>
+    <!--
+      If Maven's own JDK is new enough, the compiler runs in Maven's JVM. A compiler that is started for each module spends
+      most of its time before the JVM has compiled it.
+    -->
+    <profile>
+      <id>one-jdk</id>
+      <activation>
+        <jdk>[21,)</jdk>
+        <file>
+          <exists>${java.home}/bin/javac</exists>
+        </file>
+      </activation>
+      <properties>
+        <jdk.of.maven>IfMatch</jdk.of.maven>
+        <compiler.forks>false</compiler.forks>
+        <java.command>${java.home}/bin/java</java.command>
+      </properties>
+    </profile>
     <!--
       Whoever skips the tests wants the result: nothing is checked, tests are not compiled, and what only they need is not
       downloaded. Goals without a phase do not run.
