@@ -75,23 +75,23 @@ class ConformCommandTest {
 
   @Test
   void a_comparison_that_ended_early_goes_on_with_the_command_that_it_says() {
-    String file = folder.resolve("small.json").toString();
+    String file = folder.resolve("half.json").toString();
     CommandRun first =
         CommandRun.of(
             "conform",
             "two-phase-commit",
-            "--model=small",
-            "--budget-states=5000",
+            "--model=no-loss",
+            "--budget-states=2000",
             "--checkpoint",
             file);
     assertThat(first.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
-    String next = "lockstep conform two-phase-commit --model small --resume " + file;
+    String next = "lockstep conform two-phase-commit --model no-loss --resume " + file;
     assertThat(first.out()).contains("to go on: " + next + "\n");
     CommandRun resumed = CommandRun.of(next.substring("lockstep ".length()).split(" "));
     assertThat(resumed.err()).isEmpty();
     assertThat(resumed.exitCode()).isEqualTo(ExitCode.OK);
-    assertThat(resumed.out()).contains("12,960 states and 96,096 edges, the same");
-    assertThat(folder.resolve("small.json")).doesNotExist();
+    assertThat(resumed.out()).contains("5,224 states and 35,916 edges, the same");
+    assertThat(folder.resolve("half.json")).doesNotExist();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.conformance.Binding;
@@ -14,6 +15,7 @@ import dev.lockstep.mutants.KillMatrix.Row;
 import dev.lockstep.simulation.SimulationLayer;
 import dev.lockstep.simulation.TraceLayer;
 import dev.lockstep.turns.ProtocolTest;
+import dev.lockstep.turns.Sizes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,8 +83,7 @@ class KillMatrixTest {
     expected.put("abort-not-logged", "");
     MutantSet<?> set = MutantSet.of("two-phase-commit").orElseThrow();
 
-    KillMatrix matrix =
-        run(new Some<>(set, List.copyOf(expected.keySet())), DEEP, List.of(new InvariantsLayer()));
+    KillMatrix matrix = byInvariants(new Some<>(set, List.copyOf(expected.keySet())));
 
     assertThat(matrix.rows()).hasSameSizeAs(expected.keySet());
     assertThat(matrix.rows())
@@ -152,12 +153,13 @@ class KillMatrixTest {
     return new KillMatrix(List.of(layer), new Row("control", "none", List.of(alive)), rows);
   }
 
-  private static <M> KillMatrix run(MutantSet<M> set, Budget budget, List<KillLayer> layers)
-      throws Exception {
+  /** In the first model, and with the long profile in all. */
+  private static <M> KillMatrix byInvariants(MutantSet<M> set) throws Exception {
     Protocol protocol = Catalog.load().protocol(set.binding().protocol());
+    List<Model> models = protocol.compared().stream().limit(Sizes.runs()).toList();
     try (SpecFiles files = Catalog.load().extract(protocol)) {
       return KillMatrix.run(
-          set, files, protocol.compared(), layers, budget, new Effects(), mutant -> {});
+          set, files, models, List.of(new InvariantsLayer()), DEEP, new Effects(), mutant -> {});
     }
   }
 }

@@ -6,17 +6,14 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.conformance.Bindings;
+import dev.lockstep.turns.ProtocolTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every scenario beside a spec says what happens. With {@code -Dlockstep.golden=rewrite} it is made
@@ -27,38 +24,33 @@ class GoldenScenariosTest {
 
   private static final boolean REWRITE = "rewrite".equals(System.getProperty("lockstep.golden"));
 
-  static Stream<Arguments> scenarios() {
-    Catalog catalog = Catalog.load();
-    return catalog.protocols().stream()
-        .flatMap(
-            protocol ->
-                catalog.scenarios(protocol).keySet().stream()
-                    .map(name -> Arguments.of(protocol.name(), name)));
-  }
-
-  @ParameterizedTest
-  @MethodSource("scenarios")
-  void a_scenario_is_what_happens(String name, String scenario) throws Exception {
+  @ProtocolTest(reads = "scenarios")
+  void the_scenarios_are_what_happens(String name) throws Exception {
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol(name);
-    Path file = Path.of("../specs", protocol.chapter(), name, "scenarios", scenario + ".txt");
-    String text = Files.readString(file);
-
+    Path folder = Path.of("../specs", protocol.chapter(), name, "scenarios");
     try (SpecFiles files = catalog.extract(protocol)) {
-      Played played = Player.play(files, Scenario.parse(text));
-      if (REWRITE) {
-        Files.write(file, played.text().getBytes(StandardCharsets.UTF_8));
-        return;
+      for (String scenario : catalog.scenarios(protocol).keySet()) {
+        isWhatHappens(folder.resolve(scenario + ".txt"), files);
       }
-      assertThat(played.differences()).as("%s", file).isEmpty();
-      assertThat(played.text()).as("%s", file).isEqualTo(text);
-      if (isWrong(text)) {
-        assertThat(text)
-            .as("wrong code does what the spec forbids, or cannot do what it allows")
-            .containsAnyOf("FORBIDDEN", "impossible: nothing leads to it");
-      } else {
-        assertThat(text).as("right code does nothing forbidden").doesNotContain("FORBIDDEN");
-      }
+    }
+  }
+
+  private static void isWhatHappens(Path file, SpecFiles files) throws Exception {
+    String text = Files.readString(file);
+    Played played = Player.play(files, Scenario.parse(text));
+    if (REWRITE) {
+      Files.write(file, played.text().getBytes(StandardCharsets.UTF_8));
+      return;
+    }
+    assertThat(played.differences()).as("%s", file).isEmpty();
+    assertThat(played.text()).as("%s", file).isEqualTo(text);
+    if (isWrong(text)) {
+      assertThat(text)
+          .as("wrong code does what the spec forbids, or cannot do what it allows")
+          .containsAnyOf("FORBIDDEN", "impossible: nothing leads to it");
+    } else {
+      assertThat(text).as("right code does nothing forbidden").doesNotContain("FORBIDDEN");
     }
   }
 

@@ -19,9 +19,8 @@ import dev.lockstep.tlc.Verdict;
 import dev.lockstep.validation.Validation;
 import dev.lockstep.validation.Validator;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class LongRunTest {
 
@@ -78,9 +77,18 @@ class LongRunTest {
     assertThat(result.violation()).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {3, 5})
-  void a_cluster_that_is_dead_after_a_while_is_found(int size) {
+  @Test
+  void a_cluster_that_is_dead_after_a_while_is_found() {
+    isFoundDead(3);
+  }
+
+  @Test
+  @Tag("long")
+  void a_cluster_of_five_that_is_dead_after_a_while_is_found() {
+    isFoundDead(5);
+  }
+
+  private static void isFoundDead(int size) {
     Subject<Message> subject = new RaftSubject(new RaftBinding(), size);
     Limits<Message> fewTerms =
         (world, action) -> !action.name().equals("BecomeLeader") || isYoung(world);

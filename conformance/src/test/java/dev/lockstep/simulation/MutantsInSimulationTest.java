@@ -14,6 +14,7 @@ import dev.lockstep.conformance.commitment.twophasecommit.TwoPhaseCommitSubject;
 import dev.lockstep.mutants.Effects;
 import dev.lockstep.mutants.KillLayer;
 import dev.lockstep.mutants.KillMatrix;
+import dev.lockstep.turns.ProtocolTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -33,17 +34,18 @@ class MutantsInSimulationTest {
   private static final List<String> SILENT =
       List.of("no-answer", "late-vote-throws", "never-asks", "ignores-early-abort");
 
-  @Test
-  void simulated_runs_find_every_mutant_that_breaks_a_promise() throws Exception {
-    KillMatrix matrix = matrix(new SimulationLayer(SEED, 500, Long.MAX_VALUE));
+  @ProtocolTest(of = "two-phase-commit")
+  void simulated_runs_find_every_mutant_that_breaks_a_promise(String protocol) throws Exception {
+    KillMatrix matrix = matrix(protocol, new SimulationLayer(SEED, 500, Long.MAX_VALUE));
 
     assertThat(matrix.control().killed()).isFalse();
     assertThat(matrix.survivors()).extracting(KillMatrix.Row::id).isSubsetOf(HARMLESS);
   }
 
-  @Test
-  void validated_logs_find_every_mutant_that_does_what_the_spec_does_not() throws Exception {
-    KillMatrix matrix = matrix(TraceLayer.ofModels(SEED, 300, Long.MAX_VALUE));
+  @ProtocolTest(of = "two-phase-commit")
+  void validated_logs_find_every_mutant_that_does_what_the_spec_does_not(String protocol)
+      throws Exception {
+    KillMatrix matrix = matrix(protocol, TraceLayer.ofModels(SEED, 300, Long.MAX_VALUE));
 
     assertThat(matrix.control().killed()).isFalse();
     assertThat(matrix.survivors()).extracting(KillMatrix.Row::id).isSubsetOf(SILENT);
@@ -139,9 +141,9 @@ class MutantsInSimulationTest {
     throw new AssertionError("no run under seed " + SEED + " breaks anything");
   }
 
-  private static KillMatrix matrix(KillLayer layer) throws Exception {
+  private static KillMatrix matrix(String name, KillLayer layer) throws Exception {
     Catalog catalog = Catalog.load();
-    Protocol protocol = catalog.protocol("two-phase-commit");
+    Protocol protocol = catalog.protocol(name);
     try (SpecFiles files = catalog.extract(protocol)) {
       return KillMatrix.run(
           new TwoPhaseCommitMutants(),

@@ -29,6 +29,9 @@ public @interface ProtocolTest {
   /** The protocols that the test is about, if it is not about all. */
   String[] of() default {};
 
+  /** Folders beside a protocol's spec whose files the test reads, too. */
+  String[] reads() default {};
+
   /** What a protocol needs to have. */
   enum Having {
     /** A spec: all of them. */

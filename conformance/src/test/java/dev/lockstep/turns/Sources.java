@@ -63,11 +63,19 @@ final class Sources {
     this.root = root;
   }
 
-  /** Returns a digest of a protocol and of the test that looks at it. */
-  String digest(String protocol, Class<?> test) {
+  /**
+   * Returns a digest of a protocol and of the test that looks at it.
+   *
+   * @param folders beside the protocol's spec, whose files the test reads
+   */
+  String digest(String protocol, Class<?> test, String... folders) {
+    List<Path> ofTest = new ArrayList<>(files(test));
+    for (String folder : folders) {
+      ofTest.addAll(list(specs(Catalog.load().protocol(protocol)).resolve(folder), ".*"));
+    }
     return ofProtocols.computeIfAbsent(protocol, name -> digest(files(name)))
         + "-"
-        + digest(files(test));
+        + digest(ofTest);
   }
 
   /** Returns a test, and the helpers that stand beside it or beside a helper that it imports. */
@@ -106,7 +114,11 @@ final class Sources {
   }
 
   private List<Path> specs(Protocol protocol, String names) {
-    return list(root.resolve(Path.of("specs", protocol.chapter(), protocol.name())), names);
+    return list(specs(protocol), names);
+  }
+
+  private Path specs(Protocol protocol) {
+    return root.resolve(Path.of("specs", protocol.chapter(), protocol.name()));
   }
 
   /** Returns the files of a package, and of all that it names directly or by way of others. */

@@ -144,17 +144,23 @@ public final class Turn {
   /** Is told that a protocol passed a test. */
   void passed(Method test, String protocol) {
     if (keeps && !isRecorded(test, protocol)) {
-      String digest = sources.digest(protocol, test.getDeclaringClass());
+      String digest = digest(test, protocol);
       records.put(protocol, name(test), isLong ? digest + LONG : digest);
     }
   }
 
   private boolean isRecorded(Method test, String protocol) {
-    String digest = sources.digest(protocol, test.getDeclaringClass());
+    String digest = digest(test, protocol);
     return records
         .get(protocol, name(test))
         .filter(kept -> kept.equals(digest + LONG) || (!isLong && kept.equals(digest)))
         .isPresent();
+  }
+
+  private String digest(Method test, String protocol) {
+    ProtocolTest about = test.getAnnotation(ProtocolTest.class);
+    String[] folders = about == null ? new String[0] : about.reads();
+    return sources.digest(protocol, test.getDeclaringClass(), folders);
   }
 
   private static String name(Method test) {

@@ -127,6 +127,20 @@ class TurnTest {
         .isNotEqualTo(plain);
   }
 
+  @Test
+  void a_test_that_reads_scenarios_depends_on_them_and_others_do_not() throws Exception {
+    String ofOthers = digestOfTest("class TurnTest {}\n");
+    Path scenarios = Files.createDirectories(folder.resolve("specs/durable/saga/scenarios"));
+    Files.writeString(scenarios.resolve("one.txt"), "Start\n");
+    String before = new Sources(folder).digest("saga", TurnTest.class, "scenarios");
+
+    Files.writeString(scenarios.resolve("one.txt"), "Crash\n");
+
+    assertThat(new Sources(folder).digest("saga", TurnTest.class, "scenarios"))
+        .isNotEqualTo(before);
+    assertThat(new Sources(folder).digest("saga", TurnTest.class)).isEqualTo(ofOthers);
+  }
+
   private String digestOfTest(String source) throws Exception {
     Path tests =
         Files.createDirectories(folder.resolve("conformance/src/test/java/dev/lockstep/turns"));

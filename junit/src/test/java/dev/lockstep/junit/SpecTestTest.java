@@ -101,6 +101,9 @@ class SpecTestTest {
       config = "src/test/resources/TwoClocks.cfg")
   static final class TwoClocksTestCase extends ClockTestCase {}
 
+  @FollowsSpec(
+      spec = "../specs/time/lamport-clock/MCLamportClock.tla",
+      config = "src/test/resources/TwoClocks.cfg")
   static final class ForgetfulTestCase extends ClockTestCase {
     @Override
     Clock clock() {

@@ -55,14 +55,13 @@ class MutationRunTest {
         OptionalLong.empty());
   }
 
-  private static MutationReport run(
-      List<MutationModel> models, List<MutationModel> probes, boolean everyProperty)
+  private static MutationReport run(List<MutationModel> models, List<MutationModel> probes)
       throws Exception {
     return MutationRun.run(
         models,
         probes,
         MutationPlan.of(models, mutation -> true),
-        new MutationRun.Options(2, Duration.ofSeconds(60), OptionalLong.of(1_000), everyProperty),
+        new MutationRun.Options(2, Duration.ofSeconds(60), OptionalLong.of(1_000), false),
         (what, done, all) -> {});
   }
 
@@ -78,8 +77,7 @@ class MutationRunTest {
     MutationReport report =
         run(
             List.of(model("small", "INVARIANTS Bounded Remembered Trivial")),
-            List.of(model("probe", "INVARIANT NeverThree CHECK_DEADLOCK FALSE")),
-            false);
+            List.of(model("probe", "INVARIANT NeverThree CHECK_DEADLOCK FALSE")));
 
     MutationReport.Result unguarded = result(report, "Up-drop-guard-1");
     assertThat(unguarded.fate()).isEqualTo(Fate.KILLED);
@@ -117,8 +115,15 @@ class MutationRunTest {
 
   @Test
   void every_property_can_be_asked_by_itself() throws Exception {
+    List<MutationModel> models = List.of(model("small", "INVARIANTS Bounded Remembered Trivial"));
     MutationReport report =
-        run(List.of(model("small", "INVARIANTS Bounded Remembered Trivial")), List.of(), true);
+        MutationRun.run(
+            models,
+            List.of(),
+            MutationPlan.of(models, mutation -> true)
+                .only(mutant -> mutant.id().startsWith("Up-drop-")),
+            new MutationRun.Options(2, Duration.ofSeconds(60), OptionalLong.of(1_000), true),
+            (what, done, all) -> {});
     PropertyKills bounded = report.properties().getFirst();
     assertThat(bounded.name()).isEqualTo("Bounded");
     assertThat(bounded.alone()).hasSizeGreaterThanOrEqualTo(bounded.first());
@@ -145,7 +150,7 @@ class MutationRunTest {
   @Test
   void a_spec_that_does_not_hold_judges_no_mutant() throws Exception {
     MutationModel wrong = model("wrong", "INVARIANT NeverThree");
-    assertThatThrownBy(() -> run(List.of(wrong), List.of(), false))
+    assertThatThrownBy(() -> run(List.of(wrong), List.of()))
         .isInstanceOf(MutationException.class)
         .hasMessageContaining("should hold in the model wrong, but is violated (NeverThree)");
   }
@@ -153,7 +158,7 @@ class MutationRunTest {
   @Test
   void where_nothing_is_checked_nothing_can_kill() throws Exception {
     MutationModel nothing = model("nothing", "CHECK_DEADLOCK FALSE");
-    assertThatThrownBy(() -> run(List.of(nothing), List.of(), false))
+    assertThatThrownBy(() -> run(List.of(nothing), List.of()))
         .isInstanceOf(MutationException.class)
         .hasMessageContaining("nothing can kill a mutant");
   }

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CorruptionTest {
 
   private static final long SEED = 7;
+  private static final int WALKS = Math.min(2, Integer.getInteger("lockstep.runs", 1));
 
   private static CorruptionReport corrupt(Spec spec, List<TraceEvent> events, int most)
       throws Exception {
@@ -53,7 +54,7 @@ class CorruptionTest {
       throws Exception {
     for (Spec spec :
         List.of(TestSpec.workshop(), TestSpec.twoPhase(), TestSpec.catalogTwoPhase())) {
-      for (long seed = 1; seed <= 2; seed++) {
+      for (long seed = 1; seed <= WALKS; seed++) {
         List<TraceEvent> events = Walk.random(spec, seed, 25).events(detail);
         List<Fault> faults = new Faults(spec, events, SEED).draw(150);
         Set<String> survivors = new HashSet<>();

@@ -43,6 +43,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 class ShrinkerTest {
 
+  private static final int WALKS = Math.min(2, Integer.getInteger("lockstep.runs", 1));
+
   private static final Shrinker.Budget ENOUGH =
       new Shrinker.Budget(1_000_000, Duration.ofMinutes(10));
 
@@ -132,7 +134,7 @@ class ShrinkerTest {
   void what_is_left_of_a_corrupted_walk_is_minimal(Walk.Detail detail) throws Exception {
     for (Spec spec : List.of(TestSpec.workshop(), TestSpec.twoPhase())) {
       int shrunken = 0;
-      for (long seed = 1; seed <= 2; seed++) {
+      for (long seed = 1; seed <= WALKS; seed++) {
         List<TraceEvent> events = Walk.random(spec, seed, 14).events(detail);
         for (Fault fault : new Faults(spec, events, seed).draw(8)) {
           List<TraceEvent> run = new ArrayList<>(events.subList(0, fault.at()));

@@ -315,6 +315,7 @@ class HostileLogsTest {
   }
 
   @TestFactory
+  @Tag("long")
   @Timeout(600)
   Stream<DynamicTest> a_million_keys_are_read_and_more_than_the_limit_refused() {
     return Stream.of(

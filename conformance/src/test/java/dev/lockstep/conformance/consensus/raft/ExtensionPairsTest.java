@@ -69,6 +69,7 @@ class ExtensionPairsTest {
           List.of("raft-read-index", "raft-snapshot"),
           List.of("raft-read-index", "raft-membership"),
           List.of("raft-read-index", "raft-joint"),
+          List.of("raft-lease", "raft-read-index"),
           List.of("raft-lease", "raft-snapshot"),
           List.of("raft-lease", "raft-membership"),
           List.of("raft-lease", "raft-joint"),
