@@ -235,7 +235,17 @@ SpreadBadNews(o) ==
   /\ Tell(view[o])
   /\ UNCHANGED <<subjectVars, view, probe>>
 
+\* Passes on the first refutation only, as if later ones were repetitions.
+SpreadFirstRefutation(o) ==
+  /\ view[o] # First
+  /\ view[o].status = "alive" => view[o].incarnation = 1
+  /\ Tell(view[o])
+  /\ UNCHANGED <<subjectVars, view, probe>>
+
 SpreadNever(o) == FALSE
+
+\* Does not wait for the time that an answer needs.
+TimeIsUpAtOnce(o) == TRUE
 
 -----------------------------------------------------------------------------
 (* The subject. *)
