@@ -40,6 +40,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  lockstep verify",
       "  lockstep verify two-phase-commit",
+      "  lockstep verify raft --alone",
       "  lockstep verify two-phase-commit --nightly --runs 100000"
     })
 final class VerifyCommand implements Callable<Integer> {
@@ -52,6 +53,9 @@ final class VerifyCommand implements Callable<Integer> {
       description =
           "Verify only these protocols and those that extend them (default: all protocols).")
   List<String> names = List.of();
+
+  @Option(names = "--alone", description = "Leave out the protocols that extend the named ones.")
+  boolean alone;
 
   @Option(names = "--nightly", description = "Also check the models that take minutes.")
   boolean nightly;
@@ -106,14 +110,7 @@ final class VerifyCommand implements Callable<Integer> {
       throw InputException.of("--runs and --nodes must be at least 1");
     }
     Catalog catalog = Catalog.load();
-    List<Protocol> protocols =
-        names.isEmpty()
-            ? catalog.protocols()
-            : names.stream()
-                .map(catalog::protocol)
-                .flatMap(protocol -> catalog.withExtensions(protocol).stream())
-                .distinct()
-                .toList();
+    List<Protocol> protocols = chosen(catalog);
     // Before anything is read: what changes meanwhile may not have been verified.
     Map<String, String> specs = new HashMap<>();
     protocols.forEach(protocol -> specs.put(protocol.name(), catalog.digest(protocol)));
@@ -147,6 +144,18 @@ final class VerifyCommand implements Callable<Integer> {
       show(verdict, protocols, answers, elapsed);
     }
     return verdict.exitCode();
+  }
+
+  /** Returns the protocols that the command line asks for. */
+  List<Protocol> chosen(Catalog catalog) {
+    if (names.isEmpty()) {
+      return catalog.protocols();
+    }
+    return names.stream()
+        .map(catalog::protocol)
+        .flatMap(named -> (alone ? List.of(named) : catalog.withExtensions(named)).stream())
+        .distinct()
+        .toList();
   }
 
   private void show(
