@@ -95,6 +95,7 @@
     <!-- What the classes of lockstep-parts are measured beside. Tests know the faults of MicroRaft 0.7 above. -->
     <pekko.version>1.7.1</pekko.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <transactionoutbox.version>4.2.268</transactionoutbox.version>
     <microraft.measured.version>0.9</microraft.measured.version>
 
     <!-- Build tools. -->
@@ -378,6 +379,24 @@
             <artifactId>agrona</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-cluster_2.13</artifactId>
+        <version>${pekko.version}</version>
+        <exclusions>
+          <!-- For leases, which its vector clock does not use. -->
+          <exclusion>
+            <groupId>org.apache.pekko</groupId>
+            <artifactId>pekko-coordination_2.13</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <!-- It does not start without Byte Buddy and Objenesis, even if it makes proxies only of interfaces. -->
+        <groupId>com.gruelbox</groupId>
+        <artifactId>transactionoutbox-core</artifactId>
+        <version>${transactionoutbox.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
@@ -674,6 +693,8 @@
           <failOnWarnings>true</failOnWarnings>
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>
+          <!-- The pages of the other modules have no address yet, and some modules have no pages. -->
+          <detectOfflineLinks>false</detectOfflineLinks>
           <bottom><![CDATA[License: <a href="https://www.apache.org/licenses/LICENSE-2.0">Apache-2.0</a>]]></bottom>
         </configuration>
         <executions>

@@ -60,9 +60,17 @@
       <artifactId>postgresql</artifactId>
     </dependency>
     <dependency>
-      <!-- This one and the next three: what the classes of lockstep-parts are compared with. -->
+      <!-- This one and the next five: what the classes of lockstep-parts are compared with. -->
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-remote_2.13</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-cluster_2.13</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.gruelbox</groupId>
+      <artifactId>transactionoutbox-core</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>
@@ -76,6 +84,11 @@
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
       <version>${microraft.measured.version}</version>
+    </dependency>
+    <dependency>
+      <!-- The database of the outboxes. -->
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

@@ -28,7 +28,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 public final class BesideLibraries {
 
   private static final String BENCHMARKS =
-      "(Detector|JumpHash|Placement|RaftServer|Requests)Benchmark";
+      "(Detector|JumpHash|Outbox|Placement|RaftServer|Requests|VectorClock)Benchmark";
 
   /** The last one in the alphabet: JMH measures two values of it one after the other. */
   private static final String WHOSE = "whose";
@@ -72,10 +72,12 @@ public final class BesideLibraries {
 
   private static String name(BenchmarkParams benchmark) {
     String method = benchmark.getBenchmark().replaceFirst(".*\\.(\\w+\\.\\w+)$", "$1");
-    return benchmark.getParamsKeys().stream()
-        .filter(key -> !key.equals(WHOSE))
-        .map(key -> key + " " + benchmark.getParam(key))
-        .collect(Collectors.joining(", ", method + ": ", ""));
+    String parameters =
+        benchmark.getParamsKeys().stream()
+            .filter(key -> !key.equals(WHOSE))
+            .map(key -> key + " " + benchmark.getParam(key))
+            .collect(Collectors.joining(", "));
+    return parameters.isEmpty() ? method : method + ": " + parameters;
   }
 
   private static void print(String name, Map<String, List<Double>> times) {

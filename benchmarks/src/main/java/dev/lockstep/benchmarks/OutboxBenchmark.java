@@ -1,0 +1,216 @@
+package dev.lockstep.benchmarks;
+
+import com.gruelbox.transactionoutbox.Dialect;
+import com.gruelbox.transactionoutbox.Instantiator;
+import com.gruelbox.transactionoutbox.Persistor;
+import com.gruelbox.transactionoutbox.Submitter;
+import com.gruelbox.transactionoutbox.TransactionManager;
+import com.gruelbox.transactionoutbox.TransactionOutbox;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.lockstep.parts.OutboxTable;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+
+/**
+ * What it costs to insert a message in a transaction, deliver it in the same thread and delete it,
+ * beside Gruelbox's transaction-outbox. Both use H2 in memory, through the same kind of pool.
+ */
+@State(Scope.Thread)
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+@Warmup(iterations = 5, time = 1)
+@Measurement(iterations = 3, time = 1)
+@Fork(
+    value = 1,
+    jvmArgs = {
+      // The optimizing compiler is not done after 20 seconds, and its work would be measured.
+      "-XX:TieredStopAtLevel=1",
+      // Otherwise the library's validator prints its version in each round.
+      "-Dorg.jboss.logging.provider=slf4j"
+    })
+public class OutboxBenchmark {
+
+  private static final int CHECKED = 100;
+
+  /** Whose class it is. */
+  @Param({"lockstep", "gruelbox"})
+  public String whose = "";
+
+  private final HikariDataSource pool = new HikariDataSource();
+  private final List<String> received = new ArrayList<>();
+  private long messages;
+
+  @SuppressWarnings("NullAway.Init")
+  private Outbox outbox;
+
+  /** Where messages go. It is public because the library calls it by reflection. */
+  public interface Receiver {
+    /** Takes a message. */
+    void receive(String payload);
+  }
+
+  private interface Outbox {
+    /** Inserts a message, runs the rest of the transaction, and delivers it unless that throws. */
+    void send(String payload, Runnable rest) throws SQLException;
+
+    String table();
+  }
+
+  private record Lockstep(DataSource pool, OutboxTable outbox, Receiver receiver)
+      implements Outbox {
+    static Lockstep create(DataSource pool, Receiver receiver) throws SQLException {
+      try (Connection connection = pool.getConnection();
+          Statement statement = connection.createStatement()) {
+        statement.execute(
+            "CREATE TABLE outbox (number BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY,"
+                + " payload VARCHAR NOT NULL, arrived TIMESTAMP)");
+      }
+      return new Lockstep(pool, new OutboxTable("outbox"), receiver);
+    }
+
+    @Override
+    public void send(String payload, Runnable rest) throws SQLException {
+      // The pool rolls back what was not committed.
+      try (Connection transaction = pool.getConnection()) {
+        transaction.setAutoCommit(false);
+        outbox.insert(transaction, payload);
+        rest.run();
+        transaction.commit();
+      }
+      try (Connection relay = pool.getConnection();
+          PreparedStatement delete =
+              relay.prepareStatement("DELETE FROM outbox WHERE arrived IS NOT NULL")) {
+        outbox.relay(relay, (number, sent) -> receiver.receive(sent));
+        // OutboxTable leaves this to the application, but the library's time includes it.
+        delete.executeUpdate();
+      }
+    }
+
+    @Override
+    public String table() {
+      return "outbox";
+    }
+  }
+
+  private record Gruelbox(TransactionManager transactions, TransactionOutbox outbox)
+      implements Outbox {
+    static Gruelbox create(DataSource pool, Receiver receiver) {
+      TransactionManager transactions = TransactionManager.fromDataSource(pool);
+      return new Gruelbox(
+          transactions,
+          TransactionOutbox.builder()
+              .transactionManager(transactions)
+              .persistor(Persistor.forDialect(Dialect.H2))
+              .instantiator(Instantiator.using(type -> receiver))
+              // Otherwise other threads deliver, and an operation would end before its work.
+              .submitter(Submitter.withExecutor(Runnable::run))
+              .build());
+    }
+
+    @Override
+    public void send(String payload, Runnable rest) {
+      transactions.inTransaction(
+          transaction -> {
+            outbox.schedule(Receiver.class).receive(payload);
+            rest.run();
+          });
+    }
+
+    @Override
+    public String table() {
+      return "TXNO_OUTBOX";
+    }
+  }
+
+  private static final class Abandoned extends RuntimeException {}
+
+  /**
+   * Creates the outbox, and looks whether it delivers what both have to: the committed messages,
+   * once and in their order. Only the measured one runs, so that H2 is compiled for its statements.
+   */
+  @Setup
+  public void start() throws SQLException {
+    pool.setJdbcUrl("jdbc:h2:mem:" + UUID.randomUUID());
+    // The library delivers before it gives back the connection of the transaction.
+    pool.setMaximumPoolSize(2);
+    outbox =
+        switch (whose) {
+          case "lockstep" -> Lockstep.create(pool, received::add);
+          case "gruelbox" -> Gruelbox.create(pool, received::add);
+          default -> throw new IllegalArgumentException("there is no outbox of " + whose);
+        };
+    List<String> committed = new ArrayList<>();
+    for (int i = 0; i < CHECKED; i++) {
+      String payload = nextPayload();
+      boolean commits = i % 10 != 0;
+      try {
+        outbox.send(
+            payload,
+            () -> {
+              if (!commits) {
+                throw new Abandoned();
+              }
+            });
+        committed.add(payload);
+      } catch (Abandoned expected) {
+        // Its message must not arrive.
+      }
+    }
+    if (committed.size() != CHECKED - CHECKED / 10 || !received.equals(committed)) {
+      throw new IllegalStateException("committed were " + committed + ", received " + received);
+    }
+    requireEmptyTable();
+  }
+
+  /** Looks whether all was delivered: the library does not throw if a delivery fails. */
+  @TearDown
+  public void stop() throws SQLException {
+    try {
+      requireEmptyTable();
+    } finally {
+      pool.close();
+    }
+  }
+
+  private void requireEmptyTable() throws SQLException {
+    try (Connection connection = pool.getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT * FROM " + outbox.table())) {
+      if (rows.next()) {
+        throw new IllegalStateException("messages are left in " + outbox.table());
+      }
+    }
+  }
+
+  private String nextPayload() {
+    return "send the goods of order " + ++messages;
+  }
+
+  /** Inserts a message, commits, delivers the message and deletes it. */
+  @Benchmark
+  public Object send() throws SQLException {
+    received.clear();
+    outbox.send(nextPayload(), () -> {});
+    return received.getFirst();
+  }
+}
