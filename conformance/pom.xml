@@ -45,4 +45,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- TLC works for hours here, and needs a fifth less time if the optimizing compiler is not restrained. -->
+      <id>long</id>
+      <properties>
+        <tests.jit>-XX:+TieredCompilation</tests.jit>
+      </properties>
+    </profile>
+  </profiles>
 </project>
