@@ -122,6 +122,11 @@ public final class RaftMembershipSnapshotCode implements ProtocolCode<Message> {
                   protected List<Object> imageAt(Log log, long n) {
                     return withoutConfiguration(super.imageAt(log, n));
                   }
+
+                  @Override
+                  protected boolean keepsVoters(Raft raft, State before, State after) {
+                    return true;
+                  }
                 })
         .from(
             "moby/swarmkit pull request 238: the members were found in the log only, and the log"

@@ -84,10 +84,20 @@ public class PreVote implements Extension<PreVote.Touch> {
   public boolean allows(Raft raft, State state, Touch mine, Input input) {
     return switch (input) {
       case Input.Timeout() -> isWanted(raft, state, mine);
-      case Input.StepDown() -> !isInContact(raft, state, mine);
-      case Input.Received(RequestVote m) -> !isInTouch(state, mine);
+      case Input.StepDown() -> !isInContact(raft, state, mine) || isRemoved(raft, state);
+      case Input.Received(RequestVote m) -> !isInTouch(state, mine) || handsOver(state, m.from());
       default -> true;
     };
+  }
+
+  /** Where the voters change, a leader has to step down once it is not among them. */
+  private static boolean isRemoved(Raft raft, State state) {
+    return !raft.electorate(state).contains(raft.i());
+  }
+
+  /** Beside {@link Transfer}, a leader must not ignore the election that it has asked for. */
+  private static boolean handsOver(State state, NodeId candidate) {
+    return state.extras().contains(new Transfer.Target(candidate));
   }
 
   /** Says whether a quorum would vote for this server. */

@@ -65,6 +65,9 @@ public class Raft implements DurableCore<State, Disk, Input, Message> {
    *     give other values
    * @param batch how many entries {@link #localInputs} puts into one message
    * @param extensions what it can do beyond Raft; the first that has a step for an input takes it
+   * @throws IllegalArgumentException if {@code i} is not among the servers, one of them is {@link
+   *     #NOBODY}, {@code batch} is less than 1, or two extensions exclude each other: {@link
+   *     Membership} and {@link JointConsensus}, or {@link Lease} and {@link ReadIndex}
    */
   @SuppressWarnings("unchecked") // an extension gets back what it returned
   public Raft(
@@ -88,13 +91,19 @@ public class Raft implements DurableCore<State, Disk, Input, Message> {
     this.values = List.copyOf(values);
     this.batch = batch;
     this.extensions = (List<Extension<Object>>) List.copyOf(extensions);
-    if (this.extensions.stream().anyMatch(Membership.class::isInstance)
-        && this.extensions.stream().anyMatch(JointConsensus.class::isInstance)) {
-      throw new IllegalArgumentException(
-          "Membership and JointConsensus both say who votes: a server takes one of them");
-    }
+    refuseTwo(extensions, Membership.class, JointConsensus.class, "say who votes");
+    refuseTwo(extensions, Lease.class, ReadIndex.class, "apply entries and answer reads");
     this.allServers = List.of(this.server);
     this.noProgress = Progress.none(this.server);
+  }
+
+  private static void refuseTwo(List<?> extensions, Class<?> one, Class<?> other, String what) {
+    if (extensions.stream().filter(any -> one.isInstance(any) || other.isInstance(any)).count()
+        > 1) {
+      throw new IllegalArgumentException(
+          "%s and %s both %s: a server takes one of them, once"
+              .formatted(one.getSimpleName(), other.getSimpleName(), what));
+    }
   }
 
   /** Creates a server without extensions. */

@@ -17,11 +17,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Log compaction: a server replaces what it has applied by an image of its state machine, and a
+ * Log compaction: a server replaces committed entries by an image of its state machine, and a
  * leader that no longer has the entries a follower needs sends its snapshot instead, in chunks.
  *
  * <p>Snapshot and log are on disk together. What has arrived of a snapshot is in memory until it is
  * complete; after a crash the leader begins again.
+ *
+ * <p>Where the voters can change, the image has to contain them: see {@link
+ * Membership#keepingConfiguration}. Otherwise {@link Input.Compact} throws an {@link
+ * IllegalStateException} when it would lose them.
  *
  * <p>Latitude: when to compact and how many entries to keep ({@link Input.Compact}), and which
  * chunk to send when ({@link Input.SendChunk}), is for the caller to choose.
@@ -130,7 +134,7 @@ public class Snapshots implements Extension<Snapshots.Transfers> {
     return switch (input) {
       case Input.Compact(int keep)
           when keep >= 0 && state.commitIndex() - keep > state.log().snapshot().index() ->
-          Optional.of(compact(raft, state, mine, state.commitIndex() - keep));
+          Optional.of(checked(raft, state, compact(raft, state, mine, state.commitIndex() - keep)));
       case Input.SendChunk(NodeId j, int offset, int count)
           when state.role() == LEADER
               && needsSnapshot(raft, state, j)
@@ -146,6 +150,21 @@ public class Snapshots implements Extension<Snapshots.Transfers> {
           Optional.of(rcvStored(raft, state, mine, m));
       default -> Optional.empty();
     };
+  }
+
+  private Step<State, Message> checked(Raft raft, State before, Step<State, Message> compacted) {
+    if (!keepsVoters(raft, before, compacted.state())) {
+      throw new IllegalStateException(
+          ("a snapshot would change the voters from %s to %s: wrap the state machine with"
+                  + " keepingConfiguration of Membership or JointConsensus")
+              .formatted(raft.voters(before), raft.voters(compacted.state())));
+    }
+    return compacted;
+  }
+
+  /** Says whether a server that has compacted its log still knows who votes. */
+  protected boolean keepsVoters(Raft raft, State before, State after) {
+    return raft.voters(after).equals(raft.voters(before));
   }
 
   /** Who does not lead sends nothing; a crash makes a server forget what has arrived. */

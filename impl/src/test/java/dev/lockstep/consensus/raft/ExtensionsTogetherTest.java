@@ -123,6 +123,95 @@ class ExtensionsTogetherTest {
         .hasMessageContaining("both say who votes");
   }
 
+  /** Each counts what it has applied, so that together they would apply every entry twice. */
+  @Test
+  void two_that_answer_reads_are_refused() {
+    for (Extension<?> other :
+        List.of(new Lease(List.of(), PATIENCE, 2), new ReadIndex(List.of()))) {
+      assertThatThrownBy(() -> start(new ReadIndex(List.of()), other))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining("Lease and ReadIndex both apply entries and answer reads");
+    }
+  }
+
+  @Test
+  void a_leader_with_pre_vote_votes_for_the_server_to_which_it_hands_over_and_for_no_other() {
+    start(new PreVote(), new Transfer());
+    leadAfterPreVote();
+    take(S1, new Input.TransferLeadership(S2));
+    Input ofAnother = new Input.Received(new Message.RequestVote(2, S3, S1, 1, 1));
+    assertThat(server(S1).step(state(S1), ofAnother)).isEmpty();
+
+    take(S1, new Input.SendTimeoutNow());
+    exchange(S1, S2);
+    exchange(S1, S2);
+    take(S2, new Input.Lead());
+
+    assertThat(state(S1).role()).isEqualTo(Role.FOLLOWER);
+    assertThat(state(S2).currentTerm()).isEqualTo(2);
+  }
+
+  @Test
+  void a_leader_with_pre_vote_may_step_down_once_it_has_removed_itself() {
+    start(new PreVote(), new Membership(ALL));
+    leadAfterPreVote();
+    assertThat(server(S1).step(state(S1), new Input.StepDown())).isEmpty();
+
+    take(S1, new Input.RemoveServer(S1));
+    replicate(S2, S3);
+    take(S1, new Input.StepDown());
+
+    assertThat(state(S1).commitIndex()).isEqualTo(2);
+    assertThat(state(S1).role()).isEqualTo(Role.FOLLOWER);
+  }
+
+  @Test
+  void a_snapshot_that_would_forget_who_votes_is_refused() {
+    start(new Snapshots(StateMachine.remembering(1), 1), new Membership(ALL));
+    take(S1, new Input.Timeout());
+    lead();
+    take(S1, new Input.RemoveServer(S3));
+    replicate(S2);
+    take(S1, new Input.Request("x"));
+    replicate(S2);
+
+    assertThatThrownBy(() -> take(S1, new Input.Compact(0)))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("from [[s1, s2]] to [[s1, s2, s3]]")
+        .hasMessageContaining("keepingConfiguration");
+  }
+
+  private void start(Extension<?> one, Extension<?> other) {
+    for (NodeId i : ALL) {
+      servers.put(i, new Raft(i, ALL, List.of(), 1, List.of(one, other)));
+      states.put(i, server(i).initial());
+    }
+  }
+
+  private void leadAfterPreVote() {
+    take(S1, new Input.AskForPreVotes());
+    exchange(S1, S2);
+    take(S1, new Input.Timeout());
+    lead();
+  }
+
+  /** s1 gets the vote of s2, and commits its first entry everywhere. */
+  private void lead() {
+    exchange(S1, S2);
+    take(S1, new Input.Lead());
+    network.clear();
+    replicate(S2, S3);
+  }
+
+  /** s1 sends its last entry, and commits it. */
+  private void replicate(NodeId... followers) {
+    for (NodeId j : followers) {
+      take(S1, new Input.Replicate(j, state(S1).log().lastIndex() - 1, 1));
+      exchange(S1, j);
+    }
+    take(S1, new Input.Commit());
+  }
+
   private Raft server(NodeId i) {
     return Optional.ofNullable(servers.get(i)).orElseThrow();
   }

@@ -17,6 +17,7 @@ import dev.lockstep.simulation.RunResult;
 import dev.lockstep.simulation.Simulation;
 import dev.lockstep.simulation.Subject;
 import dev.lockstep.simulation.Subjects;
+import dev.lockstep.simulation.Violation;
 import dev.lockstep.turns.ProtocolTest;
 import dev.lockstep.turns.Sizes;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -36,6 +39,18 @@ class ExtensionPairsTest {
 
   private static final long SEED = 5;
   private static final int STEPS = 1_500;
+  private static final int MOST_RUNS = 40;
+
+  /** The action that shows that an extension has been used to the end. */
+  private static final Map<String, String> PURPOSE =
+      Map.of(
+          "raft-pre-vote", "CheckQuorum",
+          "raft-transfer", "RcvTimeoutNow",
+          "raft-read-index", "AnswerRead",
+          "raft-lease", "AnswerRead",
+          "raft-snapshot", "RcvInstallSnapshot",
+          "raft-membership", "RemoveServer",
+          "raft-joint", "LeaveJoint");
 
   private static final Set<String> OF_ALL =
       Set.of("PreVotedByQuorum", "StepsDownInNeed", "GoesOnInContact");
@@ -43,8 +58,8 @@ class ExtensionPairsTest {
   /** What one gives up for the sake of the other. */
   private static final Map<String, Set<String>> GIVEN_UP =
       Map.of(
-          // Who is told to begin does not ask first, and is not patient.
-          "raft-pre-vote raft-transfer", Set.of("PreVotedByQuorum"),
+          // Who is told to begin does not ask first, is not patient, and gets the leader's vote.
+          "raft-pre-vote raft-transfer", Set.of("PreVotedByQuorum", "ContentWithLeader"),
           "raft-lease raft-transfer", Set.of("PatienceIsKept"),
           // These speak of a majority of all servers, and not of who votes.
           "raft-pre-vote raft-membership", OF_ALL,
@@ -69,7 +84,6 @@ class ExtensionPairsTest {
           List.of("raft-read-index", "raft-snapshot"),
           List.of("raft-read-index", "raft-membership"),
           List.of("raft-read-index", "raft-joint"),
-          List.of("raft-lease", "raft-read-index"),
           List.of("raft-lease", "raft-snapshot"),
           List.of("raft-lease", "raft-membership"),
           List.of("raft-lease", "raft-joint"),
@@ -92,12 +106,23 @@ class ExtensionPairsTest {
         .allSatisfy(pair -> bothKeepWhatTheyPromise(pair.getFirst(), pair.getLast()));
   }
 
+  /** Goes on until both have done what they are for: a run in which they are idle shows nothing. */
   private static void bothKeepWhatTheyPromise(String one, String other) {
-    for (int size : new int[] {3, 5}) {
-      assertThat(violated(pair(one, other, size)))
-          .as("%s and %s, %d servers, seed %d", one, other, size, SEED)
-          .isEmpty();
+    Set<String> wanted = new TreeSet<>();
+    Stream.of(one, other).map(PURPOSE::get).forEach(wanted::add);
+    for (int run = 0; run < Sizes.runs() || (!wanted.isEmpty() && run < MOST_RUNS); run++) {
+      for (int size : run < Sizes.runs() ? List.of(3, 5) : List.of(3)) {
+        RunResult<Message> result =
+            new Simulation<>(pair(one, other, size), Faults.DEFAULT, 2 * STEPS)
+                .lasting(STEPS)
+                .run(SEED, run);
+        assertThat(result.violation().map(Violation::property))
+            .as("%s and %s, %d servers, run %d of seed %d", one, other, size, run, SEED)
+            .isEmpty();
+        wanted.removeAll(result.actions().keySet());
+      }
     }
+    assertThat(wanted).as("what never happens with %s and %s", one, other).isEmpty();
   }
 
   private static Subject<Message> pair(String one, String other, int size) {
@@ -118,19 +143,6 @@ class ExtensionPairsTest {
     } catch (IllegalArgumentException notItsOwn) {
       return false;
     }
-  }
-
-  /** Returns the first property that falls. */
-  private static Optional<String> violated(Subject<Message> pair) {
-    Simulation<Message> simulation =
-        new Simulation<>(pair, Faults.DEFAULT, 2 * STEPS).lasting(STEPS);
-    for (int run = 0; run < Sizes.runs(); run++) {
-      RunResult<Message> result = simulation.run(SEED, run);
-      if (result.violation().isPresent()) {
-        return result.violation().map(violation -> violation.property());
-      }
-    }
-    return Optional.empty();
   }
 
   /** The servers of a pair: each has the extensions of both. */
