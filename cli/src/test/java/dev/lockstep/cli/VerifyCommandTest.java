@@ -8,23 +8,21 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Protocol;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 class VerifyCommandTest {
 
   @Test
   void the_protocols_that_extend_one_are_verified_with_it_unless_it_is_wanted_alone() {
     assertThat(chosen("raft")).startsWith("raft").contains("raft-lease", "raft-lease-transfer");
-    assertThat(chosen("raft", "raft-lease", "--alone")).containsExactly("raft", "raft-lease");
-    assertThat(chosen("--alone")).isEqualTo(chosen());
+    assertThat(chosen("raft raft-lease --alone")).containsExactly("raft", "raft-lease");
+    assertThat(chosen("--alone")).isEqualTo(chosen(""));
   }
 
-  private static List<String> chosen(String... arguments) {
-    CommandLine verb = Main.verbs(Terminal.NONE).getSubcommands().get("verify");
-    Objects.requireNonNull(verb).parseArgs(arguments);
-    VerifyCommand verify = verb.getCommand();
+  private static List<String> chosen(String arguments) {
+    String[] words = ("verify " + arguments).split(" ");
+    VerifyCommand verify =
+        Main.verbs(Terminal.NONE).parseArgs(words).asCommandLineList().getLast().getCommand();
     return verify.chosen(Catalog.load()).stream().map(Protocol::name).toList();
   }
 
