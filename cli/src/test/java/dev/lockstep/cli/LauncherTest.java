@@ -63,7 +63,8 @@ class LauncherTest {
         echo built >>"$CALLS"
         sleep 0.2
         mkdir -p "$PROJECT/cli/target/lib"
-        : >"$PROJECT/cli/target/lockstep-cli-1.jar"
+        # All three are there after a build for a release.
+        for kind in '' -sources -javadoc; do : >"$PROJECT/cli/target/lockstep-cli-1$kind.jar"; done
         """);
     script(
         java.resolve("bin/java"),
