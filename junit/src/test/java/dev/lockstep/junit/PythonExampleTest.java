@@ -91,11 +91,12 @@ class PythonExampleTest {
 
   @Test
   void a_vote_that_is_changed_is_found_by_what_the_spec_forbids() throws Exception {
-    findsTheChangedVote(quickest());
+    findsTheChangedVote(quickest(), "{rm1}");
   }
 
-  private static void findsTheChangedVote(List<String> interpreter) throws Exception {
-    TrialReport report = run(interpreter, TWO, TrialOptions.ALL);
+  private static void findsTheChangedVote(List<String> interpreter, String participants)
+      throws Exception {
+    TrialReport report = run(interpreter, participants, TrialOptions.ALL);
     Finding finding = report.finding().orElseThrow();
     assertThat(finding.kind()).isEqualTo(Kind.FORBIDDEN);
     assertThat(finding.action().orElseThrow().name()).isEqualTo("RMPrepare");
@@ -113,7 +114,7 @@ class PythonExampleTest {
   @Tag("long")
   void with_two_participants_and_each_interpreter_as_well(List<String> interpreter)
       throws Exception {
-    findsTheChangedVote(interpreter);
+    findsTheChangedVote(interpreter, TWO);
     assertThat(rightStates(interpreter, TWO)).isEqualTo(12_960);
   }
 

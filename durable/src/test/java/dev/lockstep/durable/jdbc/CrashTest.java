@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class CrashTest {
 
-  private static final int KILLS = 6;
+  private static final int KILLS = Integer.getInteger("lockstep.runs", 1) > 1 ? 6 : 3;
   private static final Duration LEASE = Duration.ofMillis(250);
 
   @Test
