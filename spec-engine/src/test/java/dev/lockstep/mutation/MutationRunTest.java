@@ -57,11 +57,20 @@ class MutationRunTest {
 
   private static MutationReport run(List<MutationModel> models, List<MutationModel> probes)
       throws Exception {
+    return run(models, probes, MutationPlan.of(models, mutation -> true), false);
+  }
+
+  private static MutationReport run(
+      List<MutationModel> models,
+      List<MutationModel> probes,
+      MutationPlan plan,
+      boolean everyProperty)
+      throws Exception {
     return MutationRun.run(
         models,
         probes,
-        MutationPlan.of(models, mutation -> true),
-        new MutationRun.Options(2, Duration.ofSeconds(60), OptionalLong.of(1_000), false),
+        plan,
+        new MutationRun.Options(2, Duration.ofSeconds(60), OptionalLong.of(1_000), everyProperty),
         (what, done, all) -> {});
   }
 
@@ -99,13 +108,8 @@ class MutationRunTest {
   void a_probe_that_is_not_reached_any_more_and_other_counts_are_seen() throws Exception {
     MutationModel small = model("small", "INVARIANT Bounded CHECK_DEADLOCK FALSE");
     MutationModel probe = model("probe", "INVARIANT NeverThree CHECK_DEADLOCK FALSE");
-    MutationReport report =
-        MutationRun.run(
-            List.of(small),
-            List.of(probe),
-            MutationPlan.of(List.of(small, probe), mutation -> true),
-            new MutationRun.Options(2, Duration.ofSeconds(60), OptionalLong.of(1_000), false),
-            (what, done, all) -> {});
+    MutationPlan plan = MutationPlan.of(List.of(small, probe), mutation -> true);
+    MutationReport report = run(List.of(small), List.of(probe), plan, false);
     assertThat(result(report, "Up-drop-action-1").fate()).isEqualTo(Fate.PROBE_LOST);
     assertThat(result(report, "Up-drop-action-1").detail()).isEqualTo("probe");
     assertThat(result(report, "Back-drop-action-1").fate()).isEqualTo(Fate.OTHER_COUNTS);
@@ -116,14 +120,10 @@ class MutationRunTest {
   @Test
   void every_property_can_be_asked_by_itself() throws Exception {
     List<MutationModel> models = List.of(model("small", "INVARIANTS Bounded Remembered Trivial"));
-    MutationReport report =
-        MutationRun.run(
-            models,
-            List.of(),
-            MutationPlan.of(models, mutation -> true)
-                .only(mutant -> mutant.id().startsWith("Up-drop-")),
-            new MutationRun.Options(2, Duration.ofSeconds(60), OptionalLong.of(1_000), true),
-            (what, done, all) -> {});
+    MutationPlan plan =
+        MutationPlan.of(models, mutation -> true)
+            .only(mutant -> mutant.id().startsWith("Up-drop-"));
+    MutationReport report = run(models, List.of(), plan, true);
     PropertyKills bounded = report.properties().getFirst();
     assertThat(bounded.name()).isEqualTo("Bounded");
     assertThat(bounded.alone()).hasSizeGreaterThanOrEqualTo(bounded.first());
