@@ -1,7 +1,6 @@
 package dev.lockstep.tlc.engine;
 
 import java.io.BufferedWriter;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -94,7 +93,7 @@ final class Releases {
     try {
       TLC.class.getField("OUTPUT").set(null, writer);
     } catch (ReflectiveOperationException e) {
-      throw unknown(e);
+      throw TlcInternals.unknown(e);
     }
   }
 
@@ -105,15 +104,10 @@ final class Releases {
 
   /** Returns what an argument of an operator was evaluated to, if it was. */
   static Optional<Value> evaluated(LazyValue lazy) {
-    try {
-      Field field = LazyValue.class.getDeclaredField("val");
-      field.setAccessible(true);
-      return field.get(lazy) instanceof Value value && !(value instanceof UndefValue)
-          ? Optional.of(value)
-          : Optional.empty();
-    } catch (ReflectiveOperationException e) {
-      throw unknown(e);
-    }
+    Object known = TlcInternals.get(LazyValue.class, "val", lazy);
+    return known instanceof Value value && !(value instanceof UndefValue)
+        ? Optional.of(value)
+        : Optional.empty();
   }
 
   /** Returns the errors of the parser, of which 1.7 has more kinds. */
@@ -226,13 +220,9 @@ final class Releases {
     try {
       return method.invoke(object, arguments);
     } catch (InvocationTargetException e) {
-      throw e.getCause() instanceof RuntimeException thrown ? thrown : unknown(e);
+      throw e.getCause() instanceof RuntimeException thrown ? thrown : TlcInternals.unknown(e);
     } catch (IllegalAccessException e) {
-      throw unknown(e);
+      throw TlcInternals.unknown(e);
     }
-  }
-
-  private static IllegalStateException unknown(ReflectiveOperationException cause) {
-    return new IllegalStateException("this is not the TLC that this class was written for", cause);
   }
 }

@@ -57,7 +57,7 @@ final class TlcInternals {
     }
   }
 
-  private static IllegalStateException unknown(Exception cause) {
+  static IllegalStateException unknown(Exception cause) {
     return new IllegalStateException("this is not the TLC that this class was written for", cause);
   }
 
