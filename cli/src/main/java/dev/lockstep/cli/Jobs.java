@@ -1,6 +1,6 @@
 package dev.lockstep.cli;
 
-/** How many threads a verb may be asked for. */
+/** How many threads or processes a verb may be asked for. */
 final class Jobs {
 
   private static final int MOST = 1024;

@@ -88,6 +88,15 @@ final class SearchOptions {
               + ", which only this machine reaches).")
   Optional<String> listen = Optional.empty();
 
+  @Option(
+      names = "--fingerprint-sets",
+      paramLabel = "N",
+      description =
+          "With --distributed, wait for N processes of `lockstep worker --fingerprints`, which"
+              + " share the fingerprints of the known states (default: the check keeps them"
+              + " itself).")
+  Optional<Integer> fingerprintSets = Optional.empty();
+
   /** Returns an option that is given, if there is one. */
   Optional<String> given() {
     return ways().stream().findFirst().or(() -> name(coverage, "--coverage"));
@@ -132,6 +141,10 @@ final class SearchOptions {
       throw InputException.of("--distributed and --coverage exclude each other");
     }
     needs(listen, "--listen", distributed, "--distributed");
+    needs(fingerprintSets, "--fingerprint-sets", distributed, "--distributed");
+    if (fingerprintSets.isPresent()) {
+      Jobs.check("--fingerprint-sets", fingerprintSets.get());
+    }
     needs(seed, "--seed", simulate, "--simulate");
     needs(depth, "--depth", simulate, "--simulate");
     needs(behaviours, "--behaviours", simulate, "--simulate");
@@ -161,7 +174,8 @@ final class SearchOptions {
       return new Search.Distributed(
           Addresses.read("--listen", listen.orElse(Addresses.USUAL)),
           address -> invite(address, output),
-          output::aside);
+          output::aside,
+          fingerprintSets.orElse(0));
     }
     if (!simulate) {
       Duration every = Duration.ofSeconds(checkpointSeconds.orElse(CHECKPOINT_SECONDS));
@@ -185,9 +199,15 @@ final class SearchOptions {
     return new Search.Simulation(used, depth.orElse(DEPTH), number, coverage);
   }
 
-  private static void invite(InetSocketAddress address, Output output) {
-    output.aside(
-        OwnName.in("waiting for workers: `lockstep worker " + Addresses.forWorkers(address) + "`"));
+  private void invite(InetSocketAddress address, Output output) {
+    String command = "lockstep worker " + Addresses.forWorkers(address);
+    fingerprintSets.ifPresent(
+        sets ->
+            output.aside(
+                OwnName.in(
+                    "waiting for %s: `%s --fingerprints`"
+                        .formatted(Output.count(sets, "fingerprint set"), command))));
+    output.aside(OwnName.in("waiting for workers: `" + command + "`"));
     if (!address.getAddress().isLoopbackAddress()) {
       output.aside("whoever reaches this port can read the spec and falsify the verdict");
     }

@@ -54,11 +54,13 @@ final class SearchReport {
             .put("seed", simulated.seed())
             .put("behaviours", simulated.behaviours());
       }
-      case Shared shared ->
-          document
-              .putObject("distributed")
-              .put("workers", shared.workers())
-              .put("lost", shared.lost());
+      case Shared shared -> {
+        ObjectNode node = document.putObject("distributed");
+        node.put("workers", shared.workers()).put("lost", shared.lost());
+        if (!shared.fingerprintSets().isEmpty()) {
+          shared.fingerprintSets().forEach(node.putArray("fingerprintSets")::add);
+        }
+      }
       case Kept kept -> {
         ObjectNode node = document.putObject("checkpoint");
         node.put("directory", kept.directory().toString());

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,11 +28,15 @@ import picocli.CommandLine.Parameters;
       "A worker gets the model from the check, and looks at states until the check is over. It may"
           + " come and go at any time. The check gives the verdict. The exit code of a worker is 0"
           + " if it stayed to the end, and 3 if it was interrupted or lost the check.",
+      "",
+      "With --fingerprints, it looks at no states, but keeps a part of the fingerprints for a check"
+          + " with --fingerprint-sets. It has to stay: if it goes, the check ends inconclusive.",
       ""
     },
     footer = {
       "  lockstep worker 127.0.0.1:10997",
-      "  lockstep worker 127.0.0.1:10997 --workers 8 --wait-seconds 600"
+      "  lockstep worker 127.0.0.1:10997 --workers 8 --wait-seconds 600",
+      "  lockstep worker 127.0.0.1:10997 --fingerprints"
     })
 final class WorkerCommand implements Callable<Integer> {
 
@@ -60,8 +65,21 @@ final class WorkerCommand implements Callable<Integer> {
       description = "How long to try if the check does not listen yet (default: 60).")
   int waitSeconds = 60;
 
+  @Option(
+      names = "--fingerprints",
+      description =
+          "Be one of the fingerprint sets of the check: in up to half of Java's heap, and beyond"
+              + " that in temporary files.")
+  boolean fingerprints;
+
   @Override
   public Integer call() throws Exception {
+    if (fingerprints && (workers.isPresent() || !path.isEmpty())) {
+      throw InputException.of(
+              "--fingerprints and %s exclude each other"
+                  .formatted(workers.isPresent() ? "--workers" : "--path"))
+          .hint("A fingerprint set looks at no states; start a worker beside it.");
+    }
     int threads = workers.orElseGet(Runtime.getRuntime()::availableProcessors);
     Jobs.check("--workers", threads);
     if (waitSeconds < 0) {
@@ -85,18 +103,22 @@ final class WorkerCommand implements Callable<Integer> {
                   path.stream().map(Path::toAbsolutePath).toList(),
                   Duration.ofSeconds(waitSeconds),
                   output::aside,
-                  interruption::isAsked));
+                  interruption::isAsked,
+                  fingerprints
+                      ? OptionalLong.of(Runtime.getRuntime().maxMemory() / 2)
+                      : OptionalLong.empty()));
     }
     if (output.isJson()) {
-      ObjectNode document = output.document().put("states", outcome.states());
+      ObjectNode document =
+          output.document().put(fingerprints ? "fingerprints" : "states", outcome.states());
       outcome.cutShort().ifPresent(reason -> document.put("reason", reason));
       output.print(document);
     } else {
       output.line(
-          "%s; this worker looked at %s"
+          (fingerprints ? "%s; this set had %s" : "%s; this worker looked at %s")
               .formatted(
                   outcome.cutShort().orElse("the check is over"),
-                  Output.count(outcome.states(), "state")));
+                  Output.count(outcome.states(), fingerprints ? "fingerprint" : "state")));
     }
     return outcome.cutShort().isPresent() ? ExitCode.INCONCLUSIVE : ExitCode.OK;
   }

@@ -163,6 +163,14 @@ class LongRunsTest {
             search -> assertThat(search.address().getAddress().isLoopbackAddress()).isTrue());
   }
 
+  @Test
+  void a_fingerprint_set_takes_no_threads() {
+    CommandRun run = CommandRun.of("worker", "127.0.0.1:0", "--fingerprints", "--workers", "2");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.err()).contains("--fingerprints and --workers exclude each other");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -176,6 +184,8 @@ class LongRunsTest {
         "--distributed --workers 2 | --distributed and --workers exclude each other",
         "--model problem --distributed --listen 10997 | --listen must be HOST:PORT",
         "--model small --distributed --listen 127.0.0.1:0 | cannot check temporal properties",
+        "--fingerprint-sets 2 | --fingerprint-sets is for --distributed",
+        "--distributed --fingerprint-sets 0 | --fingerprint-sets must be between 1 and",
         "--dot-states 5 | --dot-states is for --dot",
         "--itf x --dot ./x | name the same file",
         "--coverage | --coverage is for one model"

@@ -36,24 +36,43 @@ public sealed interface Search {
   record Checkpoints(Path directory, Duration every, boolean recover, Consumer<String> notes) {}
 
   /**
-   * TLC's server in this JVM, which keeps the queue and the fingerprints. The states are looked at
-   * by {@link CheckWorker}s, which may come and go; without one, the search waits. A model with
-   * temporal properties is refused, and so is all else that workers would not get right.
+   * TLC's server in this JVM, which keeps the queue. The states are looked at by {@link
+   * CheckWorker}s, which may come and go; without one, the search waits. A model with temporal
+   * properties is refused, and so is all else that workers would not get right.
    *
    * @param address where it listens; with port 0, on a free one. Nobody who connects is asked who
    *     they are, so that others must not be able to reach it
-   * @param listening told the address, with its port, once workers can come
-   * @param notes told a sentence about each worker that comes or goes, by any thread
+   * @param listening told the address, with its port, once workers and fingerprint sets can come
+   * @param notes told a sentence about each worker or fingerprint set that comes or goes, by any
+   *     thread
+   * @param fingerprintSets how many {@link CheckWorker}s share the fingerprints of the known
+   *     states; with 0, they are in this JVM. The search begins when all are there, and is
+   *     inconclusive if one goes afterwards
    */
   record Distributed(
-      InetSocketAddress address, Consumer<InetSocketAddress> listening, Consumer<String> notes)
+      InetSocketAddress address,
+      Consumer<InetSocketAddress> listening,
+      Consumer<String> notes,
+      int fingerprintSets)
       implements Search {
 
-    /** Refuses an address that is only a name: a socket would take it for every interface. */
+    /**
+     * Refuses a negative number, and an address that is only a name: a socket would take it for
+     * every interface.
+     */
     public Distributed {
       if (address.isUnresolved()) {
         throw new IllegalArgumentException("no machine is called " + address.getHostString());
       }
+      if (fingerprintSets < 0) {
+        throw new IllegalArgumentException("at least 0 fingerprint sets, not " + fingerprintSets);
+      }
+    }
+
+    /** Creates a search that keeps its fingerprints itself. */
+    public Distributed(
+        InetSocketAddress address, Consumer<InetSocketAddress> listening, Consumer<String> notes) {
+      this(address, listening, notes, 0);
     }
   }
 

@@ -65,8 +65,16 @@ public record SearchResult(Result result, List<ActionCount> actions, Optional<Ta
    *
    * @param workers how many came
    * @param lost how many of them went before it was over
+   * @param fingerprintSets for each fingerprint set in another process, how many it was given to
+   *     keep
    */
-  public record Shared(int workers, int lost) implements Tally {}
+  public record Shared(int workers, int lost, List<Long> fingerprintSets) implements Tally {
+
+    /** Copies the numbers. */
+    public Shared {
+      fingerprintSets = List.copyOf(fingerprintSets);
+    }
+  }
 
   /** Returns this with another verdict. */
   public SearchResult with(Result other) {

@@ -11,13 +11,12 @@ import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.distributed.TLCApp;
 import tlc2.tool.distributed.TLCServer;
+import tlc2.tool.distributed.fp.FPSetRMI;
 import tlc2.tool.distributed.fp.IFPSetManager;
 import tlc2.tool.distributed.fp.NonDistributedFPSetManager;
-import tlc2.tool.fp.FPSet;
-import tlc2.tool.fp.FPSetConfiguration;
-import tlc2.tool.fp.FPSetFactory;
-import tlc2.tool.fp.MSBDiskFPSet;
+import tlc2.util.BitVector;
 import tlc2.util.BufferedRandomAccessFile;
+import tlc2.util.LongVec;
 
 /**
  * TLC's server, which keeps the queue, the fingerprints and the trace, and hands states to its
@@ -25,13 +24,18 @@ import tlc2.util.BufferedRandomAccessFile;
  * listen on every interface.
  */
 @SuppressWarnings("serial") // It never leaves this JVM.
-final class ServerOfTlc extends TLCServer {
+abstract class ServerOfTlc extends TLCServer {
 
   /** Stands for the predecessor of an initial state in the trace. */
   private static final long NOWHERE = 1;
 
+  /** How many initial states are added at once; each block may be a message to every set. */
+  private static final int BLOCK = 1024;
+
   private final ITool tool;
   private final Path traceFile;
+  private final List<TLCState> initial = new ArrayList<>();
+  private LongVec initialFingerprints = new LongVec();
 
   private ServerOfTlc(TLCApp app) throws IOException, NotBoundException {
     super(app);
@@ -39,8 +43,7 @@ final class ServerOfTlc extends TLCServer {
     this.traceFile = Path.of(app.getMetadir(), app.getFileName() + ".st");
   }
 
-  static ServerOfTlc of(ITool tool, Path directory, long fingerprintBytes) throws IOException {
-    double share = Math.min(1, (double) fingerprintBytes / Runtime.getRuntime().maxMemory());
+  static ServerOfTlc of(ITool tool, Path directory, FPSetRMI fingerprints) throws IOException {
     try {
       // Each of its constructors would load the spec once more, into the same static fields.
       Class<?> unsafe = Class.forName("sun.misc.Unsafe");
@@ -51,38 +54,44 @@ final class ServerOfTlc extends TLCServer {
               unsafe.getMethod("allocateInstance", Class.class).invoke(one.get(null), TLCApp.class);
       app.tool = tool;
       TlcInternals.set(TLCApp.class, "metadir", app, directory.toString());
-      TlcInternals.set(
-          TLCApp.class,
-          "fpSetConfig",
-          app,
-          new FPSetConfiguration(share, MSBDiskFPSet.class.getName()));
-      return new ServerOfTlc(app);
+      // TLC's constructor asks for the manager, before a field of this class could have the set.
+      return new ServerOfTlc(app) {
+        @Override
+        protected IFPSetManager getFPSetManagerImpl(TLCApp work, String folder, int sets)
+            throws IOException {
+          return new NonDistributedFPSetManager(fingerprints, "server", trace);
+        }
+      };
     } catch (ReflectiveOperationException | NotBoundException e) {
       throw new IllegalStateException("TLC's server cannot be made", e);
     }
   }
 
-  /** As TLC's, which asks the name service what this machine is called. */
-  @Override
-  protected IFPSetManager getFPSetManagerImpl(TLCApp app, String directory, int sets)
-      throws IOException {
-    FPSet set = FPSetFactory.getFPSet(app.getFPSetConfiguration());
-    set.init(1, directory, app.getFileName());
-    return new NonDistributedFPSetManager(set, "server", trace);
+  /** Adds an initial state, before there is a worker; at the latest with {@link #flush}. */
+  void begin(TLCState state) throws IOException {
+    initialFingerprints.addElement(state.fingerPrint());
+    initial.add(state);
+    if (initial.size() == BLOCK) {
+      flush();
+    }
   }
 
-  /** Adds an initial state, before there is a worker. */
-  void begin(TLCState state) throws IOException {
-    long fingerprint = state.fingerPrint();
-    if (!fpSetManager.put(fingerprint)) {
-      state.uid = trace.writeState(fingerprint);
-      stateQueue.enqueue(state);
+  /** Adds the initial states that wait for their block to be full. */
+  void flush() throws IOException {
+    BitVector unseen = fpSetManager.putBlock(new LongVec[] {initialFingerprints})[0];
+    for (int i = 0; i < initial.size(); i++) {
+      if (unseen.get(i)) {
+        initial.get(i).uid = trace.writeState(initialFingerprints.elementAt(i));
+        stateQueue.enqueue(initial.get(i));
+      }
     }
+    initial.clear();
+    initialFingerprints = new LongVec();
   }
 
   /** Closes the files, once no thread works any more. */
   void closeFiles() throws IOException {
-    ((FPSet) TlcInternals.get(NonDistributedFPSetManager.class, "fpSet", fpSetManager)).close();
+    ((FPSetRMI) TlcInternals.get(NonDistributedFPSetManager.class, "fpSet", fpSetManager)).close();
     trace.close();
   }
 

@@ -29,10 +29,11 @@ final class ServerPort implements AutoCloseable {
   /** What there is for workers, once the initial states are known. */
   private record Work(WireModel model, Joining joining) {}
 
-  /** How long a worker has to hear that the check is over. */
-  private static final long FAREWELL_NANOS = 2_000_000_000L;
+  /** How long a worker or a fingerprint set has to hear that the check is over. */
+  static final long FAREWELL_NANOS = 2_000_000_000L;
 
   private final ServerSocket socket;
+  private final ServerSets sets;
   private final Consumer<String> notes;
   private final List<Wire> wires = new ArrayList<>();
 
@@ -47,16 +48,19 @@ final class ServerPort implements AutoCloseable {
 
   private volatile boolean closed;
 
-  private ServerPort(ServerSocket socket, Consumer<String> notes) {
+  private ServerPort(ServerSocket socket, ServerSets sets, Consumer<String> notes) {
+    this.sets = sets;
     this.socket = socket;
     this.notes = notes;
   }
 
-  static ServerPort at(InetSocketAddress address, Consumer<String> notes) throws SpecException {
+  static ServerPort at(InetSocketAddress address, ServerSets sets, Consumer<String> notes)
+      throws SpecException {
     try {
       ServerPort port =
           new ServerPort(
               new ServerSocket(address.getPort(), /* backlog= */ 1024, address.getAddress()),
+              sets,
               notes);
       // Callers are greeted at once, so that they can tell a busy check from another program.
       Thread.ofPlatform().daemon().name("server-port").start(port::accept);
@@ -98,15 +102,16 @@ final class ServerPort implements AutoCloseable {
     try {
       Wire wire = Wire.over(caller);
       try {
-        Work given = work.join().orElseThrow(() -> new IOException("the check is over"));
-        WireModel model = given.model();
         Wire.Message first = wire.receive();
-        if (first.kind() == Kind.MODEL && admits(wire)) {
-          serve(wire, model);
+        if (first.kind() == Kind.SET) {
+          sets.serve(wire);
+          wire.close();
+        } else if (first.kind() == Kind.MODEL && admits(wire)) {
+          serve(wire);
         } else if (first.kind() == Kind.JOIN
-            && TlcStrings.read(first.body()).equals(model.check())
+            && TlcStrings.read(first.body()).equals(given().model().check())
             && admits(wire)) {
-          given.joining().join(wire);
+          given().joining().join(wire);
         } else {
           throw Wire.unexpected(first);
         }
@@ -118,12 +123,21 @@ final class ServerPort implements AutoCloseable {
     }
   }
 
+  private Work given() throws IOException {
+    return work.join().orElseThrow(() -> new IOException("the check is over"));
+  }
+
   private synchronized boolean admits(Wire wire) {
     return !closed && wires.add(wire);
   }
 
-  private void serve(Wire wire, WireModel model) {
+  private void serve(Wire wire) throws IOException {
     workers.put(wire, Thread.currentThread());
+    if (work.join().isEmpty()) {
+      // It has waited in vain, and hangs up when it hears that the check is over.
+      throw Wire.unexpected(wire.receive());
+    }
+    WireModel model = given().model();
     String name = "worker %d at %s".formatted(joined.incrementAndGet(), wire.peer());
     notes.accept(name + " has come");
     try {
@@ -147,7 +161,7 @@ final class ServerPort implements AutoCloseable {
   }
 
   Shared tally() {
-    return new Shared(joined.get(), lost.get());
+    return new Shared(joined.get(), lost.get(), sets.sizes());
   }
 
   /** Tells the workers that the check is over, and closes all wires. */

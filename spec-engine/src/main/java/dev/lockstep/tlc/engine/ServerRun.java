@@ -29,7 +29,6 @@ import tlc2.tool.distributed.TLCServer;
 public final class ServerRun implements ModelChecker.Run {
 
   private static final long LOOK_MILLIS = 100;
-  private static final String ALONE = "check it on one machine";
 
   private final SpecEngine spec;
   private final SpecSource source;
@@ -39,6 +38,7 @@ public final class ServerRun implements ModelChecker.Run {
   private final CheckPrinted printed;
   private final CheckSteps steps;
   private final ServerWorker.Totals totals = new ServerWorker.Totals();
+  private final ServerSets sets;
   private volatile @Nullable ServerOfTlc server;
   private volatile @Nullable ServerPort port;
   private volatile boolean cancelled;
@@ -57,6 +57,7 @@ public final class ServerRun implements ModelChecker.Run {
     this.directory = directory;
     this.fingerprintBytes = fingerprintBytes;
     this.steps = new CheckSteps(spec);
+    this.sets = new ServerSets(plan.fingerprintSets(), plan.notes());
   }
 
   /** Loads the model, and refuses it if it has what the workers would not check. */
@@ -64,36 +65,8 @@ public final class ServerRun implements ModelChecker.Run {
       SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
       throws SpecException {
     ServerRun run = new ServerRun(source, directory, fingerprintBytes, (Search.Distributed) search);
-    run.refuseWhatIsNotChecked();
+    ServerLimits.check(run.spec, source);
     return run;
-  }
-
-  private void refuseWhatIsNotChecked() throws SpecException {
-    refuse("temporal properties", List.of(spec.tool().getImpliedTemporalNames()));
-    refuse(
-        "what is about all states",
-        Releases.names(
-            spec.tool().getModelConfig(),
-            "getPostCondition",
-            "getPostConditions",
-            "getPossible",
-            "getPeriodic"));
-    SpecUses uses = new SpecUses(spec);
-    uses.refuse(
-        uses.writes().or(uses::reads).or(uses::draws).or(uses::files),
-        "which need not mean the same to every worker: " + ALONE);
-  }
-
-  private void refuse(String what, List<String> names) throws SpecException {
-    if (!names.isEmpty()) {
-      throw new SpecException(
-          source.configName(),
-          0,
-          0,
-          "a distributed check cannot check %s, here %s: take that out of the configuration, or %s"
-              .formatted(what, String.join(", ", names.stream().distinct().toList()), ALONE),
-          null);
-    }
   }
 
   @Override
@@ -101,21 +74,33 @@ public final class ServerRun implements ModelChecker.Run {
     CheckSystem.onExit(() -> trouble = "TLC cannot read or write its queue");
     Releases.listen(
         (code, objects) -> {
-          if (code == EC.GENERAL) {
+          if (code == EC.GENERAL && trouble == null) {
             trouble = "TLC cannot go on: " + Arrays.toString(objects);
           }
         });
     try {
-      ServerOfTlc made = ServerOfTlc.of(spec.tool(), directory, fingerprintBytes);
+      ServerOfTlc made =
+          ServerOfTlc.of(
+              spec.tool(),
+              directory,
+              plan.fingerprintSets() > 0
+                  ? sets.asOne()
+                  : WorkerSet.onDisk(directory, fingerprintBytes));
       server = made;
-      try (ServerPort listening = ServerPort.at(plan.address(), plan.notes())) {
+      try (sets;
+          ServerPort listening = ServerPort.at(plan.address(), sets, plan.notes())) {
         port = listening;
         search(made, listening);
       } finally {
         end(made);
       }
       return verdict(made);
+    } catch (ServerSets.Unanswered e) {
+      return unanswered();
     } catch (Finding finding) {
+      if (finding.getCause() instanceof ServerSets.Unanswered) {
+        return unanswered();
+      }
       if (finding.getCause() instanceof UncheckedIOException e) {
         return inconclusive("TLC cannot use its files: " + e.getMessage());
       }
@@ -134,25 +119,24 @@ public final class ServerRun implements ModelChecker.Run {
     WireModel model = WireModel.of(spec, source);
     // Each thread of a worker adds itself.
     TLCGlobals.setNumWorkers(0);
-    steps.begin(
-        (state, inside) -> {
-          totals.generated.increment();
-          try {
-            if (inside) {
-              tlc.begin(state);
-              totals.depth.set(1);
-            }
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    boolean hasSets = plan.fingerprintSets() > 0;
+    if (hasSets && !awaitSets(listening)) {
+      return;
+    }
+    try {
+      steps.begin((state, inside) -> begin(tlc, state, inside));
+    } finally {
+      tlc.flush();
+    }
     if (tlc.stateQueue.isEmpty()) {
       return;
     }
     listening.open(
         model, wire -> tlc.registerWorker(new ServerWorker(spec, wire, tlc.fpSetManager, totals)));
-    plan.listening().accept(listening.address());
-    while (!cancelled && trouble == null) {
+    if (!hasSets) {
+      plan.listening().accept(listening.address());
+    }
+    while (!cancelled && trouble == null && sets.loss().isEmpty()) {
       synchronized (tlc) {
         if (!tlc.isRunning()) {
           return;
@@ -163,6 +147,31 @@ public final class ServerRun implements ModelChecker.Run {
       synchronized (tlc.stateQueue) {
         tlc.stateQueue.notifyAll();
       }
+    }
+  }
+
+  /** Returns whether all fingerprint sets have come; workers that come meanwhile wait. */
+  private boolean awaitSets(ServerPort listening) throws InterruptedException {
+    plan.listening().accept(listening.address());
+    if (sets.await()) {
+      return true;
+    }
+    spec.diagnosis()
+        .warn(
+            "the check did not begin: it had %d of %d fingerprint sets"
+                .formatted(sets.sizes().size(), plan.fingerprintSets()));
+    return false;
+  }
+
+  private void begin(ServerOfTlc tlc, TLCState state, boolean inside) {
+    totals.generated.increment();
+    try {
+      if (inside) {
+        tlc.begin(state);
+        totals.depth.set(1);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -184,7 +193,7 @@ public final class ServerRun implements ModelChecker.Run {
     if (suspect != null) {
       return judge(suspect, tlc);
     }
-    String why = trouble;
+    String why = sets.loss().orElse(trouble);
     if (why != null || cancelled) {
       return inconclusive(why == null ? "it was ended early" : why);
     }
@@ -247,6 +256,10 @@ public final class ServerRun implements ModelChecker.Run {
     }
   }
 
+  private Result unanswered() {
+    return inconclusive(sets.loss().orElse("it was ended early"));
+  }
+
   private Result inconclusive(String why) {
     return CheckSteps.nothing(progress()).inconclusive(why);
   }
@@ -267,6 +280,7 @@ public final class ServerRun implements ModelChecker.Run {
   @Override
   public void cancel() {
     cancelled = true;
+    sets.stop();
   }
 
   @Override

@@ -91,19 +91,9 @@ final class ServerWorker implements TLCWorkerRMI {
   }
 
   private void answer(DataInputStream in) throws IOException {
-    int count = WireStates.count(in);
-    LongVec asked = new LongVec(count + 1);
-    for (int i = 0; i < count; i++) {
-      asked.addElement(in.readLong());
-    }
+    LongVec asked = WireFingerprints.read(in);
     BitVector unseen = fingerprints.containsBlock(new LongVec[] {asked})[0];
-    wire.send(
-        Kind.UNSEEN,
-        out -> {
-          for (int i = 0; i < count; i++) {
-            out.writeBoolean(unseen.get(i));
-          }
-        });
+    wire.send(Kind.UNSEEN, out -> WireFingerprints.writeUnseen(unseen, asked.size(), out));
   }
 
   private NextStateResult result(DataInputStream in, Map<Long, TLCState> block) throws IOException {

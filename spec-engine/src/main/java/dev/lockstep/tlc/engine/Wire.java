@@ -21,7 +21,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class Wire implements AutoCloseable {
 
-  /** What a message is. A worker has one wire for the model, and one for each of its threads. */
+  /**
+   * What a message is. A worker has one wire for the model, and one for each of its threads; a
+   * fingerprint set has one.
+   */
   enum Kind {
     /** A sign of life. */
     ALIVE,
@@ -35,10 +38,16 @@ final class Wire implements AutoCloseable {
     JOIN,
     /** The server sends states to look at, and the worker the new states after them. */
     STATES,
-    /** A worker sends fingerprints, and the server says which are new. */
+    /** A worker asks the server which fingerprints are new, or the server a fingerprint set. */
     UNSEEN,
     /** A worker says that something is wrong with a step from one of the states. */
-    FOUND
+    FOUND,
+    /** A fingerprint set is ready, and the server says its number. */
+    SET,
+    /** The server says why it does not take a fingerprint set. */
+    REFUSED,
+    /** The server sends fingerprints to keep, and the fingerprint set says which were new. */
+    KEEP
   }
 
   record Message(Kind kind, DataInputStream body) {}

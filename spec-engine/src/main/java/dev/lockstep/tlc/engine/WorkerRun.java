@@ -26,7 +26,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
 import util.UniqueString;
 
-/** A worker's side of a distributed check. */
+/** A worker's side of a distributed check, or that of a fingerprint set. */
 public final class WorkerRun implements CheckWorker.Run {
 
   private static final int LOOK_MILLIS = 100;
@@ -38,7 +38,7 @@ public final class WorkerRun implements CheckWorker.Run {
   private final Job job;
   private final List<Wire> wires = new ArrayList<>();
   private final BlockingQueue<Integer> numbers = new LinkedBlockingQueue<>();
-  private final LongAdder lookedAt = new LongAdder();
+  private final LongAdder states = new LongAdder();
 
   /** Why it ended before the check did; empty if the server says that the check is over. */
   private final CompletableFuture<Optional<String>> end = new CompletableFuture<>();
@@ -54,11 +54,26 @@ public final class WorkerRun implements CheckWorker.Run {
 
   @Override
   public Outcome work() throws SpecException, InterruptedException {
-    try (TemporaryDirectory modules = TemporaryDirectory.create("lockstep-worker-")) {
-      start("worker", () -> begin(modules.path()));
+    try (TemporaryDirectory files = TemporaryDirectory.create("lockstep-worker-")) {
+      if (job.fingerprintBytes().isEmpty()) {
+        start("worker", () -> begin(files.path()));
+        return await();
+      }
+      Thread keeper = start("fingerprints", () -> keep(files.path()));
+      try {
+        return await();
+      } finally {
+        // It may be writing into the directory.
+        keeper.join(10L * LOOK_MILLIS);
+      }
+    }
+  }
+
+  private Outcome await() throws SpecException, InterruptedException {
+    try {
       while (true) {
         try {
-          return new Outcome(end.get(LOOK_MILLIS, TimeUnit.MILLISECONDS), lookedAt.sum());
+          return new Outcome(end.get(LOOK_MILLIS, TimeUnit.MILLISECONDS), states.sum());
         } catch (TimeoutException e) {
           if (job.stop().getAsBoolean()) {
             end.complete(Optional.of("it was interrupted"));
@@ -85,7 +100,7 @@ public final class WorkerRun implements CheckWorker.Run {
   }
 
   /** Whatever ends one part ends the worker, so that the server gives its states to others. */
-  private void start(String name, Part part) {
+  private Thread start(String name, Part part) {
     Runnable guarded =
         () -> {
           try {
@@ -103,7 +118,39 @@ public final class WorkerRun implements CheckWorker.Run {
             end.completeExceptionally(e);
           }
         };
-    Thread.ofPlatform().daemon().name(name).start(guarded);
+    return Thread.ofPlatform().daemon().name(name).start(guarded);
+  }
+
+  /** The set is made first, so that one without memory or disk does not cost the check. */
+  private void keep(Path directory) throws IOException, SpecException, InterruptedException {
+    try (WorkerSet set = new WorkerSet(directory, job.fingerprintBytes().orElseThrow())) {
+      set.answer(offerSet(), states);
+      end.complete(Optional.empty());
+    } catch (UncheckedIOException e) {
+      end.complete(Optional.of("the fingerprints cannot be kept on disk: " + e.getMessage()));
+    } catch (OutOfMemoryError e) {
+      end.complete(Optional.of("memory ran out"));
+    }
+  }
+
+  private Wire offerSet() throws SpecException, InterruptedException {
+    try {
+      Wire wire = firstWire();
+      wire.send(Kind.SET, nothing -> {});
+      Wire.Message answer = wire.receive();
+      switch (answer.kind()) {
+        case SET ->
+            job.notes()
+                .accept(
+                    "this is fingerprint set %d; the check needs it to the end"
+                        .formatted(answer.body().readInt()));
+        case REFUSED -> throw refusal(TlcStrings.read(answer.body()));
+        default -> throw Wire.unexpected(answer);
+      }
+      return wire;
+    } catch (IOException e) {
+      throw noAnswer(e);
+    }
   }
 
   private void begin(Path directory) throws IOException, SpecException, InterruptedException {
@@ -112,9 +159,17 @@ public final class WorkerRun implements CheckWorker.Run {
     try {
       first = firstWire();
       first.send(Kind.MODEL, nothing -> {});
-      model = WireModel.read(first.receive(Kind.MODEL));
+      Wire.Message answer = first.receive();
+      switch (answer.kind()) {
+        case MODEL -> model = WireModel.read(answer.body());
+        case END -> {
+          end.complete(Optional.empty());
+          return;
+        }
+        default -> throw Wire.unexpected(answer);
+      }
     } catch (IOException e) {
-      throw refusal("no distributed check answers there: " + Wire.why(e));
+      throw noAnswer(e);
     }
     start("worker-listens", () -> listen(first));
     SpecEngine spec = open(model, directory, first);
@@ -129,7 +184,7 @@ public final class WorkerRun implements CheckWorker.Run {
     Wire wire = connect(Wire.SILENCE_MILLIS);
     WorkerThread thread = new WorkerThread(spec, wire, number);
     wire.send(Kind.JOIN, out -> TlcStrings.write(model.check(), out));
-    thread.work(lookedAt);
+    thread.work(states);
   }
 
   private Wire firstWire() throws IOException, InterruptedException {
@@ -227,6 +282,10 @@ public final class WorkerRun implements CheckWorker.Run {
     } catch (InterruptedException | ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  private SpecException noAnswer(IOException e) {
+    return refusal("no distributed check answers there: " + Wire.why(e));
   }
 
   private SpecException refusal(String why) {

@@ -46,22 +46,8 @@ final class WorkerThread {
 
   private static BitVector unseen(Wire wire, LongVec fingerprints) {
     try {
-      wire.send(
-          Kind.UNSEEN,
-          out -> {
-            out.writeInt(fingerprints.size());
-            for (int i = 0; i < fingerprints.size(); i++) {
-              out.writeLong(fingerprints.elementAt(i));
-            }
-          });
-      DataInputStream in = wire.receive(Kind.UNSEEN);
-      BitVector unseen = new BitVector(fingerprints.size());
-      for (int i = 0; i < fingerprints.size(); i++) {
-        if (in.readBoolean()) {
-          unseen.set(i);
-        }
-      }
-      return unseen;
+      wire.send(Kind.UNSEEN, out -> WireFingerprints.write(fingerprints, out));
+      return WireFingerprints.readUnseen(wire.receive(Kind.UNSEEN), fingerprints.size());
     } catch (IOException e) {
       // After a checked one, TLC would go on as if no state were new.
       throw new UncheckedIOException(e);

@@ -25,7 +25,9 @@ class WireGreetingTest {
 
   @Test
   void a_check_greets_before_it_has_its_initial_states() throws Exception {
-    try (ServerPort port = ServerPort.at(new InetSocketAddress(HERE, 0), note -> {});
+    try (ServerPort port =
+            ServerPort.at(
+                new InetSocketAddress(HERE, 0), new ServerSets(0, note -> {}), note -> {});
         Wire wire = Wire.over(new Socket(HERE, port.address().getPort()))) {
       assertThat(wire.peer()).isEqualTo(HERE.getHostAddress());
     }

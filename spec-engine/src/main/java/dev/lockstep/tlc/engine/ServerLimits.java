@@ -1,0 +1,44 @@
+package dev.lockstep.tlc.engine;
+
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import java.util.List;
+
+/** What the workers of a distributed check would not check, or would not get right. */
+final class ServerLimits {
+
+  private static final String ALONE = "check it on one machine";
+
+  private ServerLimits() {}
+
+  /** Refuses a model that has any of it. */
+  static void check(SpecEngine spec, SpecSource source) throws SpecException {
+    refuse(source, "temporal properties", List.of(spec.tool().getImpliedTemporalNames()));
+    refuse(
+        source,
+        "what is about all states",
+        Releases.names(
+            spec.tool().getModelConfig(),
+            "getPostCondition",
+            "getPostConditions",
+            "getPossible",
+            "getPeriodic"));
+    SpecUses uses = new SpecUses(spec);
+    uses.refuse(
+        uses.writes().or(uses::reads).or(uses::draws).or(uses::files),
+        "which need not mean the same to every worker: " + ALONE);
+  }
+
+  private static void refuse(SpecSource source, String what, List<String> names)
+      throws SpecException {
+    if (!names.isEmpty()) {
+      throw new SpecException(
+          source.configName(),
+          0,
+          0,
+          "a distributed check cannot check %s, here %s: take that out of the configuration, or %s"
+              .formatted(what, String.join(", ", names.stream().distinct().toList()), ALONE),
+          null);
+    }
+  }
+}
