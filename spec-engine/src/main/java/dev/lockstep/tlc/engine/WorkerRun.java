@@ -127,7 +127,10 @@ public final class WorkerRun implements CheckWorker.Run {
       set.answer(offerSet(), states);
       end.complete(Optional.empty());
     } catch (UncheckedIOException e) {
-      end.complete(Optional.of("the fingerprints cannot be kept on disk: " + e.getMessage()));
+      end.complete(
+          Optional.of(
+              "the fingerprints cannot be kept on disk (%s); TMPDIR names another place"
+                  .formatted(e.getMessage())));
     } catch (OutOfMemoryError e) {
       end.complete(Optional.of("memory ran out"));
     }

@@ -24,7 +24,7 @@ final class WorkerSet implements AutoCloseable {
     try {
       set = onDisk(directory, bytes);
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(e.getMessage(), e);
     }
   }
 
@@ -64,7 +64,7 @@ final class WorkerSet implements AutoCloseable {
     try {
       return kind == Kind.KEEP ? set.putBlock(asked) : set.containsBlock(asked);
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(e.getMessage(), e);
     }
   }
 
