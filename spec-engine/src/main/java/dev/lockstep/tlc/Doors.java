@@ -11,11 +11,12 @@ import java.util.Map;
 /**
  * TLC's doors to the JVM around it, closed. TLC is written to be alone in its JVM: where it cannot
  * go on it ends the JVM, it leaves threads behind, opens a port for its set of known states to be
- * asked from other machines, registers beans under fixed names, lets the garbage collector close
- * files that are closed already, and looks for users' classes where they do not fit. While a class
- * of TLC is loaded, the JDK class behind such a door is replaced by one of ours that behaves, or
- * the method that the JVM calls gets another name; no code of TLC is touched, only names. In the
- * same way a name in a configuration can hold any value, and a string keeps all its letters.
+ * asked from other machines, registers beans under fixed names, starts the flight recorder, lets
+ * the garbage collector close files that are closed already, and looks for users' classes where
+ * they do not fit. While a class of TLC is loaded, the JDK class behind such a door is replaced by
+ * one of ours that behaves, or the method that the JVM calls gets another name; no code of TLC is
+ * touched, only names. In the same way a name in a configuration can hold any value, and a string
+ * keeps all its letters.
  */
 final class Doors {
 
@@ -24,6 +25,8 @@ final class Doors {
       Map.of("java/lang/System", OURS + "CheckSystem");
   private static final Map<String, String> FINGERPRINTS =
       Map.of("tlc2/util/FP64", OURS + "WholeLetters$Fingerprints");
+  private static final Map<String, String> FLIGHT_RECORDER =
+      Map.of("jdk/jfr/Event", OURS + "UnrecordedEvent");
   private static final Map<String, String> REMOTE =
       Map.of("java/rmi/server/UnicastRemoteObject", OURS + "CheckLocalObject");
 
@@ -46,6 +49,8 @@ final class Doors {
                   OURS + "CheckLocalObject",
                   "sun.rmi.server.UnicastRef",
                   "no.Port")),
+          Map.entry("util.TLAFlightRecorder$MessageEvent", FLIGHT_RECORDER),
+          Map.entry("util.TLAFlightRecorder$ProgressEvent", FLIGHT_RECORDER),
           Map.entry("tlc2.tool.fp.DiskFPSet", GARBAGE_COLLECTOR),
           Map.entry("tlc2.tool.TLCTrace", END_OF_JVM),
           Map.entry("tlc2.tool.ConcurrentTLCTrace", END_OF_JVM),
