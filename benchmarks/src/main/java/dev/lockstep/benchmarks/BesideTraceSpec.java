@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -25,7 +24,8 @@ import java.util.stream.Collectors;
  * The same log of actions and arguments validated by {@code lockstep validate} and by TLC
  * unchanged, with a trace spec such as people write by hand: whole processes, start-up included, in
  * turns. Run it from the root of the project with {@code FOLDER REPETITIONS EVENTS...}. The system
- * property {@code command} names another command than {@code ./lockstep}.
+ * property {@code command} names another command than {@code ./lockstep}. Lockstep is measured
+ * alone, and in a series of calls under {@code lockstep warm}, whose own start and work count.
  *
  * <p>TLC gets the log as a constant of TLA+, and writing that is not part of its time. It prints no
  * behaviour: an event that cannot follow would be a deadlock.
@@ -62,6 +62,9 @@ public final class BesideTraceSpec {
 
   private static final String CONSTANTS = "CONSTANT RM = {\"rm1\", \"rm2\", \"rm3\"}\n";
 
+  /** How many calls share the start of {@code lockstep warm}. */
+  private static final int SERIES = 25;
+
   private BesideTraceSpec() {}
 
   /** Measures and prints a table. */
@@ -69,37 +72,34 @@ public final class BesideTraceSpec {
       throws SpecException, IOException, TraceException, InterruptedException {
     int repetitions = Integer.parseInt(arguments[1]);
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-    out.println("| events | lockstep | TLC | clock | processor |");
-    out.println("|---|---|---|---|---|");
+    out.println("| events | TLC | lockstep | ratio | under warm | ratio |");
+    out.println("|---|---|---|---|---|---|");
+    String command = System.getProperty("command", "./lockstep");
     for (String events : List.of(arguments).subList(2, arguments.length)) {
       Path here = Path.of(arguments[0]).resolve(events).toAbsolutePath();
       Path log = prepare(here, Integer.parseInt(events));
       String validate =
           "%s validate --spec '%s' '%s'"
-              .formatted(
-                  System.getProperty("command", "./lockstep"),
-                  here.resolve("TwoPhaseCommit.tla"),
-                  log);
+              .formatted(command, here.resolve("TwoPhaseCommit.tla"), log);
+      Path series = Files.writeString(here.resolve("series.sh"), (validate + "\n").repeat(SERIES));
+      String warm = "%s warm -- sh -e '%s'".formatted(command, series);
       String tlc =
           "cd '%s' && '%s' -XX:+UseParallelGC -cp '%s' tlc2.TLC -metadir states Trace"
               .formatted(here, SideBySide.JAVA, SideBySide.jar());
       List<Time> ours = new ArrayList<>();
+      List<Time> warmed = new ArrayList<>();
       List<Time> theirs = new ArrayList<>();
       for (int turn = 0; turn < repetitions; turn++) {
         ours.add(SideBySide.median(1, here, validate, "holds"));
+        warmed.add(SideBySide.median(1, here, warm, "did " + SERIES + " validations"));
         theirs.add(SideBySide.median(1, here, tlc, "No error has been found"));
       }
-      Time we = median(ours);
-      Time they = median(theirs);
+      double they = processor(theirs);
+      double we = processor(ours);
+      double each = processor(warmed) / SERIES;
       out.printf(
-          "| %s | %.2f s (%.2f s) | %.2f s (%.2f s) | %.1f | %.1f |%n",
-          events,
-          we.clock(),
-          we.processor(),
-          they.clock(),
-          they.processor(),
-          they.clock() / we.clock(),
-          they.processor() / we.processor());
+          "| %s | %.2f s | %.2f s | %.1f | %.2f s | %.1f |%n",
+          events, they, we, they / we, each, they / each);
     }
   }
 
@@ -156,15 +156,8 @@ public final class BesideTraceSpec {
     };
   }
 
-  /** Returns the median of each of the two times. */
-  private static Time median(List<Time> times) {
-    int middle = times.size() / 2;
-    return new Time(
-        times.stream().sorted(Comparator.comparing(Time::clock)).toList().get(middle).clock(),
-        times.stream()
-            .sorted(Comparator.comparing(Time::processor))
-            .toList()
-            .get(middle)
-            .processor());
+  /** Returns the median of the seconds of the processor. */
+  private static double processor(List<Time> times) {
+    return times.stream().map(Time::processor).sorted().toList().get(times.size() / 2);
   }
 }

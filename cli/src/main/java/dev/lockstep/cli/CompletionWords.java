@@ -32,7 +32,7 @@ final class CompletionWords {
   private static final String START = "complete -c lockstep -n ";
 
   private static final List<String> FILES =
-      List.of("FILE", "DIR", "PROTOCOL LOG", "PROTOCOL -- COMMAND", "SCENARIO");
+      List.of("FILE", "DIR", "PROTOCOL LOG", "PROTOCOL -- COMMAND", "COMMAND", "SCENARIO");
 
   /** Finds the place of the cursor, and looks it up. If no word fits, the shell offers files. */
   private static final String BASH =

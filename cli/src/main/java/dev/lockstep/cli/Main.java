@@ -37,25 +37,7 @@ import picocli.CommandLine.ParseResult;
       "  lockstep verify two-phase-commit   check everything about a protocol",
       "  lockstep VERB --help               show how to use a verb"
     },
-    versionProvider = Main.Version.class,
-    subcommands = {
-      CheckCommand.class,
-      WorkerCommand.class,
-      ConformCommand.class,
-      ValidateCommand.class,
-      WatchCommand.class,
-      DriveCommand.class,
-      PathsCommand.class,
-      SimulateCommand.class,
-      ScenarioCommand.class,
-      HistoryCommand.class,
-      MutantsCommand.class,
-      VerifyCommand.class,
-      ListCommand.class,
-      PinCommand.class,
-      NewCommand.class,
-      SiteCommand.class
-    })
+    versionProvider = Main.Version.class)
 public final class Main {
 
   @CommandLine.Option(
@@ -83,6 +65,26 @@ public final class Main {
               + " those in LOCKSTEP_TLC, or else the TLC that comes with lockstep).")
   @Nullable String tlc;
 
+  private static final List<Class<?>> VERBS =
+      List.of(
+          CheckCommand.class,
+          WorkerCommand.class,
+          ConformCommand.class,
+          ValidateCommand.class,
+          WatchCommand.class,
+          WarmCommand.class,
+          DriveCommand.class,
+          PathsCommand.class,
+          SimulateCommand.class,
+          ScenarioCommand.class,
+          HistoryCommand.class,
+          MutantsCommand.class,
+          VerifyCommand.class,
+          ListCommand.class,
+          PinCommand.class,
+          NewCommand.class,
+          SiteCommand.class);
+
   private static final int NARROWEST_HELP = 60;
   private static final int WIDEST_HELP = 100;
 
@@ -94,16 +96,11 @@ public final class Main {
   }
 
   private static int run(List<String> words) {
-    Terminal terminal = Terminal.of(System.getProperty("lockstep.terminal", ""), System.getenv());
-    CommandLine command = verbs(terminal);
     StandardOutput standard =
         new StandardOutput(
             new FileOutputStream(FileDescriptor.out), () -> System.exit(ExitCode.CLOSED_PIPE));
     PrintWriter err = writer(new FileOutputStream(FileDescriptor.err));
-    Signals.listen(
-        () -> Failures.stopping(command, words),
-        code -> Failures.interrupted(command, words, code));
-    int code = run(command, terminal, writer(standard), err, words);
+    int code = answer(words, writer(standard), err);
     if (standard.failure().isEmpty()) {
       return code;
     }
@@ -112,9 +109,38 @@ public final class Main {
     return code == ExitCode.OK ? ExitCode.BAD_INPUT : code;
   }
 
+  private static int answer(List<String> words, PrintWriter out, PrintWriter err) {
+    String launcher = System.getProperty("lockstep.terminal", "");
+    Optional<WarmAnswer> warm = WarmClient.ask(words, launcher, System.getenv());
+    if (warm.isPresent()) {
+      warm.get().print(out, err);
+      return warm.get().exitCode();
+    }
+    Terminal terminal = Terminal.of(launcher, System.getenv());
+    CommandLine command = verbs(terminal, words);
+    Signals.listen(
+        () -> Failures.stopping(command, words),
+        code -> Failures.interrupted(command, words, code));
+    return run(command, terminal, out, err, words);
+  }
+
   /** Returns the command with its verbs. */
   static CommandLine verbs(Terminal terminal) {
-    return new CommandLine(new Main(), new Factory(terminal));
+    return verbs(terminal, List.of());
+  }
+
+  /**
+   * Returns the command with the verb that {@code words} begin with, or else with all verbs: it
+   * takes a tenth of a second to read the options of all.
+   */
+  static CommandLine verbs(Terminal terminal, List<String> words) {
+    CommandLine command = new CommandLine(new Main(), new Factory(terminal));
+    List<Class<?>> named =
+        VERBS.stream()
+            .filter(verb -> words.indexOf(verb.getAnnotation(Command.class).name()) == 0)
+            .toList();
+    (named.isEmpty() ? VERBS : named).forEach(command::addSubcommand);
+    return command;
   }
 
   /** Runs one command and returns its exit code. */

@@ -19,7 +19,7 @@ record CommandRun(int exitCode, String out, String err) {
 
   /** Runs {@code lockstep} with {@code arguments} on {@code terminal}. */
   static CommandRun on(Terminal terminal, String... arguments) {
-    return run(Main.verbs(terminal), terminal, arguments);
+    return run(Main.verbs(terminal, List.of(arguments)), terminal, arguments);
   }
 
   /** Runs {@code lockstep} with one more verb. */

@@ -74,7 +74,7 @@ class LauncherTest {
         case $last in
           list) ;;
           -version) echo "$VERSION_SAYS"; exit "${VERSION_SAYS:+1}" ;;
-          *) echo "in $PWD"; echo "locale $LC_ALL"; printf 'word %%s\\n' "$@" ;;
+          *) echo "in $PWD"; echo "locale $LC_ALL"; echo "warm $LOCKSTEP_WARM"; printf 'word %%s\\n' "$@" ;;
         esac
         exit %d
         """
@@ -115,6 +115,14 @@ class LauncherTest {
           .contains("word validate")
           .doesNotContain(quick);
     }
+  }
+
+  @Test
+  void only_a_short_validation_is_handed_over() throws Exception {
+    String command = "LOCKSTEP_WARM=socket ./lockstep validate raft ";
+
+    assertThat(await(start(root, "sh", "-c", command + "pom.xml")).out()).contains("warm socket\n");
+    assertThat(await(start(root, "sh", "-c", command + "specs")).out()).contains("warm \n");
   }
 
   @Test

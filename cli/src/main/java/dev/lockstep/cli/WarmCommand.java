@@ -1,0 +1,113 @@
+package dev.lockstep.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.Tlc;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Runs a command of the user's, and does the validations that it asks for. */
+@Command(
+    name = "warm",
+    header = "Run a command that calls validate many times, and start TLC only once.",
+    customSynopsis = "lockstep warm [OPTIONS] -- COMMAND...",
+    description = {
+      "",
+      "Most of the time of a short validation goes into starting Java and TLC. While COMMAND runs,"
+          + " each `lockstep validate` that it calls in this folder lets this process do the work,"
+          + " and has the same output and exit code. The exit code of warm is that of COMMAND."
+          + " docs/warm.md says which validations are not handed over.",
+      ""
+    },
+    footer = {"  lockstep warm -- pytest -x", "  lockstep warm -- bash"})
+final class WarmCommand implements Callable<Integer> {
+
+  /** After Ctrl-C, which the command has got too, it may end in its own way for so long. */
+  private static final long GRACE_SECONDS = 3;
+
+  private static final long LOOK_MILLIS = 200;
+
+  @Mixin Output output;
+
+  @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "A program and its arguments.")
+  List<String> words = List.of();
+
+  @Override
+  public Integer call() throws Exception {
+    if (words.isEmpty()) {
+      throw InputException.of("a COMMAND is needed")
+          .hint(OwnName.in("It stands behind `--`, as in `lockstep warm -- pytest -x`."));
+    }
+    ProcessBuilder command = new ProcessBuilder(words).inheritIO();
+    Map<String, String> environment = command.environment();
+    if (!Tlc.current().jars().isEmpty()) {
+      environment.put(
+          Tlc.VARIABLE,
+          Tlc.current().jars().stream()
+              .map(Path::toString)
+              .collect(Collectors.joining(File.pathSeparator)));
+    }
+    try (TemporaryDirectory folder = TemporaryDirectory.create("lockstep-warm-");
+        WarmServer server = listen(folder.path().resolve("socket"), environment)) {
+      environment.put(WarmClient.VARIABLE, server.socket().toString());
+      int code = run(command);
+      report(code, server.answered(), server.declined());
+      return code;
+    }
+  }
+
+  private static WarmServer listen(Path socket, Map<String, String> environment)
+      throws InputException {
+    try {
+      return WarmServer.listen(socket.toAbsolutePath(), new WarmAdmission(environment));
+    } catch (IOException e) {
+      throw InputException.in(socket, "cannot listen there: " + e.getMessage())
+          .hint("TMPDIR names another place; its name has to be short.");
+    }
+  }
+
+  private int run(ProcessBuilder command) throws InputException, InterruptedException {
+    output.waiting();
+    try (Interruption interruption = Interruption.watch()) {
+      Process process = start(command);
+      while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        if (interruption.isAsked() && !process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
+          process.destroy();
+        }
+      }
+      return process.exitValue();
+    }
+  }
+
+  private Process start(ProcessBuilder command) throws InputException {
+    try {
+      return command.start();
+    } catch (IOException e) {
+      throw InputException.of("cannot start " + words.getFirst())
+          .hint("It has to be a program on the PATH, or the path of a file that may be executed.");
+    }
+  }
+
+  private void report(int code, long answered, SortedMap<String, Long> declined) {
+    if (output.isJson()) {
+      ObjectNode document = output.document().put("exitCode", code).put("validations", answered);
+      declined.forEach(document.putObject("declined")::put);
+      output.print(document);
+    } else {
+      output.note("lockstep warm: did " + Output.count(answered, "validation"));
+      declined.forEach(
+          (reason, count) ->
+              output.note("  declined " + Output.number(count) + ", because " + reason));
+    }
+  }
+}

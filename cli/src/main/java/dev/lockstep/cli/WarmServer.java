@@ -1,0 +1,132 @@
+package dev.lockstep.cli;
+
+import dev.lockstep.cli.WarmAnswer.Piece;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Runs the command lines of {@link WarmClient}s in this process, each on a thread of its own. It
+ * keeps nothing of one for the next but loaded classes: every file is read anew. To decline a
+ * request is to hang up. Safe for use by several threads.
+ */
+final class WarmServer implements AutoCloseable {
+
+  private final Path socket;
+  private final ServerSocketChannel door;
+  private final WarmAdmission admission;
+  private final SortedMap<String, Long> declined = new TreeMap<>();
+  private long answered;
+
+  private WarmServer(Path socket, ServerSocketChannel door, WarmAdmission admission) {
+    this.socket = socket;
+    this.door = door;
+    this.admission = admission;
+  }
+
+  /**
+   * Starts one.
+   *
+   * @param socket a new file in a folder that only the user can enter
+   */
+  static WarmServer listen(Path socket, WarmAdmission admission) throws IOException {
+    ServerSocketChannel door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    try {
+      door.bind(UnixDomainSocketAddress.of(socket));
+    } catch (IOException e) {
+      door.close();
+      throw e;
+    }
+    WarmServer server = new WarmServer(socket, door, admission);
+    Thread.ofPlatform().daemon().name("lockstep-warm").start(server::accept);
+    return server;
+  }
+
+  Path socket() {
+    return socket;
+  }
+
+  synchronized long answered() {
+    return answered;
+  }
+
+  /** Returns how many requests were declined, by reason. */
+  synchronized SortedMap<String, Long> declined() {
+    return new TreeMap<>(declined);
+  }
+
+  private void accept() {
+    // Closed in any case, for a client would wait at an open one for ever.
+    try (door) {
+      while (true) {
+        SocketChannel client = door.accept();
+        Thread.ofPlatform().daemon().name("lockstep-validate").start(() -> serve(client));
+      }
+    } catch (IOException closed) {
+      return;
+    }
+  }
+
+  private void serve(SocketChannel client) {
+    try (client) {
+      WarmRequest request =
+          WarmRequest.read(
+              new DataInputStream(new BufferedInputStream(Channels.newInputStream(client))));
+      Optional<String> objection = admission.objection(request);
+      if (objection.isPresent()) {
+        decline(objection.get());
+        return;
+      }
+      WarmAnswer answer = run(request);
+      synchronized (this) {
+        answered++;
+      }
+      DataOutputStream out =
+          new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(client)));
+      answer.write(out);
+      out.flush();
+    } catch (IOException gone) {
+      // Nobody waits for the answer any more.
+      return;
+    }
+  }
+
+  private synchronized void decline(String reason) {
+    declined.merge(reason, 1L, Long::sum);
+  }
+
+  private static WarmAnswer run(WarmRequest request) {
+    Terminal theirs = Terminal.of(request.terminal(), request.environment());
+    // A line of progress would arrive together with the result.
+    Terminal terminal = new Terminal(theirs.out(), false, theirs.colour(), theirs.columns());
+    List<Piece> pieces = Collections.synchronizedList(new ArrayList<>());
+    int code =
+        Main.run(
+            Main.verbs(terminal, request.words()),
+            terminal,
+            WarmAnswer.recorder(pieces, /* isError= */ false),
+            WarmAnswer.recorder(pieces, /* isError= */ true),
+            request.words());
+    return new WarmAnswer(List.copyOf(pieces), code);
+  }
+
+  /** Takes no more requests. */
+  @Override
+  public void close() throws IOException {
+    door.close();
+  }
+}
