@@ -205,7 +205,8 @@ class WarmTest {
 
   private String log(int events) throws IOException {
     String lines =
-        "{\"lockstep-trace\":1,\"spec\":\"Counter\"}\n" + "{\"action\":\"Up\"}\n".repeat(events);
+        "{\"lockstep-trace\":1,\"spec\":\"Counter\",\"constants\":{}}\n"
+            + "{\"action\":\"Up\"}\n".repeat(events);
     return Files.writeString(folder.resolve(events + ".ndjson"), lines).toString();
   }
 
