@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,6 +95,31 @@ class DistributedTest {
     Outcome outcome = worker.get().get();
     assertThat(outcome.cutShort()).isEmpty();
     assertThat(outcome.states()).isEqualTo(alone.distinct());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "Nat"})
+  void a_state_that_cannot_be_sent_ends_the_check_with_the_reason(String first) throws Exception {
+    Files.writeString(
+        directory.resolve("Hidden.tla"),
+        """
+        ---- MODULE Hidden ----
+        EXTENDS Naturals
+        VARIABLES x, y
+        Init == x = 0 /\\ y = %s
+        Next == x' = 1 - x /\\ y' = Nat
+        View == x
+        ====
+        """
+            .formatted(first));
+    String config = "INIT Init NEXT Next VIEW View";
+
+    Result result =
+        check(new SpecSource("Hidden", List.of(directory), "Hidden.cfg", config), address -> {});
+
+    assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.reason()).endsWith("not finite, and cannot go to another process: Nat");
+    assertThat(worker.get().get().cutShort()).isEmpty();
   }
 
   /** Is a worker that crashes when it has got its first states. */

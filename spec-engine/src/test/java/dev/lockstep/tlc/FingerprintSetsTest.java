@@ -165,6 +165,29 @@ class FingerprintSetsTest {
     assertLost(check.get().result());
   }
 
+  @Test
+  void a_violation_in_an_initial_state_stands_if_a_set_goes() throws Exception {
+    Files.writeString(
+        directory.resolve("Ten.tla"),
+        """
+        ---- MODULE Ten ----
+        EXTENDS Naturals
+        VARIABLE x
+        Init == x \\in 0 .. 9
+        Next == x' = x
+        Small == x < 9
+        ====
+        """);
+    String config = "INIT Init NEXT Next INVARIANT Small";
+    Future<SearchResult> check =
+        check(new SpecSource("Ten", List.of(directory), "Ten.cfg", config), 1);
+    try (SilentSet set = new SilentSet()) {
+      set.receive();
+    }
+
+    assertThat(check.get().result().verdict()).isEqualTo(Verdict.VIOLATED);
+  }
+
   private static void assertLost(Result result) {
     assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(result.reason()).startsWith("fingerprint set 1 at ").contains("has gone");

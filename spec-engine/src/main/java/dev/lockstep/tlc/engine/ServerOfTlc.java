@@ -89,6 +89,11 @@ abstract class ServerOfTlc extends TLCServer {
     initialFingerprints = new LongVec();
   }
 
+  /** Says whether one of its threads has ended with an exception, even if nobody was told. */
+  synchronized boolean hasFailed() {
+    return Boolean.TRUE.equals(TlcInternals.get(TLCServer.class, "keepCallStack", this));
+  }
+
   /** Closes the files, once no thread works any more. */
   void closeFiles() throws IOException {
     ((FPSetRMI) TlcInternals.get(NonDistributedFPSetManager.class, "fpSet", fpSetManager)).close();

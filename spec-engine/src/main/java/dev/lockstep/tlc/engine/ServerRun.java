@@ -29,6 +29,7 @@ import tlc2.tool.distributed.TLCServer;
 public final class ServerRun implements ModelChecker.Run {
 
   private static final long LOOK_MILLIS = 100;
+  private static final String NO_MEMORY = "memory ran out";
 
   private final SpecEngine spec;
   private final SpecSource source;
@@ -75,7 +76,8 @@ public final class ServerRun implements ModelChecker.Run {
     Releases.listen(
         (code, objects) -> {
           if (code == EC.GENERAL && trouble == null) {
-            trouble = "TLC cannot go on: " + Arrays.toString(objects);
+            String said = Arrays.toString(objects);
+            trouble = said.contains("OutOfMemoryError") ? NO_MEMORY : "TLC cannot go on: " + said;
           }
         });
     try {
@@ -110,7 +112,7 @@ public final class ServerRun implements ModelChecker.Run {
     } catch (InterruptedException e) {
       return inconclusive("it was ended early");
     } catch (OutOfMemoryError e) {
-      return inconclusive("memory ran out");
+      return inconclusive(NO_MEMORY);
     }
   }
 
@@ -125,9 +127,16 @@ public final class ServerRun implements ModelChecker.Run {
     }
     try {
       steps.begin((state, inside) -> begin(tlc, state, inside));
-    } finally {
-      tlc.flush();
+    } catch (Finding finding) {
+      try {
+        tlc.flush();
+      } catch (ServerSets.Unanswered e) {
+        // What was found stands; only the number of distinct states is too small.
+        finding.addSuppressed(e);
+      }
+      throw finding;
     }
+    tlc.flush();
     if (tlc.stateQueue.isEmpty()) {
       return;
     }
@@ -197,6 +206,10 @@ public final class ServerRun implements ModelChecker.Run {
     if (why != null || cancelled) {
       return inconclusive(why == null ? "it was ended early" : why);
     }
+    if (tlc.hasFailed()) {
+      // Its last block counts as looked at, but the states after it may be lost.
+      return inconclusive("a thread of TLC has failed, probably because memory ran out");
+    }
     Progress counts = progress();
     if (totals.lookedAt.sum() != counts.distinct()) {
       return inconclusive(
@@ -218,7 +231,7 @@ public final class ServerRun implements ModelChecker.Run {
     }
     finding = after(suspect.state());
     if (finding.isEmpty()) {
-      return inconclusive("a worker failed where the server does not: " + suspect.said());
+      return inconclusive("workers fail where one machine does not: " + suspect.said());
     }
     spec.diagnosis().warn("only the end of the run is shown: TLC cannot put it together again");
     return result(finding.get(), List.of(suspect.state()));

@@ -83,6 +83,10 @@ final class ServerWorker implements TLCWorkerRMI {
           default -> throw Wire.unexpected(message);
         }
       }
+    } catch (WireStates.NotFinite e) {
+      Suspect suspect = new Suspect(states[0], String.valueOf(e.getMessage()));
+      totals.suspect.compareAndSet(null, suspect);
+      throw new WorkerException(suspect.said());
     } catch (IOException e) {
       wire.close();
       // Without a cause: for some, TLC would ask this worker again, whose cache has lost states.

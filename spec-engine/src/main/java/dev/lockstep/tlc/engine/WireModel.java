@@ -96,6 +96,6 @@ record WireModel(
     }
     List<Path> places = new ArrayList<>(path);
     places.addFirst(directory);
-    return new SpecSource(module, places, "the server's configuration", config);
+    return new SpecSource(module, places, "the check's configuration", config);
   }
 }

@@ -27,6 +27,15 @@ import util.UniqueString;
  */
 final class WireStates {
 
+  /** A state cannot be written. One that a view hides from the fingerprint gets this far. */
+  static final class NotFinite extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private NotFinite(Value value) {
+      super("a state has a value that is not finite, and cannot go to another process: " + value);
+    }
+  }
+
   private static final int BOOLEAN = 0;
   private static final int INTEGER = 1;
   private static final int STRING = 2;
@@ -111,7 +120,7 @@ final class WireStates {
       default -> {
         Value listed = Values.explicit(value);
         if (listed == value) {
-          throw new IllegalArgumentException("a state has a value that is not finite: " + value);
+          throw new NotFinite(value);
         }
         write(listed, out);
       }

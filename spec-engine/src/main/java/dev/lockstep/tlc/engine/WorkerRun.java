@@ -111,7 +111,7 @@ public final class WorkerRun implements CheckWorker.Run {
                 Optional.of(
                     e.getCause() instanceof OutOfMemoryError
                         ? "memory ran out"
-                        : "the server has gone: " + Wire.why(e)),
+                        : "the check has gone: " + Wire.why(e)),
                 1,
                 TimeUnit.SECONDS);
           } catch (Throwable e) {
@@ -237,10 +237,10 @@ public final class WorkerRun implements CheckWorker.Run {
       throws IOException, SpecException {
     if (!ModelIdentity.tlc().equals(model.identity().get(ModelIdentity.TLC))) {
       throw refusal(
-          "the server has another TLC: give the same jars in the same order to both, or none");
+          "the check has another TLC: give the same jars in the same order to both, or none");
     }
     if (!TlcStrings.agreeWith(model.strings())) {
-      throw refusal("the server has another release of Lockstep");
+      throw refusal("the check has another release of Lockstep");
     }
     UniqueString.setSource(string -> numbered(string, wire));
     Releases.printTo(new CheckPrinted());
@@ -250,14 +250,14 @@ public final class WorkerRun implements CheckWorker.Run {
       spec = SpecEngine.open(source, () -> {});
     } catch (SpecException e) {
       throw refusal(
-          "the server's model does not load here, where its jars may be missing on the path: "
+          "the check's model does not load here, where its jars may be missing on the path: "
               + e.getMessage());
     }
     List<String> differences =
         ModelIdentity.differences(ModelIdentity.of(spec, source), model.identity());
     if (!differences.isEmpty()) {
       throw refusal(
-          "the model is not the same here as at the server; what differs: %s. Put the same jars and classes on the path of both"
+          "the model is not the same here as at the check; what differs: %s. Put the same jars and classes on the path of both"
               .formatted(String.join(", ", differences)));
     }
     return spec;
@@ -277,7 +277,7 @@ public final class WorkerRun implements CheckWorker.Run {
       return made.newInstance(string, number);
     } catch (IOException e) {
       // TLC makes an error of the spec of it, which the server must not hear of.
-      end.complete(Optional.of("the server has gone: " + Wire.why(e)));
+      end.complete(Optional.of("the check has gone: " + Wire.why(e)));
       synchronized (wires) {
         wires.forEach(Wire::close);
       }

@@ -76,14 +76,20 @@ final class WorkerThread {
         if (e.getCause() instanceof UncheckedIOException broken) {
           throw new IOException(Wire.why(broken.getCause() == null ? e : broken.getCause()), e);
         }
-        wire.send(
-            Kind.FOUND,
-            out -> {
-              out.writeLong(e.state1.uid);
-              TlcStrings.write(String.valueOf(e.getCause()), out);
-            });
+        found(e.state1, String.valueOf(e.getCause()));
+      } catch (WireStates.NotFinite e) {
+        found(block[0], String.valueOf(e.getMessage()));
       }
     }
+  }
+
+  private void found(TLCState from, String what) throws IOException {
+    wire.send(
+        Kind.FOUND,
+        out -> {
+          out.writeLong(from.uid);
+          TlcStrings.write(what, out);
+        });
   }
 
   private void answer(NextStateResult result) throws IOException {
