@@ -140,6 +140,10 @@ public final class Main {
             .filter(verb -> words.indexOf(verb.getAnnotation(Command.class).name()) == 0)
             .toList();
     (named.isEmpty() ? VERBS : named).forEach(command::addSubcommand);
+    if (named.contains(WarmCommand.class)) {
+      // The words of its command are not ours to read.
+      command.setExpandAtFiles(false).setStopAtPositional(true);
+    }
     return command;
   }
 

@@ -30,6 +30,8 @@ final class Signals {
   /** How long a last message may take: whoever reads standard output may have stopped to. */
   private static final long LAST_WORDS_MILLIS = 10_000;
 
+  private static volatile boolean ignoresCtrlC;
+
   private final Runnable stopping;
   private final IntConsumer lastWords;
   private int requests;
@@ -50,6 +52,11 @@ final class Signals {
   static void listen(Runnable stopping, IntConsumer lastWords) {
     Signals signals = new Signals(stopping, lastWords);
     NUMBERS.forEach((name, number) -> signals.listen(name, EXIT_CODE_OF_A_SIGNAL + number));
+  }
+
+  /** For the time in which a program of the user's has the terminal: it gets the signal, too. */
+  static void ignoreCtrlC(boolean ignores) {
+    ignoresCtrlC = ignores;
   }
 
   /**
@@ -91,7 +98,7 @@ final class Signals {
   }
 
   private void received(int exitCode) throws InterruptedException {
-    int number = request();
+    int number = ignoresCtrlC && exitCode == ExitCode.INTERRUPTED ? 0 : request();
     if (number == 0) {
       return;
     }

@@ -1,39 +1,46 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Tlc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides whether a validation has the same result in this process as in the one that asks. */
 final class WarmAdmission {
 
   /**
-   * The TLC in use is one for the whole process. And a validation goes on if its client is ended,
-   * so it must not write files.
+   * The TLC in use is one for the whole process, and operators in Java can do anything. A
+   * validation goes on if its client is ended, so it must not write files.
    */
   private static final List<String> DECLINED_OPTIONS =
-      List.of("--tlc", "--junit", "--report", "--shrink", "--emit");
+      List.of("--tlc", "--path", "--junit", "--report", "--shrink", "--emit");
 
-  private static final Set<String> SETTINGS =
-      Set.of(
+  private static final List<String> SETTINGS =
+      List.of(
           Tlc.VARIABLE,
           "LOCKSTEP_JAVA_OPTS",
           "JAVA_TOOL_OPTIONS",
           "JDK_JAVA_OPTIONS",
           "_JAVA_OPTIONS");
 
-  /** What every shell on the way changes. */
-  private static final Set<String> BOOKKEEPING =
-      Set.of("_", "SHLVL", "PWD", "OLDPWD", "COLUMNS", "LINES", WarmClient.VARIABLE);
+  /** The modules and operators with which a spec can see the process that it is evaluated in. */
+  private static final Set<String> OUTSIDE = Set.of("IOUtils", "Json", "CSV", "TLCExt", "TLCGet");
+
+  private static final Pattern BETWEEN_NAMES = Pattern.compile("\\W+");
 
   private final Map<String, String> environment;
   private final WarmRequest start;
@@ -67,37 +74,58 @@ final class WarmAdmission {
         .filter(option -> !values(words, option).isEmpty())
         .findFirst()
         .map(option -> "it had the option " + option)
-        .or(() -> otherVariable(request).map(name -> "it had another value of " + name));
+        .or(() -> otherSetting(request.environment()))
+        .or(() -> dependence(words));
   }
 
-  private Optional<String> otherVariable(WarmRequest request) {
-    Map<String, String> theirs = request.environment();
-    boolean isRead = mayReadEnvironment(request.words());
-    return Stream.concat(theirs.keySet().stream(), environment.keySet().stream())
-        .filter(name -> isRead ? !BOOKKEEPING.contains(name) : SETTINGS.contains(name))
-        .filter(name -> !Optional.ofNullable(theirs.get(name)).equals(own(name)))
-        .sorted()
-        .findFirst();
+  private Optional<String> otherSetting(Map<String, String> theirs) {
+    return SETTINGS.stream()
+        .filter(name -> !theirs.getOrDefault(name, "").equals(environment.getOrDefault(name, "")))
+        .findFirst()
+        .map(name -> "it had another value of " + name);
   }
 
-  private Optional<String> own(String variable) {
-    return Optional.ofNullable(environment.get(variable));
-  }
-
-  /** Only operators in Java can, and none of those of the bundled TLC does. */
-  private boolean mayReadEnvironment(List<String> words) {
-    return own(Tlc.VARIABLE).isPresent()
-        || own("LOCKSTEP_SPECS").isPresent()
-        || !values(words, "--path").isEmpty()
-        || values(words, "--spec").stream().anyMatch(WarmAdmission::mayHaveOperators);
-  }
-
-  private static boolean mayHaveOperators(String spec) {
-    try (Stream<Path> beside = Files.list(Path.of(spec).toAbsolutePath().resolveSibling("."))) {
-      return beside.anyMatch(file -> file.toString().endsWith(".class") || file.endsWith("tlc2"));
-    } catch (IOException | UncheckedIOException | InvalidPathException e) {
-      return true;
+  /** Returns how the spec may depend on the environment, the input or the age of its process. */
+  private Optional<String> dependence(List<String> words) {
+    List<String> specs = values(words, "--spec");
+    if (specs.isEmpty() && !environment.getOrDefault("LOCKSTEP_SPECS", "").isEmpty()) {
+      return Optional.of("its spec may be from LOCKSTEP_SPECS");
     }
+    try {
+      for (String spec : specs) {
+        Optional<String> found = dependence(Path.of(spec).toAbsolutePath());
+        if (found.isPresent()) {
+          return found;
+        }
+      }
+      return Optional.empty();
+    } catch (IOException | UncheckedIOException | InvalidPathException e) {
+      return Optional.of("its spec could not be read");
+    }
+  }
+
+  /** Follows every word that is the name of a module beside the root, also those in comments. */
+  private static Optional<String> dependence(Path root) throws IOException {
+    Set<String> beside;
+    try (Stream<Path> files = Files.list(root.resolveSibling("."))) {
+      beside = files.map(file -> String.valueOf(file.getFileName())).collect(Collectors.toSet());
+    }
+    if (beside.stream().anyMatch(name -> name.endsWith(".class") || name.equals("tlc2"))) {
+      return Optional.of("there were classes beside its spec");
+    }
+    Set<String> seen = new HashSet<>();
+    Deque<Path> modules = new ArrayDeque<>(List.of(root));
+    while (!modules.isEmpty()) {
+      for (String name : BETWEEN_NAMES.split(SpecSource.text(modules.remove()), -1)) {
+        if (OUTSIDE.contains(name)) {
+          return Optional.of("its spec names " + name);
+        }
+        if (seen.add(name) && beside.contains(name + ".tla")) {
+          modules.add(root.resolveSibling(name + ".tla"));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns what may be values of an option; parsing the words would double the cost. */

@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
     footer = {"  lockstep warm -- pytest -x", "  lockstep warm -- bash"})
 final class WarmCommand implements Callable<Integer> {
 
-  /** After Ctrl-C, which the command has got too, it may end in its own way for so long. */
-  private static final long GRACE_SECONDS = 3;
+  /** How long the command has between SIGTERM and SIGKILL. */
+  private static final long GRACE_SECONDS = 10;
 
   private static final long LOOK_MILLIS = 200;
 
@@ -78,14 +78,20 @@ final class WarmCommand implements Callable<Integer> {
 
   private int run(ProcessBuilder command) throws InputException, InterruptedException {
     output.waiting();
+    Signals.ignoreCtrlC(true);
     try (Interruption interruption = Interruption.watch()) {
       Process process = start(command);
       while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (interruption.isAsked() && !process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
+        if (interruption.isAsked()) {
           process.destroy();
+          if (!process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
+            process.destroyForcibly();
+          }
         }
       }
       return process.exitValue();
+    } finally {
+      Signals.ignoreCtrlC(false);
     }
   }
 

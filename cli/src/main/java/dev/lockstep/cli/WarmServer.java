@@ -92,6 +92,11 @@ final class WarmServer implements AutoCloseable {
         return;
       }
       WarmAnswer answer = run(request);
+      if (answer.exitCode() != ExitCode.OK && answer.exitCode() != ExitCode.VIOLATED) {
+        // It may be this process that lacked memory or stack: compiled code needs more of that.
+        decline("it came to neither holds nor violated");
+        return;
+      }
       synchronized (this) {
         answered++;
       }
@@ -99,8 +104,8 @@ final class WarmServer implements AutoCloseable {
           new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(client)));
       answer.write(out);
       out.flush();
-    } catch (IOException gone) {
-      // Nobody waits for the answer any more.
+    } catch (IOException | OutOfMemoryError e) {
+      // Nobody waits for the answer any more, or the client will find it by itself.
       return;
     }
   }

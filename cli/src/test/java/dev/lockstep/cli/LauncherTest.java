@@ -118,6 +118,12 @@ class LauncherTest {
   }
 
   @Test
+  void validations_have_a_stack_for_recursive_operators() throws Exception {
+    assertThat(lockstep("validate").out()).contains("word -Xss16m\n");
+    assertThat(lockstep("warm").out()).contains("word -Xss16m\n");
+  }
+
+  @Test
   void only_a_short_validation_is_handed_over() throws Exception {
     String command = "LOCKSTEP_WARM=socket ./lockstep validate raft ";
 

@@ -54,12 +54,12 @@ class WarmTest {
   @Test
   void answers_are_those_of_a_validation_by_itself_also_at_the_same_time() throws Exception {
     List<List<String>> lines =
-        List.of(validate(log(2)), validate(log(3)), validate("nowhere"), validate("--größe"));
+        List.of(validate(log(1)), validate(log(2)), validate(log(3)), validate(log(4), "--slice"));
     try (WarmServer server = listen()) {
       List<CommandRun> runs =
           lines.parallelStream().map(words -> ask(server, words).orElseThrow()).toList();
 
-      assertThat(runs).extracting(CommandRun::exitCode).containsExactly(0, 1, 2, 2);
+      assertThat(runs).extracting(CommandRun::exitCode).containsExactly(0, 0, 1, 1);
       for (int i = 0; i < lines.size(); i++) {
         assertThat(timeless(runs.get(i)))
             .isEqualTo(timeless(CommandRun.of(lines.get(i).toArray(String[]::new))));
@@ -80,7 +80,7 @@ class WarmTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--tlc", "--junit", "--report", "--shrink", "--emit"})
+  @ValueSource(strings = {"--tlc", "--path", "--junit", "--report", "--shrink", "--emit"})
   void a_client_is_left_to_itself_if_the_server_declines_or_is_gone(String option)
       throws Exception {
     WarmServer server = listen();
@@ -116,24 +116,47 @@ class WarmTest {
   }
 
   @Test
-  void the_environment_has_to_be_the_same_where_a_spec_can_read_it() throws Exception {
-    Map<String, String> more = Map.of("TEST", "7", "SHLVL", "3");
-    WarmRequest plain = WarmRequest.of(validate(log(1)), "", more);
-    String reason = "it had another value of TEST";
-
-    assertThat(admission.objection(plain)).isEmpty();
-    assertThat(admission.objection(WarmRequest.of(validate("--path=a.jar"), "", more)))
-        .hasValue(reason);
-    for (String variable : List.of("LOCKSTEP_TLC", "LOCKSTEP_SPECS")) {
-      assertThat(
-              new WarmAdmission(Map.of(variable, "a"))
-                  .objection(WarmRequest.of(plain.words(), "", Map.of(variable, "a", "TEST", "7"))))
-          .hasValue(reason);
+  void what_has_no_verdict_is_left_to_the_client() throws Exception {
+    try (WarmServer server = listen()) {
+      assertThat(ask(server, validate("nowhere"))).isEmpty();
+      assertThat(server.declined()).containsOnlyKeys("it came to neither holds nor violated");
     }
-    assertThat(admission.objection(WarmRequest.of(plain.words(), "", Map.of("LOCKSTEP_TLC", "a"))))
+  }
+
+  @Test
+  void of_the_environment_only_the_settings_have_to_be_the_same() {
+    Map<String, String> own = Map.of("LOCKSTEP_SPECS", "mine");
+
+    assertThat(admission.objection(WarmRequest.of(validate(), "", Map.of("TEST", "7")))).isEmpty();
+    assertThat(admission.objection(WarmRequest.of(validate(), "", Map.of("LOCKSTEP_TLC", "a"))))
         .hasValue("it had another value of LOCKSTEP_TLC");
+    assertThat(new WarmAdmission(own).objection(WarmRequest.of(List.of("validate", "a"), "", own)))
+        .hasValue("its spec may be from LOCKSTEP_SPECS");
+  }
+
+  @Test
+  void a_spec_that_can_see_its_process_is_declined() throws Exception {
+    WarmRequest request = WarmRequest.of(validate(), "", Map.of());
+    Files.writeString(folder.resolve("Trace.tla"), "EXTENDS Counter, IOUtils");
+    assertThat(admission.objection(request)).as("a module that it does not use").isEmpty();
+
+    Files.writeString(spec, COUNTER.replace("VARIABLE", "T == INSTANCE Trace VARIABLE"));
+    assertThat(admission.objection(request)).hasValue("its spec names IOUtils");
+
     Files.writeString(folder.resolve("Counter.class"), "");
-    assertThat(admission.objection(plain)).hasValue(reason);
+    assertThat(admission.objection(request)).hasValue("there were classes beside its spec");
+  }
+
+  @Test
+  void the_words_of_the_command_reach_it_unchanged() throws Exception {
+    Path printed = folder.resolve("printed");
+    String script = "echo \"$@\" >\"$0\"";
+
+    CommandRun run =
+        CommandRun.of("warm", "sh", "-c", script, printed.toString(), "@" + spec, "--debug");
+
+    assertThat(run.err()).isEqualTo("lockstep warm: did 0 validations\n");
+    assertThat(printed).hasContent("@" + spec + " --debug");
   }
 
   @Test
