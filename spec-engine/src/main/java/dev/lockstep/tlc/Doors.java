@@ -68,6 +68,9 @@ final class Doors {
               Map.of("tlc2/value/impl/ModelValue", OURS + "ConfigNames")),
           Map.entry(
               "tlc2.tool.impl.Spec", Map.of("tlc2/tool/impl/TLAClass", OURS + "OperatorClasses")),
+          Map.entry(
+              "tlc2.module.TLCGetSet",
+              Map.of("tlc2/tool/SimulationWorker", OURS + "SimulationThread")),
           Map.entry("tlc2.value.impl.StringValue", FINGERPRINTS),
           Map.entry("tlc2.value.impl.RecordValue", FINGERPRINTS),
           Map.entry(

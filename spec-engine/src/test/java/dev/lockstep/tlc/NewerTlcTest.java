@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.ModelChecker.Violation;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +51,8 @@ class NewerTlcTest {
       Deep == TLCGet("stats").diameter = 4
       Deeper == TLCGet("stats").diameter = 5
       Breadth == TLCGet("config").mode = "bfs"
+      Smoke == /\\ TLCGet("config").mode = "simulate" /\\ TLCGet("config").depth = 20
+               /\\ TLCSet("exit", TLCGet("diameter") = 3)
       InJava == ToJson(SetToSortSeq({2, 1}, <)) = "[1,2]" /\\ n >= 0
       """;
 
@@ -137,10 +141,29 @@ class NewerTlcTest {
         .withMessageContaining("names Nowhere as a post condition");
   }
 
+  @Test
+  void a_smoke_test_asks_about_its_simulation_and_ends_it() throws Exception {
+    Search hundred = new Search.Simulation(1, 20, OptionalLong.of(100), /* coverage= */ false);
+
+    SearchResult found =
+        ModelChecker.search(
+            source("INVARIANT Smoke"), Options.deterministic(), hundred, WORLD, used -> {});
+
+    assertThat(found.result().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(found.result().warnings())
+        .singleElement()
+        .asString()
+        .contains("ended the simulation");
+    assertThat(found.tally()).contains(new SearchResult.Simulated(1, 3));
+  }
+
   private Result check(String config) throws Exception {
+    return TlcTest.check(source(config), WORLD);
+  }
+
+  private SpecSource source(String config) throws Exception {
     Files.write(directory.resolve("Counting.tla"), TlcTest.module("Counting", COUNTING));
     String all = "SPECIFICATION Spec CHECK_DEADLOCK FALSE " + config;
-    return TlcTest.check(
-        new SpecSource("Counting", List.of(directory), "Counting.cfg", all), WORLD);
+    return new SpecSource("Counting", List.of(directory), "Counting.cfg", all);
   }
 }

@@ -17,6 +17,7 @@ import tla2sany.semantic.Errors;
 import tlc2.module.TLC;
 import tlc2.output.MP;
 import tlc2.output.MPRecorder;
+import tlc2.tool.Simulator;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.impl.FastTool;
@@ -191,6 +192,11 @@ final class Releases {
       // The state is worth more than the way in which it is shown.
       return plain;
     }
+  }
+
+  /** Says whether a spec can ask the simulator for its configuration and stop it; not in 1.7. */
+  static boolean simulatorAnswers() {
+    return method(Simulator.class, "getConfig").isPresent();
   }
 
   /** Says whether TLC has the fault that {@link CheckNodeTable} corrects; 1.8 does not. */

@@ -1,7 +1,6 @@
 package dev.lockstep.tlc.engine;
 
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.rmi.NotBoundException;
 import java.util.ArrayList;
@@ -46,12 +45,7 @@ abstract class ServerOfTlc extends TLCServer {
   static ServerOfTlc of(ITool tool, Path directory, FPSetRMI fingerprints) throws IOException {
     try {
       // Each of its constructors would load the spec once more, into the same static fields.
-      Class<?> unsafe = Class.forName("sun.misc.Unsafe");
-      Field one = unsafe.getDeclaredField("theUnsafe");
-      one.setAccessible(true);
-      TLCApp app =
-          (TLCApp)
-              unsafe.getMethod("allocateInstance", Class.class).invoke(one.get(null), TLCApp.class);
+      TLCApp app = TlcInternals.allocate(TLCApp.class);
       app.tool = tool;
       TlcInternals.set(TLCApp.class, "metadir", app, directory.toString());
       // TLC's constructor asks for the manager, before a field of this class could have the set.
@@ -62,7 +56,7 @@ abstract class ServerOfTlc extends TLCServer {
           return new NonDistributedFPSetManager(fingerprints, "server", trace);
         }
       };
-    } catch (ReflectiveOperationException | NotBoundException e) {
+    } catch (NotBoundException e) {
       throw new IllegalStateException("TLC's server cannot be made", e);
     }
   }

@@ -26,7 +26,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
-import tlc2.util.IdThread;
 import tlc2.value.RandomEnumerableValues;
 
 /**
@@ -44,6 +43,7 @@ public final class SimulationRun implements ModelChecker.Run {
   private final CheckPrinted printed;
   private final CheckSteps steps;
   private final CheckCoverage coverage;
+  private final SimulationOfTlc simulator;
   private final List<TLCState> initial = new ArrayList<>();
   private final AtomicLong begun = new AtomicLong();
   private final LongAdder ended = new LongAdder();
@@ -61,6 +61,7 @@ public final class SimulationRun implements ModelChecker.Run {
     this.printed = printed;
     this.steps = new CheckSteps(spec);
     this.coverage = new CheckCoverage(spec);
+    this.simulator = SimulationOfTlc.install(spec.tool(), plan, this.workers);
   }
 
   /** Loads the model. */
@@ -70,10 +71,12 @@ public final class SimulationRun implements ModelChecker.Run {
     CheckPrinted printed = new CheckPrinted();
     Releases.printTo(printed);
     SpecEngine spec = SpecEngine.open(source, () -> {});
-    SpecUses uses = new SpecUses(spec);
-    uses.refuse(
-        uses.exits(),
-        "which does not end a simulation: take it out, and give a time or a number of behaviours");
+    if (!Releases.simulatorAnswers()) {
+      SpecUses uses = new SpecUses(spec);
+      uses.refuse(
+          uses.exits(),
+          "which does not end a simulation in TLC 1.7: take it out, or " + Libraries.NEWER_TLC);
+    }
     Stream.of(spec.tool().getImpliedTemporalNames())
         .map(name -> "a simulation does not check the temporal property " + name)
         .forEach(spec.diagnosis()::warn);
@@ -110,10 +113,9 @@ public final class SimulationRun implements ModelChecker.Run {
     }
   }
 
-  /** TLC keeps the registers of {@code TLCSet} in threads of its own kind. */
   private static <T> Future<T> start(int number, Callable<T> work) {
     FutureTask<T> task = new FutureTask<>(work);
-    new IdThread(task, "simulation-" + number, number).start();
+    new SimulationThread(task, number).start();
     return task;
   }
 
@@ -147,6 +149,9 @@ public final class SimulationRun implements ModelChecker.Run {
     if (first != null) {
       return result(first.finding(), first.behaviour().states(), first.behaviour());
     }
+    if (simulator.isStopped()) {
+      spec.diagnosis().warn("the spec ended the simulation with TLCSet(\"exit\", TRUE)");
+    }
     return CheckSteps.nothing(progress())
         .inconclusive(
             all
@@ -174,9 +179,10 @@ public final class SimulationRun implements ModelChecker.Run {
   private boolean work() {
     while (true) {
       long number = begun.incrementAndGet();
-      if (number > plan.behaviours().orElse(Long.MAX_VALUE)) {
+      if (number > plan.behaviours().orElse(Long.MAX_VALUE) || simulator.isStopped()) {
         return true;
       }
+      SimulationThread.begin(number);
       SplittableRandom random =
           new SplittableRandom(new SplittableRandom(plan.seed()).nextLong() + number);
       RandomEnumerableValues.get().setSeed(random.nextLong());
@@ -187,7 +193,9 @@ public final class SimulationRun implements ModelChecker.Run {
           if (isNeedless(number)) {
             return false;
           }
-        } while (behaviour.states().size() < plan.depth() && behaviour.grow(generated));
+        } while (behaviour.states().size() < plan.depth()
+            && !simulator.isStopped()
+            && behaviour.grow(generated));
         ended.increment();
       } catch (SpecException | RuntimeException | StackOverflowError e) {
         note(new Found(number, behaviour, Finding.of(e)));

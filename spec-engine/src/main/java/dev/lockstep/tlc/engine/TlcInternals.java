@@ -57,6 +57,17 @@ final class TlcInternals {
     }
   }
 
+  /** Returns an object on which no constructor has run. */
+  static <T> T allocate(Class<T> type) {
+    try {
+      Class<?> unsafe = Class.forName("sun.misc.Unsafe");
+      Object one = field(unsafe, "theUnsafe").get(null);
+      return type.cast(unsafe.getMethod("allocateInstance", Class.class).invoke(one, type));
+    } catch (ReflectiveOperationException e) {
+      throw unknown(e);
+    }
+  }
+
   static IllegalStateException unknown(Exception cause) {
     return new IllegalStateException("this is not the TLC that this class was written for", cause);
   }
