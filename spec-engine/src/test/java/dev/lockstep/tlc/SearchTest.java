@@ -7,7 +7,9 @@ import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SearchResult.ActionCount;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,28 @@ class SearchTest {
     assertThatExceptionOfType(SpecException.class)
         .isThrownBy(() -> simulate(source, 1, 1))
         .withMessageContaining("does not end a simulation");
+  }
+
+  @Test
+  void the_depth_of_a_simulation_counts_the_state_that_violates() throws Exception {
+    Files.writeString(
+        directory.resolve("Up.tla"),
+        """
+        ---- MODULE Up ----
+        EXTENDS Naturals
+        VARIABLE x
+        Init == x = 0
+        Next == x' = x + 1
+        Small == x < 2
+        ====
+        """);
+    String config = "INIT Init NEXT Next INVARIANT Small";
+
+    ModelChecker.Result result =
+        simulate(new SpecSource("Up", List.of(directory), "Up.cfg", config), 1, 1).result();
+
+    assertThat(result.trace()).hasSize(3);
+    assertThat(result.depth()).isEqualTo(3);
   }
 
   @Test

@@ -226,7 +226,9 @@ class SpecErrorsTest {
                 directory, "Counter", text, "SPECIFICATION Spec CONSTANT Limit = 3"))) {
       SpecState start = spec.initialStates().getFirst();
       assertThat(catchThrowableOfType(SpecException.class, () -> spec.holds("Small", start)))
-          .hasMessage("the evaluation of Small does not come to an end");
+          .hasMessage(
+              "the evaluation of Small does not come to an end, or needs a larger stack, as with"
+                  + " LOCKSTEP_JAVA_OPTS=-Xss1g");
     }
   }
 }

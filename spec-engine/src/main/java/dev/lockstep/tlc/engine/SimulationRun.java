@@ -167,6 +167,7 @@ public final class SimulationRun implements ModelChecker.Run {
       throws SpecException {
     // What is evaluated from now on is evaluated to explain, not to check.
     Releases.printTo(new CheckPrinted());
+    depth.accumulateAndGet(finding.after(run).size(), Math::max);
     return steps.result(
         finding,
         run,

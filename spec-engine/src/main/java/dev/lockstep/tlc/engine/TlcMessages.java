@@ -392,7 +392,14 @@ final class TlcMessages {
   SpecException ofEvaluating(String what, Throwable failure) {
     if (failure instanceof StackOverflowError) {
       return new SpecException(
-          source.module(), 0, 0, "the evaluation of " + what + " does not come to an end", failure);
+          source.module(),
+          0,
+          0,
+          "the evaluation of "
+              + what
+              + " does not come to an end, or needs a larger stack, as with"
+              + " LOCKSTEP_JAVA_OPTS=-Xss1g",
+          failure);
     }
     return placed("cannot evaluate " + what, failure);
   }
