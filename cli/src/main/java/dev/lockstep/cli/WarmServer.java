@@ -83,6 +83,10 @@ final class WarmServer implements AutoCloseable {
 
   private void serve(SocketChannel client) {
     try (client) {
+      if (!door.isOpen()) {
+        // A thread that was waiting at the door may let in one more.
+        return;
+      }
       WarmRequest request =
           WarmRequest.read(
               new DataInputStream(new BufferedInputStream(Channels.newInputStream(client))));
