@@ -76,6 +76,13 @@ public final class CheckRun implements ModelChecker.Run {
     this.extras = extras;
   }
 
+  /** Loads the model for a plain check; programs written against the release may call this. */
+  public static ModelChecker.Run load(
+      SpecSource source, Path metaDirectory, int workers, long fingerprintBytes)
+      throws SpecException {
+    return load(source, metaDirectory, workers, fingerprintBytes, Search.PLAIN);
+  }
+
   /** Loads the model. */
   public static ModelChecker.Run load(
       SpecSource source, Path metaDirectory, int workers, long fingerprintBytes, Search search)
