@@ -173,13 +173,7 @@ final class ServerPort implements AutoCloseable {
     work.complete(Optional.empty());
     socket.close();
     try {
-      for (Wire wire : workers.keySet()) {
-        try {
-          wire.send(Kind.END, nothing -> {});
-        } catch (IOException e) {
-          wire.close();
-        }
-      }
+      workers.keySet().forEach(Wire::sayEnd);
       // They hang up when they have heard it; a wire that broke before would look like a crash.
       long end = System.nanoTime() + FAREWELL_NANOS;
       for (Thread thread : workers.values()) {

@@ -81,15 +81,7 @@ final class ServerSet {
 
   /** Says that the check is over; in a thread of its own, for a silent set takes no bytes. */
   void dismiss() {
-    Runnable word =
-        () -> {
-          try {
-            wire.send(Kind.END, nothing -> {});
-          } catch (IOException e) {
-            wire.close();
-          }
-        };
-    Thread.ofPlatform().daemon().name("server-farewell").start(word);
+    Thread.ofPlatform().daemon().name("server-farewell").start(wire::sayEnd);
   }
 
   void close() {

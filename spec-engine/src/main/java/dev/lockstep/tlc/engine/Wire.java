@@ -122,6 +122,15 @@ final class Wire implements AutoCloseable {
     }
   }
 
+  /** Says that the check is over, or closes the wire if that cannot be said. */
+  void sayEnd() {
+    try {
+      send(Kind.END, nothing -> {});
+    } catch (IOException e) {
+      close();
+    }
+  }
+
   /** Waits for the next message that is more than a sign of life. */
   Message receive() throws IOException {
     while (true) {
