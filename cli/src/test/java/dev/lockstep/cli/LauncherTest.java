@@ -118,9 +118,10 @@ class LauncherTest {
   }
 
   @Test
-  void validations_have_a_stack_for_recursive_operators() throws Exception {
-    assertThat(lockstep("validate").out()).contains("word -Xss16m\n");
-    assertThat(lockstep("warm").out()).contains("word -Xss16m\n");
+  void every_verb_has_a_stack_for_recursive_operators() throws Exception {
+    for (String verb : List.of("check", "validate", "watch", "warm", "verify")) {
+      assertThat(lockstep(verb).out()).as(verb).contains("word -Xss16m\n");
+    }
   }
 
   @Test

@@ -458,7 +458,14 @@ public final class ModelChecker {
   private static final class Attempt {
 
     /** All threads that TLC starts belong to the group of the thread that started them. */
-    private final ThreadGroup threads = new ThreadGroup("tlc");
+    private final ThreadGroup threads =
+        new ThreadGroup("tlc") {
+          @Override
+          public void uncaughtException(Thread thread, Throwable e) {
+            // Its work is lost, and TLC's other threads would wait for it for ever.
+            lost = e;
+          }
+        };
 
     private final Run run;
     private final Options options;
@@ -466,6 +473,9 @@ public final class ModelChecker {
     private final CountDownLatch done = new CountDownLatch(1);
     private volatile @Nullable Result result;
     private volatile @Nullable Throwable failure;
+
+    /** What has ended one of TLC's threads without TLC's knowledge. */
+    private volatile @Nullable Throwable lost;
 
     Attempt(Run run, Options options, long start) {
       this.run = run;
@@ -479,12 +489,17 @@ public final class ModelChecker {
       thread.start();
       try {
         while (!done.await(options.progressEvery().toNanos(), TimeUnit.NANOSECONDS)) {
+          Optional<String> loss = loss();
+          if (loss.isPresent()) {
+            // No checkpoint: the states that the thread had would be missing from it.
+            return endEarly(thread, loss.get());
+          }
           options.progress().accept(progress());
           run.look();
           Optional<String> spent = spent();
           if (spent.isPresent()) {
             run.keep();
-            return outOfBudget(thread, spent.get());
+            return endEarly(thread, spent.get());
           }
         }
       } catch (InterruptedException e) {
@@ -530,7 +545,23 @@ public final class ModelChecker {
       if (found == null) {
         throw new IllegalStateException("TLC ended without a word", thrown);
       }
-      return found;
+      return unlessLost(found);
+    }
+
+    private Result unlessLost(Result found) {
+      return loss()
+          .filter(why -> found.verdict() == Verdict.HOLDS)
+          .map(why -> unfinished(why, progress()))
+          .orElse(found);
+    }
+
+    private Optional<String> loss() {
+      return Optional.ofNullable(lost)
+          .map(
+              e ->
+                  e instanceof OutOfMemoryError
+                      ? "memory ran out"
+                      : "a thread of TLC has failed: " + e);
     }
 
     /** Says why the run has to end early, if it has to. */
@@ -550,14 +581,14 @@ public final class ModelChecker {
     }
 
     /** What was found so far counts; that nothing was found does not. */
-    private Result outOfBudget(Thread thread, String reason)
+    private Result endEarly(Thread thread, String reason)
         throws SpecException, InterruptedException {
       Progress last = progress();
       end(thread);
       Result found = result;
       // It may have come to its end meanwhile; a run that was ended does not say that all holds.
       if (found != null && found.verdict() != Verdict.INCONCLUSIVE) {
-        return found;
+        return unlessLost(found);
       }
       return unfinished(reason, last);
     }

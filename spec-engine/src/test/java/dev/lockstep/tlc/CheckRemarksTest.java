@@ -324,6 +324,32 @@ final class CheckRemarksTest {
     assertThat(failure.run()).hasSize(2);
   }
 
+  /** So it is with a deep recursion once Java has compiled it. Here a register stands for that. */
+  @Test
+  void a_stack_that_also_ends_in_steps_that_had_been_taken_ends_the_check_with_a_sentence() {
+    String module =
+        """
+        ---- MODULE Shaft ----
+        EXTENDS Naturals, TLC
+        VARIABLE depth
+        ASSUME TLCSet(1, FALSE)
+        RECURSIVE Fall(_)
+        Fall(n) == 1 + Fall(n + 1)
+        Init == depth = 0
+        Next == /\\ TLCSet(1, TLCGet(1) \\/ depth = 3)
+                /\\ depth' = IF TLCGet(1) THEN Fall(depth) ELSE depth + 1
+        ====
+        """;
+
+    CheckException failure =
+        catchThrowableOfType(
+            CheckException.class, () -> check("Shaft", module, "INIT Init NEXT Next"));
+
+    assertThat(failure).hasMessageContaining("a definition recurses without end");
+    assertThat(failure.warnings())
+        .containsExactly("only the end of the run is shown: TLC cannot put it together again");
+  }
+
   @Test
   void an_initial_state_that_lacks_a_value_is_told_with_the_variable() {
     String module =

@@ -171,6 +171,29 @@ class OperatorsInJavaTest {
   }
 
   @Test
+  void nothing_holds_if_a_thread_of_the_check_has_died() throws Exception {
+    TestSpecs.write(classes, "Half", MODULE);
+    String dying =
+        """
+        Thread thread = new Thread(() -> { throw new IllegalStateException("gone"); });
+        thread.start();
+        while (thread.isAlive()) Thread.yield();
+        return\
+        """;
+    compile(Map.of("Half", CLASS.replace("return", dying)));
+    Path config =
+        Files.writeString(spec.resolve("Uses.cfg"), "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
+
+    ModelChecker.Result result =
+        ModelChecker.check(
+            SpecSource.ofFiles(spec.resolve("Uses.tla"), config, List.of(classes)),
+            ModelChecker.Options.deterministic());
+
+    assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.reason()).startsWith("a thread of TLC has failed").endsWith("gone");
+  }
+
+  @Test
   void work_while_a_model_is_checked() throws Exception {
     TestSpecs.write(classes, "Half", MODULE);
     compile(Map.of("Half", CLASS));

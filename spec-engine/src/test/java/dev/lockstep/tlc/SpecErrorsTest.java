@@ -216,6 +216,25 @@ class SpecErrorsTest {
   }
 
   @Test
+  void is_told_that_there_are_no_registers() throws Exception {
+    String text =
+        """
+        ---- MODULE Tally ----
+        EXTENDS TLC
+        VARIABLE n
+        Init == n = 0
+        Next == n' = 1 /\\ TLCSet(1, n)
+        ====
+        """;
+    try (Spec spec = Spec.load(TestSpecs.source(directory, "Tally", text, "INIT Init NEXT Next"))) {
+      SpecState start = spec.initialStates().getFirst();
+      assertThat(catchThrowableOfType(SpecException.class, () -> spec.successors(start)))
+          .hasMessageEndingWith(
+              "the registers of TLCSet and TLCGet exist only in a check: use a spec without them");
+    }
+  }
+
+  @Test
   void is_told_when_a_definition_does_not_end() throws Exception {
     String text =
         TestSpecs.COUNTER.replace(

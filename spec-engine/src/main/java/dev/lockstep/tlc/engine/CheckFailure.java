@@ -57,6 +57,10 @@ final class CheckFailure {
       "a definition recurses without end, or deeper than Java's stack is: the option -Xss makes it"
           + " larger, as in LOCKSTEP_JAVA_OPTS=-Xss64m";
 
+  /** The warning for a run that begins with its last state. */
+  static final String ONLY_THE_END =
+      "only the end of the run is shown: TLC cannot put it together again";
+
   private CheckFailure() {}
 
   /**
@@ -205,7 +209,7 @@ final class CheckFailure {
     reason = STACK.matcher(reason).replaceAll("");
     reason = PLACE.matcher(reason).replaceAll("");
     reason = reason.replace("Error:", "").strip().replaceAll("\\s+", " ");
-    reason = TYPE.matcher(reason).replaceFirst("");
+    reason = TlcMessages.plain(TYPE.matcher(reason).replaceFirst(""));
     Matcher state = IN_STATE.matcher(reason);
     return state.matches()
         ? "%s (in the %s state %s)".formatted(state.group(1), state.group(2), state.group(3))

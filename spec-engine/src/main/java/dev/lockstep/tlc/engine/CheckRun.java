@@ -411,6 +411,9 @@ public final class CheckRun implements ModelChecker.Run {
         if (!initial.allAssigned()) {
           return spec.diagnosis().incomplete("an initial state", initial);
         }
+        if (!initial.isInitial()) {
+          spec.diagnosis().warn(CheckFailure.ONLY_THE_END);
+        }
         run.add(new TLCStateInfo(initial));
       }
     }

@@ -24,6 +24,8 @@ public final class CheckSystem {
   /** Ends the calling thread and asks the run to end. */
   public static void exit(int status) {
     onExit.run();
+    // The run has been told, and knows more about it than this error says.
+    Thread.currentThread().setUncaughtExceptionHandler((thread, told) -> {});
     throw new Exit(status);
   }
 

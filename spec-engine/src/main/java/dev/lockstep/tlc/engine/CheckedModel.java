@@ -129,8 +129,8 @@ public final class CheckedModel extends ModelChecker {
         }
         run.add(new TLCStateInfo(state));
         runToError = List.copyOf(run);
-      } catch (IOException | RuntimeException e) {
-        // Then the error has to do without.
+      } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
+        // Then the error has to do without. Its steps are evaluated anew, and may fail as it did.
         runToError = List.of();
       }
     }

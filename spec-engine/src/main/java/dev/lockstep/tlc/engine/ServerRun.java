@@ -233,7 +233,7 @@ public final class ServerRun implements ModelChecker.Run {
     if (finding.isEmpty()) {
       return inconclusive("workers fail where one machine does not: " + suspect.said());
     }
-    spec.diagnosis().warn("only the end of the run is shown: TLC cannot put it together again");
+    spec.diagnosis().warn(CheckFailure.ONLY_THE_END);
     return result(finding.get(), List.of(suspect.state()));
   }
 

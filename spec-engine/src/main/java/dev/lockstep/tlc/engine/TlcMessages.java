@@ -467,10 +467,16 @@ final class TlcMessages {
   }
 
   /** Takes the Java out of what TLC says about its operators that are written in Java. */
-  private static String plain(String said) {
+  static String plain(String said) {
     Matcher overridden = OVERRIDDEN.matcher(said);
     if (!overridden.matches()) {
       return said;
+    }
+    if (overridden.group(1).equals("TLCGetSet") || overridden.group(2).matches("TLC[GS]et.*")) {
+      // TLCSet looks for a checker, and then takes a simulator for granted.
+      return overridden.group(3).contains("TLCGlobals.simulator")
+          ? "the registers of TLCSet and TLCGet exist only in a check: use a spec without them"
+          : overridden.group(3);
     }
     String operator = overridden.group(2) + " of module " + overridden.group(1);
     Matcher cast = CAST.matcher(overridden.group(3));
