@@ -1,5 +1,6 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.value.TlaValue;
@@ -17,8 +18,6 @@ import java.util.regex.Pattern;
 /** The words of a spec's modules and configuration: what a value of the spec can be called. */
 final class SpecWords {
 
-  private static final Pattern COMMENT =
-      Pattern.compile("\\(\\*.*?\\*\\)|\\\\\\*[^\\n]*", Pattern.DOTALL);
   private static final Pattern WORD = Pattern.compile("\"([^\"\\n]*)\"|([A-Za-z0-9_]+)");
 
   private final SpecSource source;
@@ -81,7 +80,7 @@ final class SpecWords {
   /** Adds the words of {@code text} to {@code words} and returns those that are no strings. */
   private static Set<String> addWords(String text, Set<String> words) {
     Set<String> names = new HashSet<>();
-    Matcher matcher = WORD.matcher(COMMENT.matcher(text).replaceAll(" "));
+    Matcher matcher = WORD.matcher(ExtendedModules.withoutComments(text));
     while (matcher.find()) {
       String word = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
       words.add(word);
