@@ -123,7 +123,7 @@ final class TlcWorld {
    */
   boolean restore() {
     for (Class<?> type : loader.defined()) {
-      if (!known.contains(type)) {
+      if (!known.contains(type) && !EnvironmentClass.isUnused(type)) {
         if (StaticState.isIn(type) || !canBeInitialized(type)) {
           return false;
         }

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("TLC 1.8")
 class NewerTlcTest {
 
-  private static final TlcWorld WORLD =
-      new TlcWorld(Tlc.in(System.getProperty("lockstep.tlc", "")));
+  private static final Tlc TLC = Tlc.in(System.getProperty("lockstep.tlc", ""));
+  private static final TlcWorld WORLD = new TlcWorld(TLC);
 
   private static final String COUNTING =
       """
@@ -53,6 +53,7 @@ class NewerTlcTest {
       Breadth == TLCGet("config").mode = "bfs"
       Smoke == /\\ TLCGet("config").mode = "simulate" /\\ TLCGet("config").depth = 20
                /\\ TLCSet("exit", TLCGet("diameter") = 3)
+      FirstMet == n >= 0 /\\ (CHOOSE s \\in {"met first", "PATH"} : TRUE) = "met first"
       InJava == ToJson(SetToSortSeq({2, 1}, <)) = "[1,2]" /\\ n >= 0
       """;
 
@@ -132,6 +133,28 @@ class NewerTlcTest {
 
     assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(result.warnings()).isEmpty();
+  }
+
+  @Test
+  void does_not_let_the_environment_decide_the_order_of_strings() throws Exception {
+    assertThat(System.getenv()).containsKey("PATH");
+
+    assertThat(check("INVARIANT FirstMet").verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void reads_the_environment_in_a_world_that_is_not_used_again() throws Exception {
+    Files.write(
+        directory.resolve("Outside.tla"),
+        TlcTest.module(
+            "Outside",
+            "EXTENDS IOUtils\nVARIABLE p\nI == p = IOEnv.PATH\nN == p' = p\nSet == p # \"\""));
+    TlcWorld once = new TlcWorld(TLC);
+    SpecSource source =
+        new SpecSource("Outside", List.of(directory), "Outside.cfg", "INIT I NEXT N INVARIANT Set");
+
+    assertThat(TlcTest.check(source, once).verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(once.restore()).isFalse();
   }
 
   @Test
