@@ -31,8 +31,9 @@ final class Dive {
    *
    * @param witness the end of a behaviour that agrees with all events
    * @param all whether it has tried everything
+   * @param furthest the most events that it got to
    */
-  record Result(Optional<Outcome.Reached> witness, boolean all) {}
+  record Result(Optional<Outcome.Reached> witness, boolean all, Level furthest) {}
 
   private record Spot(Cut cut, SpecState state) {}
 
@@ -97,14 +98,14 @@ final class Dive {
       Move last = best.getLast().move();
       if (last != null && best.getLast().isEnd()) {
         return new Result(
-            Optional.of(new Outcome.Reached(last.after(), List.of(last.node()))), false);
+            Optional.of(new Outcome.Reached(last.after(), List.of(last.node()))), false, furthest);
       }
       if (spentDeep + spentOnDetours > patience || held() - heldBefore > 2 * maxStates) {
-        return new Result(Optional.empty(), false);
+        return new Result(Optional.empty(), false, furthest);
       }
       tryOneWay();
     }
-    return new Result(Optional.empty(), !means.leftOut() && !forgot);
+    return new Result(Optional.empty(), !means.leftOut() && !forgot, furthest);
   }
 
   /** Returns the most events that it got to until now, also if it was stopped. */

@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class Guide {
    * @param strange whether it changes something, but nothing that the event is about
    * @param idle whether it changes nothing: a log seldom has an event for nothing
    * @param due when the log next speaks of what it changes: who is served first is heard of first
+   * @param othersDue the same without the names of the event, which all its steps may share
    * @param unmentioned how many variables it changes that the event does not mention
    */
   private record Guess(
@@ -35,6 +37,7 @@ final class Guide {
       boolean strange,
       boolean idle,
       long due,
+      long othersDue,
       int unmentioned) {}
 
   private static final Comparator<Guess> LIKELY_FIRST =
@@ -43,6 +46,7 @@ final class Guide {
           .thenComparing(Guess::strange)
           .thenComparing(Guess::idle)
           .thenComparingLong(Guess::due)
+          .thenComparingLong(Guess::othersDue)
           .thenComparingInt(Guess::unmentioned);
 
   private final List<String> variables;
@@ -141,6 +145,8 @@ final class Guide {
       }
     }
     Set<String> about = hints.about(event);
+    Set<String> others = new HashSet<>(choice.names());
+    others.removeAll(about);
     return new Guess(
         move,
         habit,
@@ -148,6 +154,7 @@ final class Guide {
         !changed.isEmpty() && !about.isEmpty() && Collections.disjoint(about, choice.names()),
         changed.isEmpty(),
         hints.spokenOf(choice.names(), move.after().level()),
+        hints.spokenOf(others, move.after().level()),
         unmentioned);
   }
 }

@@ -43,8 +43,12 @@ final class Meter {
     }
   }
 
+  boolean hasTime() {
+    return System.nanoTime() - start <= maxTime.toNanos();
+  }
+
   void checkTime(TraceEvent event, long number) throws OutOfBudgetException {
-    if (System.nanoTime() - start > maxTime.toNanos()) {
+    if (!hasTime()) {
       throw new OutOfBudgetException(
           "the time of %d s was up at %s; log more, or raise --budget-seconds"
               .formatted(maxTime.toSeconds(), place(event, number)));

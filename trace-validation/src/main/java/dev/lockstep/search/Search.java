@@ -190,11 +190,11 @@ public final class Search {
 
     Outcome run(Collection<SpecState> initialStates, long stopAt)
         throws TraceException, SpecException {
+      boolean dives = options.lookAhead() && stopAt == Long.MAX_VALUE;
       try {
         for (Node node : expander.initial(initialStates)) {
           level.add(schedule.start(), node);
         }
-        boolean dives = options.lookAhead() && stopAt == Long.MAX_VALUE;
         while (level.number() < stopAt) {
           swept += level.size() > SEVERAL ? level.size() : 0;
           if (dives && (level.size() > many || swept > slow)) {
@@ -223,17 +223,36 @@ public final class Search {
         }
         return outcome(Outcome.Ending.STOPPED, level, List.of());
       } catch (OutOfBudgetException e) {
-        Level shown = furthest.number() > level.number() ? furthest : level;
-        return new Outcome(
-            Outcome.Ending.EXHAUSTED,
-            shown.number(),
-            shown.reached(),
-            Math.max(meter.peak(), level.size()),
-            meter.examined(),
-            Optional.ofNullable(e.getMessage()),
-            false,
-            List.of());
+        Optional<Outcome> found = dives && meter.hasTime() ? lastDive() : Optional.empty();
+        return found.orElseGet(() -> exhausted(e));
       }
+    }
+
+    /**
+     * A dive needs far fewer states than the sweep that has run out of them. That may have been in
+     * the hidden steps before one event, when no level was large enough to begin a dive.
+     */
+    private Optional<Outcome> lastDive() throws TraceException, SpecException {
+      try {
+        return schedule.readAhead(FAR)
+            ? dive(anchor, /* byNames= */ true, options.maxStates()).witness().map(this::witness)
+            : Optional.empty();
+      } catch (OutOfBudgetException again) {
+        return Optional.empty();
+      }
+    }
+
+    private Outcome exhausted(OutOfBudgetException cause) {
+      Level shown = furthest.number() > level.number() ? furthest : level;
+      return new Outcome(
+          Outcome.Ending.EXHAUSTED,
+          shown.number(),
+          shown.reached(),
+          Math.max(meter.peak(), level.size()),
+          meter.examined(),
+          Optional.ofNullable(cause.getMessage()),
+          false,
+          List.of());
     }
 
     /**
@@ -250,29 +269,33 @@ public final class Search {
       Level from = byNames ? anchor : level;
       for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
         long patience = attempt == 0 ? patience(level) + swept : patience(from);
-        Guide guide = new Guide(spec.variables(), new Hints(schedule, from, byNames));
-        Dive dive = new Dive(schedule, expander, options, guide, from, patience);
-        Dive.Result result;
-        try {
-          result = dive.run();
-        } finally {
-          furthest = dive.furthest().number() > furthest.number() ? dive.furthest() : furthest;
-        }
+        Dive.Result result = dive(from, byNames, patience);
         if (result.witness().isPresent()) {
           return Optional.of(witness(result.witness().get()));
         }
         if (result.all() && attempt == 0) {
-          return Optional.of(outcome(Outcome.Ending.BLOCKED, dive.furthest(), List.of()));
+          return Optional.of(outcome(Outcome.Ending.BLOCKED, result.furthest(), List.of()));
         }
         // The dive got stuck at an event: perhaps nothing gets past it.
         RenamedSweep.Result renamed =
-            sweepRenamed(Math.max(dive.furthest().number(), level.number()) + 1);
+            sweepRenamed(Math.max(result.furthest().number(), level.number()) + 1);
         if (renamed.ending().isPresent() || renamed.level().isEmpty()) {
           return decided(renamed);
         }
         from = renamed.level().get();
       }
       return decided(sweepRenamed(schedule.known()));
+    }
+
+    private Dive.Result dive(Level from, boolean byNames, long patience)
+        throws TraceException, SpecException, OutOfBudgetException {
+      Guide guide = new Guide(spec.variables(), new Hints(schedule, from, byNames));
+      Dive dive = new Dive(schedule, expander, options, guide, from, patience);
+      try {
+        return dive.run();
+      } finally {
+        furthest = dive.furthest().number() > furthest.number() ? dive.furthest() : furthest;
+      }
     }
 
     private long patience(Level from) {

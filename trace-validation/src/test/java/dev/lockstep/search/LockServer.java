@@ -74,6 +74,28 @@ enum LockServer {
       ====
       """;
 
+  private static final String TICKETS =
+      """
+      ---- MODULE LockServer ----
+      EXTENDS FiniteSets, Naturals
+      CONSTANT Client
+      VARIABLES tickets, last, shown
+      Init == tickets = {} /\\ last = 0 /\\ shown = [c \\in Client |-> 0]
+      Issue(c) ==
+        /\\ Cardinality(tickets) < 2
+        /\\ last' = last + 1
+        /\\ tickets' = tickets \\cup {<<c, last'>>}
+        /\\ UNCHANGED shown
+      Show(c, n) ==
+        /\\ <<c, n>> \\in tickets
+        /\\ tickets' = tickets \\ {<<c, n>>}
+        /\\ shown' = [shown EXCEPT ![c] = n]
+        /\\ UNCHANGED last
+      Next == \\/ \\E c \\in Client : Issue(c)
+              \\/ \\E t \\in tickets : Show(t[1], t[2])
+      ====
+      """;
+
   private final String server;
 
   LockServer(String server) {
@@ -81,18 +103,30 @@ enum LockServer {
   }
 
   Spec load(int clients) throws IOException, SpecException {
+    return load(
+        MODULE.replace("SERVER", server),
+        "INVARIANT NotThree CONSTANT Lock = {l1, l2, l3}",
+        clients);
+  }
+
+  /** Returns a server that issues numbered tickets, which clients show in any order. */
+  static Spec tickets(int clients) throws IOException, SpecException {
+    return load(TICKETS, "", clients);
+  }
+
+  private static Spec load(String module, String config, int clients)
+      throws IOException, SpecException {
     String names =
         IntStream.rangeClosed(1, clients).mapToObj(n -> "c" + n).collect(Collectors.joining(", "));
     Path directory = Files.createTempDirectory("lock-server");
     try {
-      Files.writeString(directory.resolve("LockServer.tla"), MODULE.replace("SERVER", server));
+      Files.writeString(directory.resolve("LockServer.tla"), module);
       return Spec.load(
           new SpecSource(
               "LockServer",
               List.of(directory),
               "LockServer.cfg",
-              "INIT Init NEXT Next INVARIANT NotThree CONSTANTS Lock = {l1, l2, l3} Client = {%s}"
-                  .formatted(names)));
+              "INIT Init NEXT Next %s CONSTANT Client = {%s}".formatted(config, names)));
     } finally {
       TemporaryDirectory.deleteAll(directory);
     }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,34 @@ class OrderOfSearchTest {
   }
 
   @Test
+  void a_hidden_step_for_somebody_else_is_for_the_one_who_is_heard_of_first() throws Exception {
+    try (Spec spec = LockServer.tickets(CLIENTS)) {
+      SearchOptions options = OPTIONS.withHidden(new Hidden(new TreeSet<>(List.of("Issue")), 2));
+      // The first ticket is shown last but one, and the owner of the second has the last word.
+      List<String> calls = new ArrayList<>(List.of("Issue(c11)", "Issue(c12)", "Show(c12, 2)"));
+      for (int number = 3; number < 60; number++) {
+        String client = "c" + (number % 10 + 1);
+        calls.addAll(List.of("Issue(" + client + ")", "Show(%s, %d)".formatted(client, number)));
+      }
+      calls.addAll(List.of("Show(c11, 1)", "Issue(c12)", "Show(c12, 60)"));
+
+      holdsWithin(300, options, spec, only("Show", following(spec, calls)));
+    }
+  }
+
+  @Test
+  void hidden_steps_that_are_too_many_before_the_first_event_are_taken_as_needed()
+      throws Exception {
+    try (Spec spec = LockServer.QUEUE.load(CLIENTS)) {
+      Hidden others =
+          new Hidden(new TreeSet<>(List.of("Request", "Serve", "Enter", "Release")), CLIENTS);
+      SearchOptions options = OPTIONS.withBudget(2000, Duration.ofMinutes(10)).withHidden(others);
+
+      holdsWithin(10_000, options, spec, only("Grant", Walk.random(spec, SEED, 60)));
+    }
+  }
+
+  @Test
   void changes_or_values_of_one_variable_need_no_names_of_actions() throws Exception {
     try (Spec spec = LockServer.QUEUE.load(CLIENTS)) {
       Walk walk = Walk.random(spec, SEED, EVENTS);
@@ -82,12 +111,38 @@ class OrderOfSearchTest {
 
   private static void holdsWithin(int stepsPerEvent, Spec spec, List<TraceEvent> events)
       throws Exception {
-    Validation validation = new Validator(spec, OPTIONS).validate(new Log(events), Log.HEADER);
+    holdsWithin(stepsPerEvent, OPTIONS, spec, events);
+  }
+
+  private static void holdsWithin(
+      int stepsPerEvent, SearchOptions options, Spec spec, List<TraceEvent> events)
+      throws Exception {
+    Validation validation = new Validator(spec, options).validate(new Log(events), Log.HEADER);
 
     assertThat(validation.verdict()).as("seed %d", SEED).isEqualTo(Verdict.HOLDS);
     assertThat(validation.examined())
         .as("steps compared, seed %d", SEED)
         .isLessThan((long) stepsPerEvent * events.size());
+  }
+
+  private static Walk following(Spec spec, List<String> calls) throws Exception {
+    List<SpecState> states = new ArrayList<>(spec.initialStates());
+    List<SpecStep> steps = new ArrayList<>();
+    for (String call : calls) {
+      steps.add(
+          spec.successors(states.getLast()).stream()
+              .filter(step -> step.action().toString().equals(call))
+              .findFirst()
+              .orElseThrow());
+      states.add(steps.getLast().target());
+    }
+    return new Walk(states, steps);
+  }
+
+  private static List<TraceEvent> only(String action, Walk walk) {
+    return walk.events(Walk.Detail.EA).stream()
+        .filter(event -> event.action().orElseThrow().equals(action))
+        .toList();
   }
 
   private static TraceEvent onlyPc(TraceEvent event) {
