@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -77,13 +78,24 @@ final class DotGraph {
     }
   }
 
-  /** Returns the number of a state, or -1 if it is new and there is no room for it. */
+  /** Returns the number of a state, or -1 if it is new and there is no room or no view for it. */
   private int number(SpecState state) {
-    long fingerprint = state.fingerprint();
-    if (states.size() < most && numbers.putIfAbsent(fingerprint, states.size()) == null) {
+    Optional<Long> fingerprint = fingerprint(state);
+    if (fingerprint.isPresent()
+        && states.size() < most
+        && numbers.putIfAbsent(fingerprint.get(), states.size()) == null) {
       states.add(state);
     }
-    return numbers.getOrDefault(fingerprint, -1);
+    return fingerprint.map(numbers::get).orElse(-1);
+  }
+
+  /** It evaluates the view, which can be what the check has failed in. */
+  private static Optional<Long> fingerprint(SpecState state) {
+    try {
+      return Optional.of(state.fingerprint());
+    } catch (RuntimeException | StackOverflowError e) {
+      return Optional.empty();
+    }
   }
 
   int states() {
@@ -103,7 +115,7 @@ final class DotGraph {
   String text(Result result) {
     List<Integer> run = new ArrayList<>();
     for (TraceStep step : result.trace()) {
-      run.add(numbers.getOrDefault(spec.state(step.state()).fingerprint(), -1));
+      run.add(fingerprint(spec.state(step.state())).map(numbers::get).orElse(-1));
     }
     result.loopsBackTo().ifPresent(index -> run.add(run.get(index)));
     Set<List<Integer>> red = new HashSet<>();

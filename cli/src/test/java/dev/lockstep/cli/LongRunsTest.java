@@ -31,6 +31,7 @@ class LongRunsTest {
               \\/ \\E n \\in sent : Take(n) \\/ Lose(n)
       Spec == Init /\\ [][Next]_<<sent, odd>> /\\ WF_sent(Next)
       Few == sent # {1, 2}
+      Glance == <<sent, Assert(Few, "full")>>
       Rests == <>[](sent = {})
       ====
       """;
@@ -118,6 +119,16 @@ class LongRunsTest {
     assertThat(Files.readString(file))
         .contains("style=dashed", "s0 -> s1 [label=\"Send(1)\\l\", color=red];")
         .doesNotContain("s2");
+  }
+
+  @Test
+  void a_graph_ends_where_its_view_fails() throws IOException {
+    Path file = directory.resolve("post.dot");
+
+    CommandRun run = check("VIEW Glance", "--workers", "1", "--dot", file.toString());
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(Files.readString(file)).contains("s2", "style=dashed").doesNotContain("s3");
   }
 
   @Test

@@ -36,6 +36,13 @@ final class Doors {
    */
   private static final Map<String, String> GARBAGE_COLLECTOR = Map.of("finalize", "finalizeNever");
 
+  /**
+   * Where memory runs out while its table of nodes grows, TLC tries again from a table that it has
+   * half emptied, and then checks temporal properties without the nodes. It catches nothing now.
+   */
+  private static final Map<String, String> SECOND_TRY =
+      Map.of("java/lang/OutOfMemoryError", "java/lang/UnknownError");
+
   private static final Map<String, Map<String, String>> DOORS =
       Map.ofEntries(
           Map.entry("tlc2.tool.fp.FPSet", REMOTE),
@@ -55,6 +62,7 @@ final class Doors {
           Map.entry("tlc2.tool.TLCTrace", END_OF_JVM),
           Map.entry("tlc2.tool.ConcurrentTLCTrace", END_OF_JVM),
           Map.entry("tlc2.tool.liveness.LiveCheck", END_OF_JVM),
+          Map.entry("tlc2.tool.liveness.NodePtrTable", SECOND_TRY),
           // A random choice has to be the same whenever it is made in a state, or no counterexample
           // can be put together. TLC sees to that only for its own class of checker.
           Map.entry(

@@ -40,6 +40,25 @@ final class CheckRemarksTest {
       ====
       """;
 
+  /**
+   * Steps that were fine overflow the stack later, as those of a deep recursion do once Java has
+   * compiled it. Here a register stands for that.
+   */
+  private static final String SHAFT =
+      """
+      ---- MODULE Shaft ----
+      EXTENDS Naturals, TLC
+      VARIABLE depth
+      ASSUME TLCSet(1, FALSE)
+      RECURSIVE Fall(_)
+      Fall(n) == 1 + Fall(n + 1)
+      Init == depth = 0
+      Next == /\\ depth' = IF TLCGet(1) THEN Fall(depth) ELSE depth + 1
+              /\\ TLCSet(1, depth = 3)
+      Shallow == depth < 4
+      ====
+      """;
+
   @TempDir private Path directory;
 
   @Test
@@ -324,26 +343,37 @@ final class CheckRemarksTest {
     assertThat(failure.run()).hasSize(2);
   }
 
-  /** So it is with a deep recursion once Java has compiled it. Here a register stands for that. */
   @Test
-  void a_stack_that_also_ends_in_steps_that_had_been_taken_ends_the_check_with_a_sentence() {
+  void a_counterexample_that_cannot_be_put_together_again_says_so() throws Exception {
+    Result result = check("Shaft", SHAFT, "INIT Init NEXT Next INVARIANT Shallow");
+
+    assertThat(result.property()).contains("Shallow");
+    assertThat(result.warnings())
+        .anyMatch(warning -> warning.startsWith("only the end of the run"));
+  }
+
+  @Test
+  void an_error_in_a_value_that_is_evaluated_late_is_told_without_fingerprints() {
     String module =
         """
-        ---- MODULE Shaft ----
-        EXTENDS Naturals, TLC
-        VARIABLE depth
-        ASSUME TLCSet(1, FALSE)
-        RECURSIVE Fall(_)
-        Fall(n) == 1 + Fall(n + 1)
-        Init == depth = 0
-        Next == /\\ TLCSet(1, TLCGet(1) \\/ depth = 3)
-                /\\ depth' = IF TLCGet(1) THEN Fall(depth) ELSE depth + 1
+        ---- MODULE Pair ----
+        VARIABLE n
+        Init == n = 3
+        Next == n' = <<1, 2>>[n]
         ====
         """;
 
+    assertThat(
+            catchThrowableOfType(
+                CheckException.class, () -> check("Pair", module, "INIT Init NEXT Next")))
+        .hasMessageStartingWith("TLC cannot check it: Attempted to apply tuple");
+  }
+
+  @Test
+  void a_stack_that_also_ends_in_steps_that_had_been_taken_ends_the_check_with_a_sentence() {
     CheckException failure =
         catchThrowableOfType(
-            CheckException.class, () -> check("Shaft", module, "INIT Init NEXT Next"));
+            CheckException.class, () -> check("Shaft", SHAFT, "INIT Init NEXT Next"));
 
     assertThat(failure).hasMessageContaining("a definition recurses without end");
     assertThat(failure.warnings())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,18 @@ final class DoorsTest {
         .cause()
         .isInstanceOf(Error.class)
         .hasMessage("TLC gave up with status 1");
+  }
+
+  @Test
+  void a_table_of_nodes_that_cannot_grow_does_not_go_on_without_them() throws Exception {
+    Class<?> type = Class.forName("tlc2.tool.liveness.NodePtrTable", true, new TlcClassLoader());
+    Object table = type.getConstructor(int.class).newInstance(4);
+    Method grow = type.getDeclaredMethod("grow", int.class);
+    grow.setAccessible(true);
+
+    // No heap has room for an array of this length.
+    assertThatThrownBy(() -> grow.invoke(table, Integer.MAX_VALUE))
+        .hasCauseInstanceOf(OutOfMemoryError.class);
   }
 
   @Test

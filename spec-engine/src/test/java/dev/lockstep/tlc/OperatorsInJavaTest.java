@@ -171,6 +171,18 @@ class OperatorsInJavaTest {
   }
 
   @Test
+  void memory_that_runs_out_in_one_is_no_error_of_the_spec() throws Exception {
+    TestSpecs.write(classes, "Half", MODULE);
+    String huge = "if (n.val > 0) throw new OutOfMemoryError(\"Java heap space\"); return";
+    compile(Map.of("Half", CLASS.replace("return", huge)));
+    SpecSource source =
+        new SpecSource("Uses", List.of(spec, classes), "Uses.cfg", "INIT Init NEXT Next");
+
+    assertThat(ModelChecker.check(source, ModelChecker.Options.deterministic()).reason())
+        .isEqualTo("memory ran out");
+  }
+
+  @Test
   void nothing_holds_if_a_thread_of_the_check_has_died() throws Exception {
     TestSpecs.write(classes, "Half", MODULE);
     String dying =
@@ -181,13 +193,11 @@ class OperatorsInJavaTest {
         return\
         """;
     compile(Map.of("Half", CLASS.replace("return", dying)));
-    Path config =
-        Files.writeString(spec.resolve("Uses.cfg"), "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
+    SpecSource source =
+        new SpecSource(
+            "Uses", List.of(spec, classes), "Uses.cfg", "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
 
-    ModelChecker.Result result =
-        ModelChecker.check(
-            SpecSource.ofFiles(spec.resolve("Uses.tla"), config, List.of(classes)),
-            ModelChecker.Options.deterministic());
+    ModelChecker.Result result = ModelChecker.check(source, ModelChecker.Options.deterministic());
 
     assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(result.reason()).startsWith("a thread of TLC has failed").endsWith("gone");

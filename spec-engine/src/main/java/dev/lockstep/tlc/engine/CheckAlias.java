@@ -33,6 +33,9 @@ final class CheckAlias {
       return new ArrayList<>(List.of(new TLCStateInfo(error)));
     }
     if (shown.isEmpty() && error != null) {
+      if (!error.isInitial()) {
+        spec.diagnosis().warn(CheckFailure.ONLY_THE_END);
+      }
       shown.add(Releases.aliased(spec.tool(), error));
     }
     if (!alias.isEmpty()

@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.Action;
+import tlc2.tool.FingerprintException;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.CallStackTool;
@@ -51,6 +53,14 @@ final class CheckFailure {
   private static final String NOT_BOOLEAN = "TLC expected a boolean value, but did not find one.";
 
   private static final String OVERFLOW = "StackOverflowError";
+
+  /** TLC passes on only the text of such an error, if it comes out of an operator or a thread. */
+  private static final Pattern MEMORY =
+      Pattern.compile("OutOfMemoryError|Java heap space|GC overhead limit exceeded");
+
+  /** What TLC puts before an error in a value that it evaluates only for its fingerprint. */
+  private static final Pattern FINGERPRINT =
+      Pattern.compile("(?s)TLC was unable to fingerprint\\..*?Reason:");
 
   /** What a stack that overflows means. */
   static final String ENDLESS =
@@ -95,6 +105,11 @@ final class CheckFailure {
     return said.find() ? Optional.of(said.group(1)) : Optional.empty();
   }
 
+  /** Says whether the error is that memory ran out, and so none of the spec. */
+  static boolean isOfMemory(List<String> errors) {
+    return asserted(errors).isEmpty() && errors.stream().anyMatch(MEMORY.asPredicate());
+  }
+
   /** Returns the places in what TLC says; it names the outermost expression first. */
   static List<Place> places(TlcMessages diagnosis, String said) {
     return PLACE
@@ -116,8 +131,9 @@ final class CheckFailure {
    *
    * @param run the states up to there; if there are none, gets the initial state with which it
    *     fails
+   * @param reason given what TLC says if it fails
    */
-  static String callStack(FastTool tool, List<TLCState> run) {
+  static String callStack(FastTool tool, List<TLCState> run, Consumer<String> reason) {
     CallStackTool traced = new CallStackTool(tool);
     AtomicReference<@Nullable Action> asked = new AtomicReference<>();
     try {
@@ -132,10 +148,14 @@ final class CheckFailure {
         evaluate(traced, run, asked);
       }
     } catch (StackOverflowError expected) {
+      reason.accept(OVERFLOW);
       // It leaves no list; what it began with has to do.
       Action action = asked.get();
       return action == null ? "" : String.valueOf(action.pred.getLocation());
     } catch (RuntimeException expected) {
+      Throwable cause =
+          expected instanceof FingerprintException late ? late.getRootCause() : expected;
+      Optional.ofNullable(cause.getMessage()).ifPresent(reason);
       return traced.toString();
     }
     return "";
@@ -162,6 +182,8 @@ final class CheckFailure {
       @Nullable TLCState before,
       TLCState state,
       AtomicReference<@Nullable Action> asked) {
+    // A constraint is no action, and must not be taken for the one before it.
+    asked.set(null);
     traced.isInModel(state);
     for (Action invariant : traced.getInvariants()) {
       asked.set(invariant);
@@ -201,11 +223,13 @@ final class CheckFailure {
     return all.length() > one.length() && all.contains(one);
   }
 
-  private static String sentence(String error) {
+  /** Returns one of TLC's errors on a line, without the Java and the places in it. */
+  static String sentence(String error) {
     if (error.contains(OVERFLOW)) {
       return ENDLESS;
     }
     String reason = BOILERPLATE.matcher(error).replaceAll("");
+    reason = FINGERPRINT.matcher(reason).replaceAll("");
     reason = STACK.matcher(reason).replaceAll("");
     reason = PLACE.matcher(reason).replaceAll("");
     reason = reason.replace("Error:", "").strip().replaceAll("\\s+", " ");

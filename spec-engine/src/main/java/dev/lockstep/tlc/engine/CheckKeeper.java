@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tlc2.TLCGlobals;
 import tlc2.tool.ModelChecker;
@@ -47,6 +48,9 @@ final class CheckKeeper {
   /** Where the trace of a worker ends and where its last state begins, both 0. */
   private static final int EMPTY_TRACE = 2 * Long.BYTES;
 
+  /** How long a check that is to end waits for its workers to pause. */
+  private static final int PATIENCE_SECONDS = 30;
+
   private record Counts(long initial, long generated, long distinct, int depth, int workers) {}
 
   private final Checkpoints plan;
@@ -60,6 +64,7 @@ final class CheckKeeper {
   private volatile long generatedBefore;
   private volatile long lastAt;
   private volatile boolean asked;
+  private volatile boolean writing;
 
   private CheckKeeper(
       SpecEngine spec,
@@ -240,11 +245,23 @@ final class CheckKeeper {
     }
   }
 
-  /** Has TLC make a checkpoint and waits for it, unless TLC is not going through states. */
+  /**
+   * Has TLC make a checkpoint and waits for it, unless TLC is not going through states, or a worker
+   * does not get to the end of its state.
+   */
   void keep() throws InterruptedException {
     CheckedModel checked = model;
     long before = lastAt;
+    long start = System.nanoTime();
     while (checked != null && model != null && lastAt == before && checked.explores()) {
+      if (!writing
+          && lastAt == before
+          && System.nanoTime() - start > TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS)) {
+        note(
+            "no new checkpoint could be written: the steps from one state take more than %d s",
+            PATIENCE_SECONDS);
+        return;
+      }
       ask(checked);
       Thread.sleep(5);
     }
@@ -260,6 +277,7 @@ final class CheckKeeper {
 
   /** Called by TLC's main loop while all workers wait. A failure does not end the check. */
   void save(CheckedModel checked, ILiveCheck liveness) {
+    writing = true;
     try {
       write(checked, liveness);
       saved = OptionalLong.of(checked.getDistinctStatesGenerated());
@@ -273,6 +291,7 @@ final class CheckKeeper {
     } finally {
       lastAt = System.nanoTime();
       asked = false;
+      writing = false;
     }
   }
 

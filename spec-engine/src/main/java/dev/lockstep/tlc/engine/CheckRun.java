@@ -389,6 +389,9 @@ public final class CheckRun implements ModelChecker.Run {
 
   /** What cannot be evaluated has no verdict, but a false {@code Assert} is a violation. */
   private Result failed(List<String> errors, @Nullable Throwable cause) throws SpecException {
+    if (CheckFailure.isOfMemory(errors)) {
+      return counts().inconclusive("memory ran out");
+    }
     SpecException failure = failure(errors, cause);
     Optional<String> asserted = CheckFailure.asserted(errors);
     if (asserted.isPresent() && failure instanceof CheckException known) {
@@ -420,17 +423,24 @@ public final class CheckRun implements ModelChecker.Run {
     // The last may lack what could not be evaluated.
     run.removeIf(info -> !Releases.state(info).allAssigned());
     List<Place> evaluating = CheckFailure.places(spec.diagnosis(), recorder.callStack());
+    // TLC 1.8 says nothing about what it cannot evaluate in a temporal property.
+    List<String> reasons = new ArrayList<>();
     if (run.isEmpty() || evaluating.isEmpty()) {
       List<TLCState> states = new ArrayList<>(run.stream().map(Releases::state).toList());
       List<Place> again =
-          CheckFailure.places(spec.diagnosis(), CheckFailure.callStack(tool, states));
+          CheckFailure.places(spec.diagnosis(), CheckFailure.callStack(tool, states, reasons::add));
       evaluating = again.isEmpty() ? evaluating : again;
       if (run.isEmpty() && !states.isEmpty()) {
         run.add(new TLCStateInfo(states.getFirst()));
       }
     }
     return new CheckException(
-        CheckFailure.of(spec.diagnosis(), spec.module(), errors, evaluating, cause),
+        CheckFailure.of(
+            spec.diagnosis(),
+            spec.module(),
+            errors.isEmpty() ? reasons : errors,
+            evaluating,
+            cause),
         trace(run),
         evaluating,
         warnings(),

@@ -256,7 +256,11 @@ final class CheckSteps {
       throw new CheckException(known, trace(run, action), List.of(), spec.warnings(), printed);
     }
     List<String> errors = List.of(said(cause));
-    List<Place> evaluating = CheckFailure.places(diagnosis, CheckFailure.callStack(tool, run));
+    if (CheckFailure.isOfMemory(errors)) {
+      return nothing(counts).inconclusive("memory ran out");
+    }
+    List<Place> evaluating =
+        CheckFailure.places(diagnosis, CheckFailure.callStack(tool, run, again -> {}));
     SpecException failure = CheckFailure.of(diagnosis, spec.module(), errors, evaluating, cause);
     Optional<String> asserted = CheckFailure.asserted(errors);
     if (asserted.isEmpty()) {

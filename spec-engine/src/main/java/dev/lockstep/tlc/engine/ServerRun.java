@@ -77,7 +77,10 @@ public final class ServerRun implements ModelChecker.Run {
         (code, objects) -> {
           if (code == EC.GENERAL && trouble == null) {
             String said = Arrays.toString(objects);
-            trouble = said.contains("OutOfMemoryError") ? NO_MEMORY : "TLC cannot go on: " + said;
+            trouble =
+                CheckFailure.isOfMemory(List.of(said))
+                    ? NO_MEMORY
+                    : "TLC cannot go on: " + CheckFailure.sentence(said);
           }
         });
     try {
@@ -239,7 +242,8 @@ public final class ServerRun implements ModelChecker.Run {
 
   private Optional<Finding> after(TLCState state) {
     try {
-      steps.expand(state, /* invariants= */ true, to -> {});
+      // The fingerprint evaluates the view.
+      steps.expand(state, /* invariants= */ true, TLCState::fingerPrint);
       return Optional.empty();
     } catch (RuntimeException | StackOverflowError e) {
       return Optional.of(Finding.of(e));
