@@ -401,8 +401,7 @@ class ValidateCommandTest {
   void several_logs_have_a_verdict_each_and_the_worst_decides() throws IOException {
     String good = log("good", HEADER + PREPARED);
     String bad = log("bad", HEADER + PREPARED + EARLY);
-    // It cannot hold, but only a sweep of all states shows that.
-    String wide = log("wide", HEADER + "{}\n{}\n{}\n{\"state\":{\"tmState\":\"none\"}}\n");
+    String wide = log("wide", HEADER + "{}\n{}\n{}\n");
     String broken = log("broken", HEADER + "{\"acton\":\"TMPrepare\"}\n");
 
     CommandRun inconclusive =

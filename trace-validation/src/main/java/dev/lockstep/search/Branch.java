@@ -20,6 +20,7 @@ final class Branch {
     private final Guide guide;
     private long expansions;
     private long waiting;
+    private long between;
     private boolean leftOut;
 
     Means(Expander expander, Hidden hidden, Guide guide) {
@@ -36,6 +37,11 @@ final class Branch {
     /** Returns how many moves were found and not yet tried. */
     long waiting() {
       return waiting;
+    }
+
+    /** Returns how many nodes after hidden steps the branches keep. */
+    long between() {
+      return between;
     }
 
     /** Says whether a node was left out because its way broke an invariant. */
@@ -130,6 +136,7 @@ final class Branch {
         hide(move);
       } else {
         sources = List.of();
+        means.between -= reached == null ? 0 : reached.size() - 1;
         reached = null;
       }
     }
@@ -149,10 +156,12 @@ final class Branch {
     }
     means.expansions += sources.size();
     long number = here.after().level() + 1;
+    int known = before.size();
     sources =
         means.expander.hidden(sources, events.getFirst().event(), number, before).stream()
             .filter(means::admits)
             .toList();
+    means.between += before.size() - known;
     hiddenSteps++;
     event = 0;
   }

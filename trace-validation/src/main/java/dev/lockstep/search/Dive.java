@@ -42,6 +42,7 @@ final class Dive {
   private final Branch.Means means;
   private final long patience;
   private final long maxStates;
+  private final long room;
   private final Set<Spot> visited = new HashSet<>();
 
   /** The branches that may have moves left, by depth; the newest is the last. */
@@ -65,6 +66,7 @@ final class Dive {
    * Creates a dive from the nodes of {@code level}, which has one at least.
    *
    * @param patience how many nodes it expands without coming further before it gives up
+   * @param room how many nodes it keeps in all before it gives up, however far it comes
    */
   Dive(
       Schedule schedule,
@@ -72,11 +74,13 @@ final class Dive {
       SearchOptions options,
       Guide guide,
       Level level,
-      long patience) {
+      long patience,
+      long room) {
     this.schedule = schedule;
     this.guide = guide;
     this.means = new Branch.Means(expander, options.hidden(), guide);
     this.patience = patience;
+    this.room = room;
     this.maxStates = Math.max(patience, options.maxStates());
     this.furthest = new Level(level.number());
     List<Move> starts = new ArrayList<>();
@@ -100,7 +104,9 @@ final class Dive {
         return new Result(
             Optional.of(new Outcome.Reached(last.after(), List.of(last.node()))), false, furthest);
       }
-      if (spentDeep + spentOnDetours > patience || held() - heldBefore > 2 * maxStates) {
+      if (spentDeep + spentOnDetours > patience
+          || held() - heldBefore > 2 * maxStates
+          || isFull()) {
         return new Result(Optional.empty(), false, furthest);
       }
       tryOneWay();
@@ -156,7 +162,7 @@ final class Dive {
       if (cut.level() == furthest.number()) {
         furthest.add(cut, move.node());
       }
-      move = branch.isEnd() ? null : branch.next();
+      move = branch.isEnd() || isFull() ? null : branch.next();
     }
     return branch;
   }
@@ -190,6 +196,10 @@ final class Dive {
     visited.clear();
     best.forEach(this::keep);
     heldBefore = held();
+  }
+
+  private boolean isFull() {
+    return held() + means.between() > room;
   }
 
   private long held() {

@@ -229,13 +229,15 @@ public final class Search {
     }
 
     /**
-     * A dive needs far fewer states than the sweep that has run out of them. That may have been in
-     * the hidden steps before one event, when no level was large enough to begin a dive.
+     * A dive may need far fewer states than the sweep that has run out of them. That may have been
+     * in the hidden steps before one event, when no level was large enough to begin a dive.
      */
     private Optional<Outcome> lastDive() throws TraceException, SpecException {
       try {
         return schedule.readAhead(FAR)
-            ? dive(anchor, /* byNames= */ true, options.maxStates()).witness().map(this::witness)
+            ? dive(anchor, /* byNames= */ true, options.maxStates(), options.maxStates())
+                .witness()
+                .map(this::witness)
             : Optional.empty();
       } catch (OutOfBudgetException again) {
         return Optional.empty();
@@ -269,7 +271,7 @@ public final class Search {
       Level from = byNames ? anchor : level;
       for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
         long patience = attempt == 0 ? patience(level) + swept : patience(from);
-        Dive.Result result = dive(from, byNames, patience);
+        Dive.Result result = dive(from, byNames, patience, Long.MAX_VALUE);
         if (result.witness().isPresent()) {
           return Optional.of(witness(result.witness().get()));
         }
@@ -287,10 +289,10 @@ public final class Search {
       return decided(sweepRenamed(schedule.known()));
     }
 
-    private Dive.Result dive(Level from, boolean byNames, long patience)
+    private Dive.Result dive(Level from, boolean byNames, long patience, long room)
         throws TraceException, SpecException, OutOfBudgetException {
       Guide guide = new Guide(spec.variables(), new Hints(schedule, from, byNames));
-      Dive dive = new Dive(schedule, expander, options, guide, from, patience);
+      Dive dive = new Dive(schedule, expander, options, guide, from, patience, room);
       try {
         return dive.run();
       } finally {

@@ -127,6 +127,6 @@ class DiveTest {
     Level start = new Level(0);
     expander.initial(spec.initialStates()).forEach(node -> start.add(schedule.start(), node));
     Guide guide = new Guide(spec.variables(), new Hints(schedule, start, byNames));
-    return new Dive(schedule, expander, options, guide, start, patience);
+    return new Dive(schedule, expander, options, guide, start, patience, Long.MAX_VALUE);
   }
 }

@@ -82,9 +82,14 @@ class OrderOfSearchTest {
     try (Spec spec = LockServer.QUEUE.load(CLIENTS)) {
       Hidden others =
           new Hidden(new TreeSet<>(List.of("Request", "Serve", "Enter", "Release")), CLIENTS);
-      SearchOptions options = OPTIONS.withBudget(2000, Duration.ofMinutes(10)).withHidden(others);
+      SearchOptions options = OPTIONS.withBudget(20_000, Duration.ofMinutes(10)).withHidden(others);
+      List<TraceEvent> grants = only("Grant", Walk.random(spec, SEED, 60));
 
-      holdsWithin(10_000, options, spec, only("Grant", Walk.random(spec, SEED, 60)));
+      holdsWithin(20_000, options, spec, grants);
+      // The nodes after hidden steps count, although each event alone has fewer.
+      Validator narrow = new Validator(spec, options.withBudget(2000, Duration.ofMinutes(10)));
+      assertThat(narrow.validate(new Log(grants), Log.HEADER).verdict())
+          .isEqualTo(Verdict.INCONCLUSIVE);
     }
   }
 

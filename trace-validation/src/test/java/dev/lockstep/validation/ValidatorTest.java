@@ -197,9 +197,7 @@ class ValidatorTest {
   @Test
   void a_budget_of_states_that_runs_out_is_inconclusive_and_said() throws Exception {
     Validation validation =
-        validate(
-            "{}\n{}\n{}\n{}\n{\"state\":{\"owner\":\"no dive gets here\"}}\n",
-            SearchOptions.DEFAULT.withBudget(3, Duration.ofMinutes(1)));
+        validate("{}\n{}\n{}\n{}\n", SearchOptions.DEFAULT.withBudget(3, Duration.ofMinutes(1)));
 
     assertThat(validation.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(validation.exhausted().orElseThrow())
