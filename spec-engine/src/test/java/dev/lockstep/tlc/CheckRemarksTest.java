@@ -353,6 +353,23 @@ final class CheckRemarksTest {
   }
 
   @Test
+  void a_string_about_memory_is_no_lack_of_it() {
+    String module =
+        """
+        ---- MODULE Faults ----
+        VARIABLE fault
+        Init == fault = "java.lang.OutOfMemoryError: Java heap space"
+        Next == fault' = [OutOfMemoryError |-> 1][fault]
+        ====
+        """;
+
+    assertThat(
+            catchThrowableOfType(
+                CheckException.class, () -> check("Faults", module, "INIT Init NEXT Next")))
+        .hasMessageContaining("field");
+  }
+
+  @Test
   void an_error_in_a_value_that_is_evaluated_late_is_told_without_fingerprints() {
     String module =
         """
