@@ -31,9 +31,9 @@ final class CorruptionText {
     output.line(
         output.paint().strong("Corrupted runs")
             + ": "
-            + percent(total.share())
+            + share(total)
             + " of "
-            + Output.number(total.tried())
+            + Output.number(total.tried() - total.inconclusive())
             + " rejected (seed "
             + seed
             + ")");
@@ -44,11 +44,11 @@ final class CorruptionText {
           Output.number(tally.tried()),
           Output.number(tally.rejected()),
           Output.number(tally.survived()),
-          percent(tally.share()));
+          share(tally));
     }
     output.table(2, table);
     if (total.inconclusive() > 0) {
-      output.line("  a budget ran out for " + Output.number(total.inconclusive()));
+      output.line("  a budget ran out for " + Output.number(total.inconclusive()) + " more");
     }
     List<CorruptionReport.Spot> unnoticed = report.unnoticed();
     if (!unnoticed.isEmpty()) {
@@ -83,6 +83,10 @@ final class CorruptionText {
                 + " more (--format json has all)");
       }
     }
+  }
+
+  private static String share(CorruptionReport.Tally tally) {
+    return tally.tried() == tally.inconclusive() ? "none" : percent(tally.share());
   }
 
   private static String percent(double share) {

@@ -328,7 +328,12 @@ final class ValidateCommand implements Callable<Integer> {
               .explain(log.toString(), input.log(log, names), run, event);
       if (explanations.isEmpty()) {
         throw InputException.in(
-            log, "run " + run + " does not get to event " + event + ": it stops or ends before it");
+            log,
+            "run "
+                + run
+                + " does not get to event "
+                + event
+                + ": it stops or ends before it, or a budget runs out");
       }
       ExplanationText text = new ExplanationText(output, specs.stepNames());
       explanations.forEach(found -> text.print(log.toString(), found));
