@@ -54,12 +54,14 @@ final class CheckFailure {
 
   private static final String OVERFLOW = "StackOverflowError";
 
-  /** TLC passes on only the text of such an error, if it comes out of an operator or a thread. */
+  /**
+   * TLC passes on only the text of such an error, if it comes out of an operator or a thread. In
+   * the middle of a sentence, the same words are a string of the spec.
+   */
   private static final Pattern MEMORY =
-      Pattern.compile("java\\.lang\\.OutOfMemoryError|Java heap space|GC overhead limit exceeded");
-
-  /** A string of the spec, which may be about memory, too. */
-  private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"");
+      Pattern.compile(
+          "(?m)(?:^(?:[\\w.$]*: )*|The exception was a )"
+              + "(?:java\\.lang\\.OutOfMemoryError|Java heap space|GC overhead limit exceeded)");
 
   /** What TLC puts before an error in a value that it evaluates only for its fingerprint. */
   private static final Pattern FINGERPRINT =
@@ -110,10 +112,7 @@ final class CheckFailure {
 
   /** Says whether the error is that memory ran out, and so none of the spec. */
   static boolean isOfMemory(List<String> errors) {
-    return asserted(errors).isEmpty()
-        && errors.stream()
-            .map(error -> STRING.matcher(error).replaceAll(""))
-            .anyMatch(MEMORY.asPredicate());
+    return asserted(errors).isEmpty() && errors.stream().anyMatch(MEMORY.asPredicate());
   }
 
   /** Returns the places in what TLC says; it names the outermost expression first. */

@@ -78,7 +78,7 @@ public final class ServerRun implements ModelChecker.Run {
           if (code == EC.GENERAL && trouble == null) {
             String said = Arrays.toString(objects);
             trouble =
-                CheckFailure.isOfMemory(List.of(said))
+                said.contains("OutOfMemoryError")
                     ? NO_MEMORY
                     : "TLC cannot go on: " + CheckFailure.sentence(said);
           }
