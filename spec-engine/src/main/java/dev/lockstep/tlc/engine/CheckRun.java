@@ -184,9 +184,11 @@ public final class CheckRun implements ModelChecker.Run {
     if (checked == null) {
       return NOTHING;
     }
+    // Workers go on meanwhile, so the smaller number is read first.
+    long distinct = checked.getDistinctStatesGenerated();
     return new Progress(
         checked.getStatesGenerated(),
-        checked.getDistinctStatesGenerated(),
+        distinct,
         checked.getStateQueueSize(),
         Math.max(0, checked.getProgress()),
         recorder.checksLiveness(),

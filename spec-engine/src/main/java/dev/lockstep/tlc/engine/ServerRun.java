@@ -234,7 +234,10 @@ public final class ServerRun implements ModelChecker.Run {
     }
     finding = after(suspect.state());
     if (finding.isEmpty()) {
-      return inconclusive("workers fail where one machine does not: " + suspect.said());
+      return inconclusive(
+          CheckFailure.isOfMemory(List.of(suspect.said()))
+              ? NO_MEMORY + " in a worker"
+              : "workers fail where one machine does not: " + suspect.said());
     }
     spec.diagnosis().warn(CheckFailure.ONLY_THE_END);
     return result(finding.get(), List.of(suspect.state()));
