@@ -31,7 +31,7 @@ final class CorruptionText {
     output.line(
         output.paint().strong("Corrupted runs")
             + ": "
-            + share(total)
+            + share(total, "none")
             + " of "
             + Output.number(total.tried() - total.inconclusive())
             + " rejected (seed "
@@ -41,10 +41,10 @@ final class CorruptionText {
     for (CorruptionReport.Tally tally : report.kinds()) {
       table.row(
           tally.kind(),
-          Output.number(tally.tried()),
+          Output.number(tally.tried() - tally.inconclusive()),
           Output.number(tally.rejected()),
           Output.number(tally.survived()),
-          share(tally));
+          share(tally, "-"));
     }
     output.table(2, table);
     if (total.inconclusive() > 0) {
@@ -85,8 +85,8 @@ final class CorruptionText {
     }
   }
 
-  private static String share(CorruptionReport.Tally tally) {
-    return tally.tried() == tally.inconclusive() ? "none" : percent(tally.share());
+  private static String share(CorruptionReport.Tally tally, String undecided) {
+    return tally.tried() == tally.inconclusive() ? undecided : percent(tally.share());
   }
 
   private static String percent(double share) {

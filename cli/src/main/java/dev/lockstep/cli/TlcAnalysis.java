@@ -15,6 +15,7 @@ import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.Validation;
 import java.io.IOException;
@@ -118,12 +119,16 @@ final class TlcAnalysis {
       Optional<ArrayNode> array) {
     boolean decided =
         ours.verdict() != Verdict.INCONCLUSIVE && theirs.verdict() != Verdict.INCONCLUSIVE;
-    if (decided && (ours.verdict() != theirs.verdict() || ours.matched() != theirs.matched())) {
+    // TLC is only asked whether the run is a behaviour, which one that breaks an invariant is.
+    boolean broken =
+        ours.stopped().filter(stop -> stop.reason() instanceof Reason.InvariantBroken).isPresent();
+    Verdict expected = broken ? Verdict.HOLDS : ours.verdict();
+    if (decided && (expected != theirs.verdict() || ours.matched() != theirs.matched())) {
       throw new IllegalStateException(
           "%s: Lockstep says %s after %d events, stock TLC says %s after %d. One of them is wrong:"
                   .formatted(
                       name,
-                      word(ours.verdict()),
+                      word(expected),
                       ours.matched(),
                       word(theirs.verdict()),
                       theirs.matched())
@@ -145,9 +150,11 @@ final class TlcAnalysis {
                 name,
                 theirs.verdict() == Verdict.INCONCLUSIVE
                     ? "came to no verdict"
-                    : decided
-                        ? "agrees: " + word(theirs.verdict())
-                        : "says " + word(theirs.verdict()),
+                    : broken
+                        ? "agrees that the run is a behaviour, and does not check invariants"
+                        : decided
+                            ? "agrees: " + word(theirs.verdict())
+                            : "says " + word(theirs.verdict()),
                 Output.number(theirs.matched()),
                 theirs.reason().map(reason -> "; " + reason).orElse("")));
   }

@@ -60,7 +60,7 @@ public record CorruptionReport(
    *
    * @param kind how, in words
    * @param subject an action, an argument of one, or a variable
-   * @param tried how often it was corrupted
+   * @param tried how often it was corrupted, without the times when a budget ran out
    * @param survived how often that was accepted
    */
   public record Spot(String kind, String subject, long tried, long survived) {
@@ -188,6 +188,9 @@ public record CorruptionReport(
       counts[TRIED]++;
       if (outcome != TRIED) {
         counts[outcome]++;
+      }
+      if (outcome == UNDECIDED) {
+        return;
       }
       long[] ofSpot =
           spots.computeIfAbsent(new What(fault.kind(), fault.subject()), ignored -> new long[2]);

@@ -83,7 +83,7 @@ public final class Search {
 
   /**
    * Returns the nodes that {@code event} can follow, those after hidden steps included; at most
-   * {@code limit}.
+   * {@code limit}. They may not be all, so they can illustrate a verdict but not give one.
    */
   public List<Node> beforeEvent(List<Node> nodes, TraceEvent event, long number, int limit)
       throws SpecException {
@@ -114,6 +114,25 @@ public final class Search {
   }
 
   /**
+   * Returns all nodes that {@code event} leads to from {@code nodes}, also after hidden steps.
+   *
+   * @return nothing if a budget runs out, or hidden steps lead to more than {@code limit} states
+   */
+  public Optional<List<Node>> allTargets(
+      List<Node> nodes, TraceEvent event, long number, long limit) throws SpecException {
+    SearchOptions limited =
+        options.withBudget(Math.min(limit, options.maxStates()), options.maxTime());
+    Expander expander = new Expander(spec, observations, limited, new Meter(limited));
+    Frontier frontier = new Frontier();
+    try {
+      expander.expand(expander.withHidden(nodes, event, number), event, number, frontier::add);
+      return Optional.of(List.copyOf(frontier.nodes()));
+    } catch (OutOfBudgetException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
    * Where one event leads.
    *
    * @param states the states after it, each once
@@ -133,28 +152,22 @@ public final class Search {
    */
   public Advance after(Collection<SpecState> states, TraceEvent event, long number)
       throws SpecException {
-    int limit = (int) Math.min(Integer.MAX_VALUE, options.maxStates());
-    List<Node> sources =
-        beforeEvent(
-            states.stream().map(state -> Node.initial(state, null)).toList(),
-            event,
-            number,
-            Math.max(limit, states.size()));
+    List<Node> nodes = states.stream().map(state -> Node.initial(state, null)).toList();
     Meter meter = new Meter(options);
+    Expander expander = new Expander(spec, observations, options, meter);
     Frontier found = new Frontier();
     Optional<String> budget = Optional.empty();
     try {
-      new Expander(spec, observations, options, meter)
-          .expand(
-              sources,
-              event,
-              number,
-              node -> {
-                if (node.isSound()) {
-                  found.add(node);
-                  meter.keep(found.size(), event, number);
-                }
-              });
+      expander.expand(
+          expander.withHidden(nodes, event, number),
+          event,
+          number,
+          node -> {
+            if (node.isSound()) {
+              found.add(node);
+              meter.keep(found.size(), event, number);
+            }
+          });
     } catch (OutOfBudgetException e) {
       budget = Optional.ofNullable(e.getMessage());
     }

@@ -40,7 +40,7 @@ final class Explainer {
   /**
    * Explains the events that may be number {@code number}: one, unless there are several logs.
    *
-   * @return nothing if the run does not get there
+   * @return nothing if the run does not get there, or a budget runs out
    */
   List<Explanation> explain(long number, Schedule schedule, List<SpecState> starts)
       throws TraceException, SpecException {
@@ -51,21 +51,25 @@ final class Explainer {
     List<Explanation> explanations = new ArrayList<>();
     for (Outcome.Reached reached : outcome.reached()) {
       for (Schedule.Next next : schedule.next(reached.cut())) {
-        explanations.add(explain(next.event(), number, reached.nodes()));
+        Optional<List<Node>> targets =
+            search.allTargets(reached.nodes(), next.event(), number, Long.MAX_VALUE);
+        if (targets.isEmpty()) {
+          return List.of();
+        }
+        explanations.add(explain(next.event(), number, reached.nodes(), targets.get()));
       }
     }
     return explanations;
   }
 
-  private Explanation explain(TraceEvent event, long number, List<Node> nodes)
+  private Explanation explain(TraceEvent event, long number, List<Node> nodes, List<Node> targets)
       throws SpecException {
-    List<Node> sources = search.beforeEvent(nodes, event, number, Diagnosis.MAX_STATES);
-    List<Node> targets = search.targets(sources, event, number);
     Optional<Reason> reason = Optional.empty();
     Node shown = nodes.getFirst();
     if (targets.isEmpty()) {
+      List<Node> sources = search.beforeEvent(nodes, event, number, Diagnosis.MAX_STATES);
       int matched = Math.min(nodes.size(), sources.size());
-      Found found = diagnosis.explain(event, sources, matched, "");
+      Found found = diagnosis.explain(event, sources, matched, Stops.note(sources, List.of()));
       reason = Optional.of(found.reason());
       shown = found.node().filter(sources.subList(0, matched)::contains).orElse(shown);
     }

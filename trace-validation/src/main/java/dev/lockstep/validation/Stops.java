@@ -59,9 +59,9 @@ final class Stops {
     for (Outcome.Reached reached : outcome.reached()) {
       for (Schedule.Next next : schedule.next(reached.cut())) {
         long number = outcome.matched() + 1;
-        List<Node> sources =
-            search.beforeEvent(reached.nodes(), next.event(), number, Diagnosis.MAX_STATES);
-        if (!search.targets(sources, next.event(), number).isEmpty()) {
+        Optional<List<Node>> targets =
+            search.allTargets(reached.nodes(), next.event(), number, Diagnosis.MAX_STATES);
+        if (targets.isEmpty() || !targets.get().isEmpty()) {
           return Optional.empty();
         }
       }
@@ -121,7 +121,7 @@ final class Stops {
       throws SpecException {
     List<Node> sources = search.beforeEvent(nodes, event, number, Diagnosis.MAX_STATES);
     int matched = Math.min(nodes.size(), sources.size());
-    Found found = diagnosis.explain(event, sources, matched, note(nodes, exchangeable));
+    Found found = diagnosis.explain(event, sources, matched, note(sources, exchangeable));
     // What hidden steps would have led to did not happen: the state is one that the log led to.
     Optional<Node> led = found.node().filter(sources.subList(0, matched)::contains);
     List<ActionCall> allowed = diagnosis.allowed(event, led, nodes);
@@ -137,9 +137,10 @@ final class Stops {
         prefix);
   }
 
-  private static String note(List<Node> nodes, List<String> exchangeable) {
+  /** Says for which other states {@code asked} stand. */
+  static String note(List<Node> asked, List<String> exchangeable) {
     List<String> notes = new ArrayList<>();
-    if (nodes.size() > Diagnosis.MAX_STATES) {
+    if (asked.size() >= Diagnosis.MAX_STATES) {
       notes.add(
           "only the first " + Diagnosis.MAX_STATES + " states that the log leaves open were asked");
     }
