@@ -33,7 +33,7 @@ final class CorruptionText {
             + ": "
             + share(total, "none")
             + " of "
-            + Output.number(total.tried() - total.inconclusive())
+            + Output.number(total.decided())
             + " rejected (seed "
             + seed
             + ")");
@@ -41,7 +41,7 @@ final class CorruptionText {
     for (CorruptionReport.Tally tally : report.kinds()) {
       table.row(
           tally.kind(),
-          Output.number(tally.tried() - tally.inconclusive()),
+          Output.number(tally.decided()),
           Output.number(tally.rejected()),
           Output.number(tally.survived()),
           share(tally, "-"));
@@ -86,7 +86,7 @@ final class CorruptionText {
   }
 
   private static String share(CorruptionReport.Tally tally, String undecided) {
-    return tally.tried() == tally.inconclusive() ? undecided : percent(tally.share());
+    return tally.decided() == 0 ? undecided : percent(tally.share());
   }
 
   private static String percent(double share) {

@@ -120,9 +120,7 @@ final class TlcAnalysis {
     boolean decided =
         ours.verdict() != Verdict.INCONCLUSIVE && theirs.verdict() != Verdict.INCONCLUSIVE;
     // TLC is only asked whether the run is a behaviour, which one that breaks an invariant is.
-    boolean broken =
-        ours.stopped().filter(stop -> stop.reason() instanceof Reason.InvariantBroken).isPresent();
-    Verdict expected = broken ? Verdict.HOLDS : ours.verdict();
+    Verdict expected = breaksInvariant(ours) ? Verdict.HOLDS : ours.verdict();
     if (decided && (expected != theirs.verdict() || ours.matched() != theirs.matched())) {
       throw new IllegalStateException(
           "%s: Lockstep says %s after %d events, stock TLC says %s after %d. One of them is wrong:"
@@ -148,15 +146,26 @@ final class TlcAnalysis {
         "%s: stock TLC %s (%s events match%s)"
             .formatted(
                 name,
-                theirs.verdict() == Verdict.INCONCLUSIVE
-                    ? "came to no verdict"
-                    : broken
-                        ? "agrees that the run is a behaviour, and does not check invariants"
-                        : decided
-                            ? "agrees: " + word(theirs.verdict())
-                            : "says " + word(theirs.verdict()),
+                answer(ours, theirs.verdict()),
                 Output.number(theirs.matched()),
                 theirs.reason().map(reason -> "; " + reason).orElse("")));
+  }
+
+  /** Returns what TLC says, which does not contradict {@code ours}, in words. */
+  private static String answer(Validation ours, Verdict theirs) {
+    if (theirs == Verdict.INCONCLUSIVE) {
+      return "came to no verdict";
+    }
+    if (breaksInvariant(ours)) {
+      return "agrees that the run is a behaviour, and does not check invariants";
+    }
+    return (ours.verdict() == Verdict.INCONCLUSIVE ? "says " : "agrees: ") + word(theirs);
+  }
+
+  private static boolean breaksInvariant(Validation ours) {
+    return ours.stopped()
+        .filter(stop -> stop.reason() instanceof Reason.InvariantBroken)
+        .isPresent();
   }
 
   private static String word(Verdict verdict) {

@@ -44,14 +44,19 @@ public record CorruptionReport(
    */
   public record Tally(String kind, long tried, long rejected, long inconclusive) {
 
+    /** Returns how many were rejected or accepted. */
+    public long decided() {
+      return tried - inconclusive;
+    }
+
     /** Returns how many were accepted. */
     public long survived() {
-      return tried - rejected - inconclusive;
+      return decided() - rejected;
     }
 
     /** Returns the share of those decided that was rejected, from 0 to 1; 1 if none was decided. */
     public double share() {
-      return tried == inconclusive ? 1 : (double) rejected / (tried - inconclusive);
+      return decided() == 0 ? 1 : (double) rejected / decided();
     }
   }
 
