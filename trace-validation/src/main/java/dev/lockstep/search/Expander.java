@@ -74,21 +74,48 @@ final class Expander {
     }
     Observations.Comparison comparison =
         observations.compare(event, nodes.iterator().next().searched());
+    ActionFilter actions = EventFilter.of(event.steps());
     for (Node node : nodes) {
-      expand(node, event, number, comparison, sink);
-      meter.step(event, number);
+      expand(node, event, number, comparison.from(node.searched()), actions, sink);
     }
   }
 
-  private void expand(
-      Node node, TraceEvent event, long number, Observations.Comparison comparison, Sink sink)
+  /** The same for one node, but steps of other actions than {@code call} may be left out. */
+  void expandAs(@Nullable ActionCall call, Node node, TraceEvent event, long number, Sink sink)
       throws SpecException, OutOfBudgetException {
-    Observations.Before before = comparison.from(node.searched());
+    ActionFilter actions = EventFilter.of(event.steps());
+    if (call != null && actions.wants(call.name(), call.arguments())) {
+      actions = ActionFilter.only(call);
+    }
+    expand(node, event, number, before(node.searched(), event), actions, sink);
+  }
+
+  /** Says whether all that {@code event} has observed is so in {@code state} already. */
+  boolean showsNoChange(SpecState state, TraceEvent event, long number)
+      throws OutOfBudgetException {
+    meter.step(event, number);
+    Observations.Before before = before(state, event);
+    return before.admits() && before.agrees(state);
+  }
+
+  private Observations.Before before(SpecState state, TraceEvent event) {
+    return observations.compare(event, state).from(state);
+  }
+
+  private void expand(
+      Node node,
+      TraceEvent event,
+      long number,
+      Observations.Before before,
+      ActionFilter actions,
+      Sink sink)
+      throws SpecException, OutOfBudgetException {
     if (before.admits()) {
       for (Node from : withTied(node, event, number)) {
-        take(from, event, number, before, sink);
+        take(from, event, number, before, actions, sink);
       }
     }
+    meter.step(event, number);
   }
 
   /** Returns {@code node} and those that the steps tied to {@code event} lead to from it. */
@@ -111,7 +138,13 @@ final class Expander {
     return all;
   }
 
-  private void take(Node node, TraceEvent event, long number, Observations.Before before, Sink sink)
+  private void take(
+      Node node,
+      TraceEvent event,
+      long number,
+      Observations.Before before,
+      ActionFilter actions,
+      Sink sink)
       throws SpecException, OutOfBudgetException {
     Steps steps = event.steps();
     if (steps.stuttering() != Steps.Stuttering.NEVER && before.agrees(node.searched())) {
@@ -129,7 +162,7 @@ final class Expander {
           meter.count();
           return before.agrees(target);
         };
-    for (SpecStep step : spec.successors(node.searched(), EventFilter.of(steps), agrees)) {
+    for (SpecStep step : spec.successors(node.searched(), actions, agrees)) {
       sink.accept(after(node, step.action(), event, step.target(), number));
     }
   }

@@ -129,6 +129,11 @@ public final class Node {
     return broken;
   }
 
+  /** Returns the action that led here, if paths are kept and it was a step. */
+  @Nullable ActionCall callOrNull() {
+    return call;
+  }
+
   /** Returns how many steps it is from an initial state, if paths are kept. */
   long depth() {
     return depth;

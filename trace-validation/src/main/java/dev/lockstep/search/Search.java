@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Looks for a behaviour of a spec that agrees with all events of a run. It keeps all states that
  * the spec can be in after the events so far and advances them by one event at a time (a {@link
  * Sweep}); where these become many, it first tries to find one behaviour to the end (a {@link
- * Dive}), and treats names as exchangeable that the rest of the log does not tell apart.
+ * Dive}, or a {@link Draft}), and treats names as exchangeable that the rest of the log does not
+ * tell apart.
  *
  * <p>Only a sweep or a dive that has tried everything says that there is no behaviour.
  */
@@ -43,6 +44,9 @@ public final class Search {
 
   /** How many states a sweep gets, between two dives, for each that the first was allowed. */
   private static final int SWEEP_SHARE = 4;
+
+  /** How many states a draft tries for each that a dive expands, which has many successors. */
+  private static final int DRAFT_SHARE = 20;
 
   private static final long DIVE_PER_EVENT = 20;
   private static final long DIVE_PER_STATE = 10;
@@ -185,8 +189,8 @@ public final class Search {
     private long many = MANY;
 
     /**
-     * Where a dive starts: at the last level that had one node, so that it makes all open choices
-     * by itself; but not before the ways were last handed on.
+     * Where a dive or a draft starts: at the last level that had one node, so that it makes all
+     * open choices by itself; but not before the ways were last handed on.
      */
     private Level anchor = level;
 
@@ -195,6 +199,9 @@ public final class Search {
 
     private long slow = SLOW;
     private int lookAheads;
+
+    /** The room of the last draft from the anchor. */
+    private long draftRoom;
 
     Attempt(Schedule schedule) {
       this.schedule = schedule;
@@ -229,6 +236,7 @@ public final class Search {
           level = next;
           if (!dives || level.size() == 1 || CommonWay.isDue(level)) {
             anchor = level;
+            draftRoom = 0;
             schedule.forget(level.least());
           }
           commonWay.ifPresent(way -> way.handOn(next));
@@ -291,6 +299,10 @@ public final class Search {
         if (result.all() && attempt == 0) {
           return Optional.of(outcome(Outcome.Ending.BLOCKED, result.furthest(), List.of()));
         }
+        Optional<Outcome.Reached> drafted = attempt == 0 ? draft(patience) : Optional.empty();
+        if (drafted.isPresent()) {
+          return drafted.map(this::witness);
+        }
         // The dive got stuck at an event: perhaps nothing gets past it.
         RenamedSweep.Result renamed =
             sweepRenamed(Math.max(result.furthest().number(), level.number()) + 1);
@@ -311,6 +323,18 @@ public final class Search {
       } finally {
         furthest = dive.furthest().number() > furthest.number() ? dive.furthest() : furthest;
       }
+    }
+
+    /** A draft that is repeated with no more room would fail as before. */
+    private Optional<Outcome.Reached> draft(long patience)
+        throws SpecException, OutOfBudgetException {
+      long room = Math.min(DRAFT_SHARE * patience, options.maxStates());
+      if (!options.hidden().isNone() || room <= draftRoom) {
+        return Optional.empty();
+      }
+      draftRoom = room;
+      Expander naming = new Expander(spec, observations, options.withPaths(), meter);
+      return new Draft(new Entries(schedule, naming, spec.variables(), anchor), room).run(expander);
     }
 
     private long patience(Level from) {

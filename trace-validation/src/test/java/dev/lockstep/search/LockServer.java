@@ -5,11 +5,13 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -96,6 +98,47 @@ enum LockServer {
       ====
       """;
 
+  private static final String REFUSING =
+      """
+      ---- MODULE LockServer ----
+      EXTENDS Naturals
+      CONSTANT Client
+      VARIABLES pc, asks, refusals, granted, holder
+      None == [c \\in Client |-> 0]
+      More(count, c) == [count EXCEPT ![c] = @ + 1]
+      Take(count, c) == count[c] > 0 /\\ count' = [count EXCEPT ![c] = @ - 1]
+      Move(c, from, to) == pc[c] \\in from /\\ pc' = [pc EXCEPT ![c] = to]
+      Init == /\\ pc = [c \\in Client |-> "idle"]
+              /\\ asks = None /\\ refusals = None /\\ granted = FALSE /\\ holder = {}
+      Ask(c) == asks' = More(asks, c) /\\ UNCHANGED <<refusals, granted, holder>>
+      Request(c) == Move(c, {"idle"}, "waiting") /\\ Ask(c)
+      Retry(c) == pc[c] = "waiting" /\\ Ask(c) /\\ UNCHANGED pc
+      Lose(c) == Take(asks, c) /\\ UNCHANGED <<pc, refusals, granted, holder>>
+      Grant(c) ==
+        /\\ holder = {} /\\ Take(asks, c)
+        /\\ holder' = {c} /\\ granted' = TRUE
+        /\\ UNCHANGED <<pc, refusals>>
+      Refuse(c) ==
+        /\\ holder # {} /\\ Take(asks, c)
+        /\\ refusals' = More(refusals, c)
+        /\\ UNCHANGED <<pc, granted, holder>>
+      GiveUp(c) ==
+        /\\ Take(refusals, c) /\\ Move(c, {"waiting"}, "idle")
+        /\\ UNCHANGED <<asks, granted, holder>>
+      Enter(c) ==
+        /\\ granted /\\ holder = {c} /\\ granted' = FALSE
+        /\\ Move(c, {"idle", "waiting"}, "inside")
+        /\\ UNCHANGED <<asks, refusals, holder>>
+      Release(c) == Move(c, {"inside"}, "idle") /\\ UNCHANGED <<asks, refusals, granted, holder>>
+      Free(c) ==
+        /\\ ~granted /\\ holder = {c} /\\ pc[c] # "inside" /\\ holder' = {}
+        /\\ UNCHANGED <<pc, asks, refusals, granted>>
+      Next == \\E c \\in Client : \\/ Request(c) \\/ Retry(c) \\/ Lose(c) \\/ Grant(c) \\/ Refuse(c)
+                                \\/ GiveUp(c) \\/ Enter(c) \\/ Release(c) \\/ Free(c)
+      NotTwice == \\A c \\in Client : asks[c] < 2
+      ====
+      """;
+
   private final String server;
 
   LockServer(String server) {
@@ -114,8 +157,13 @@ enum LockServer {
     return load(TICKETS, "", clients);
   }
 
-  private static Spec load(String module, String config, int clients)
-      throws IOException, SpecException {
+  /** Returns a server that refuses while the lock is taken; requests are lost and repeated. */
+  static Spec refusing(int clients) throws IOException, SpecException {
+    return load(REFUSING, "INVARIANT NotTwice", clients);
+  }
+
+  /** Returns a spec with the constant {@code Client}, whose module is named as this class. */
+  static Spec load(String module, String config, int clients) throws IOException, SpecException {
     String names =
         IntStream.rangeClosed(1, clients).mapToObj(n -> "c" + n).collect(Collectors.joining(", "));
     Path directory = Files.createTempDirectory("lock-server");
@@ -136,6 +184,14 @@ enum LockServer {
   static List<TraceEvent> changesOf(Walk walk, String... variables) {
     return walk.events(Walk.Detail.V).stream()
         .map(event -> event.withDelta(only(event.delta(), List.of(variables))))
+        .toList();
+  }
+
+  /** Returns a log without names of actions that has the whole value of one variable. */
+  static List<TraceEvent> valuesOf(Walk walk, String variable) {
+    Place place = Place.of(variable);
+    return walk.events(Walk.Detail.S).stream()
+        .map(event -> event.withState(new TreeMap<>(Map.of(place, event.state().get(place)))))
         .toList();
   }
 

@@ -10,17 +10,17 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.validation.Validation;
 import dev.lockstep.validation.Validator;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -31,6 +31,11 @@ class OrderOfSearchTest {
   private static final int CLIENTS = 12;
   private static final int EVENTS = 300;
   private static final long SEED = 1;
+
+  /** Of a walk for which a dive finds no behaviour, nor a draft that leaves its steps late. */
+  private static final long HARD_SEED = 9;
+
+  private static final String SEEDS = "seeds %d and %d".formatted(SEED, HARD_SEED);
 
   /** A sweep of any of these logs would need far more states. */
   private static final SearchOptions OPTIONS =
@@ -99,8 +104,17 @@ class OrderOfSearchTest {
       Walk walk = Walk.random(spec, SEED, EVENTS);
 
       holdsWithin(10, spec, LockServer.changesOf(walk, "pc"));
-      holdsWithin(
-          10, spec, walk.events(Walk.Detail.S).stream().map(OrderOfSearchTest::onlyPc).toList());
+      holdsWithin(10, spec, LockServer.valuesOf(walk, "pc"));
+    }
+  }
+
+  @Test
+  void a_step_that_shows_nothing_is_chosen_when_a_later_event_needs_it() throws Exception {
+    try (Spec spec = LockServer.refusing(CLIENTS)) {
+      SearchOptions options = OPTIONS.withBudget(20_000, Duration.ofMinutes(10));
+      List<TraceEvent> events = LockServer.valuesOf(withFewRetries(spec, 119), "pc");
+
+      holdsWithin(2000, options, spec, events);
     }
   }
 
@@ -124,9 +138,9 @@ class OrderOfSearchTest {
       throws Exception {
     Validation validation = new Validator(spec, options).validate(new Log(events), Log.HEADER);
 
-    assertThat(validation.verdict()).as("seed %d", SEED).isEqualTo(Verdict.HOLDS);
+    assertThat(validation.verdict()).as(SEEDS).isEqualTo(Verdict.HOLDS);
     assertThat(validation.examined())
-        .as("steps compared, seed %d", SEED)
+        .as("steps compared, %s", SEEDS)
         .isLessThan((long) stepsPerEvent * events.size());
   }
 
@@ -150,11 +164,6 @@ class OrderOfSearchTest {
         .toList();
   }
 
-  private static TraceEvent onlyPc(TraceEvent event) {
-    Place pc = Place.of("pc");
-    return event.withState(new TreeMap<>(Map.of(pc, event.state().get(pc))));
-  }
-
   private static Spec twoPhase(int managers) throws Exception {
     SpecSource three = TestSpec.twoPhaseSource();
     String names =
@@ -170,14 +179,25 @@ class OrderOfSearchTest {
   }
 
   private static Walk withoutAborts(Spec spec, int length) throws Exception {
-    Random random = new Random(SEED);
+    return weighted(spec, SEED, length, name -> name.contains("Abort") ? 0 : 1);
+  }
+
+  /** Few steps are then for nothing, so that a wrong guess leaves too few for what is needed. */
+  private static Walk withFewRetries(Spec spec, int length) throws Exception {
+    Map<String, Integer> rare = Map.of("Retry", 1, "Lose", 1, "Request", 3);
+    return weighted(spec, HARD_SEED, length, name -> rare.getOrDefault(name, 20));
+  }
+
+  private static Walk weighted(Spec spec, long seed, int length, ToIntFunction<String> weight)
+      throws Exception {
+    Random random = new Random(seed);
     List<SpecState> states = new ArrayList<>(spec.initialStates());
     List<SpecStep> steps = new ArrayList<>();
     while (steps.size() < length) {
-      List<SpecStep> next =
-          spec.successors(states.getLast()).stream()
-              .filter(step -> !step.action().name().contains("Abort"))
-              .toList();
+      List<SpecStep> next = new ArrayList<>();
+      for (SpecStep step : spec.successors(states.getLast())) {
+        next.addAll(Collections.nCopies(weight.applyAsInt(step.action().name()), step));
+      }
       steps.add(next.get(random.nextInt(next.size())));
       states.add(steps.getLast().target());
     }

@@ -1,0 +1,148 @@
+package dev.lockstep.search;
+
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link Draft} may have at each position. Position 0 is for the state to start with, the
+ * others are for the events, in the likeliest of their orders.
+ */
+final class Entries {
+
+  /**
+   * What a draft has at one position.
+   *
+   * @param from the state before it
+   * @param state the state after it
+   * @param call the action; null for a start, a blank, and an event that is no step
+   * @param blank whether the step is still to be chosen; until then it changes nothing
+   */
+  record Entry(SpecState from, SpecState state, @Nullable ActionCall call, boolean blank) {}
+
+  private final Schedule schedule;
+  private final Expander expander;
+  private final List<String> variables;
+  private final Cut start;
+  private final List<Node> starts;
+  private final List<Schedule.Next> events = new ArrayList<>();
+
+  /**
+   * Creates the entries for the events after the first cut of {@code level}.
+   *
+   * @param expander one that keeps paths, since only then does a node know its action
+   */
+  Entries(Schedule schedule, Expander expander, List<String> variables, Level level) {
+    this.schedule = schedule;
+    this.expander = expander;
+    this.variables = variables;
+    Map.Entry<Cut, Frontier> first = level.frontiers().iterator().next();
+    this.start = first.getKey();
+    this.starts = first.getValue().nodes().stream().filter(Node::isSound).toList();
+  }
+
+  /** Returns the nodes that may be at position 0. */
+  List<Node> starts() {
+    return starts;
+  }
+
+  /** Says whether there is such a position; those before it have been asked about. */
+  boolean has(int position) throws TraceException {
+    if (position > events.size()) {
+      schedule.next(after(position - 1)).stream().findFirst().ifPresent(events::add);
+    }
+    return position <= events.size();
+  }
+
+  /** Says whether any event has no name of an action. */
+  boolean anyWithoutName() throws TraceException {
+    for (int position = 1; has(position); position++) {
+      if (event(position).event().action().isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the cut after a position. */
+  Cut after(int position) {
+    return position == 0 ? start : event(position).after();
+  }
+
+  Schedule.Next event(int position) {
+    return events.get(position - 1);
+  }
+
+  /** Returns all entries that can follow {@code from} at a position, but for a blank. */
+  List<Entry> steps(int position, SpecState from) throws SpecException, OutOfBudgetException {
+    if (position == 0) {
+      return starts.stream().map(node -> new Entry(from, node.searched(), null, false)).toList();
+    }
+    Schedule.Next next = event(position);
+    List<Entry> found = new ArrayList<>();
+    expander.expand(
+        List.of(Node.initial(from, null)), next.event(), next.after().level(), into(found, from));
+    return found;
+  }
+
+  /** Returns a blank, if the event has no name and says nothing that is not so already. */
+  Optional<Entry> blank(int position, SpecState from) throws OutOfBudgetException {
+    if (position == 0) {
+      return Optional.empty();
+    }
+    Schedule.Next next = event(position);
+    return next.event().action().isEmpty()
+            && expander.showsNoChange(from, next.event(), next.after().level())
+        ? Optional.of(new Entry(from, from, null, true))
+        : Optional.empty();
+  }
+
+  /** Returns the entry that does at a position, after {@code from}, what {@code usual} did. */
+  Optional<Entry> like(Entry usual, int position, SpecState from)
+      throws SpecException, OutOfBudgetException {
+    if (usual.blank()) {
+      return blank(position, from);
+    }
+    Schedule.Next next = event(position);
+    List<Entry> found = new ArrayList<>();
+    expander.expandAs(
+        usual.call(),
+        Node.initial(from, null),
+        next.event(),
+        next.after().level(),
+        into(found, from));
+    found.removeIf(entry -> !Objects.equals(entry.call(), usual.call()));
+    if (found.size() > 1) {
+      // The action chooses something that is not among its arguments.
+      Set<String> names = names(usual);
+      found.removeIf(entry -> !names(entry).equals(names));
+    }
+    return found.stream().findFirst();
+  }
+
+  private Set<String> names(Entry entry) {
+    Touched touched = new Touched();
+    for (String variable : variables) {
+      if (!entry.from().agreesOn(variable, entry.state())) {
+        touched.change(entry.from().get(variable), entry.state().get(variable));
+      }
+    }
+    return touched.names();
+  }
+
+  private static Expander.Sink into(List<Entry> found, SpecState from) {
+    return node -> {
+      if (node.isSound()) {
+        found.add(new Entry(from, node.searched(), node.callOrNull(), false));
+      }
+    };
+  }
+}

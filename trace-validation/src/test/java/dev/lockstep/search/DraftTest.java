@@ -1,0 +1,207 @@
+package dev.lockstep.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.observation.Observations;
+import dev.lockstep.testing.Log;
+import dev.lockstep.testing.Walk;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.Steps;
+import dev.lockstep.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
+import net.jqwik.api.lifecycle.AfterContainer;
+import net.jqwik.api.lifecycle.BeforeContainer;
+
+/** A draft against the plain sweep, on logs without names of which many are damaged. */
+class DraftTest {
+
+  private static final long ENDLESS = Long.MAX_VALUE;
+  private static final List<Spec> SPECS = new ArrayList<>();
+
+  @BeforeContainer
+  static void load() throws Exception {
+    SPECS.add(LockServer.refusing(2));
+    SPECS.add(LockServer.URGENT.load(3));
+  }
+
+  @AfterContainer
+  static void close() {
+    SPECS.forEach(Spec::close);
+    SPECS.clear();
+  }
+
+  @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
+  void with_endless_room_a_draft_finds_what_a_sweep_finds(@ForAll long seed) throws Exception {
+    compare(seed, 14);
+  }
+
+  /** The same for logs that are longer than a blank stays open. */
+  @Tag("long")
+  @Property(tries = 40, edgeCases = EdgeCasesMode.NONE)
+  void also_in_longer_logs(@ForAll long seed) throws Exception {
+    compare(seed, 40);
+  }
+
+  @Example
+  void a_blank_for_which_there_is_no_step_is_no_behaviour() throws Exception {
+    try (Spec spec = counter("y = 0", "Up")) {
+      assertThat(draft(spec, valuesOfX(1, 2))).isPresent();
+      assertThat(draft(spec, valuesOfX(1, 1, 2))).isEmpty();
+    }
+  }
+
+  @Example
+  void the_state_to_start_with_is_revised_too() throws Exception {
+    try (Spec spec = counter("y \\in 0..5", "y = 4 /\\ Up")) {
+      assertThat(draft(spec, valuesOfX(1, 2))).isPresent();
+    }
+  }
+
+  @Example
+  void an_error_in_a_state_that_only_a_blank_leads_to_is_not_reported() throws Exception {
+    try (Spec spec =
+        counter(
+            "y = 0",
+            "(x = 0 /\\ Up) \\/ Aside \\/ (x = 2 /\\ 1 \\div y = 1 /\\ Up) \\/ (x = 1 /\\ Up)")) {
+      List<TraceEvent> events = valuesOfX(1, 1, 2, 3);
+
+      assertThat(sweep(spec, SearchOptions.DEFAULT, events).ending())
+          .isEqualTo(Outcome.Ending.ACCEPTED);
+      assertThat(draft(spec, events)).isEmpty();
+    }
+  }
+
+  @Example
+  void a_log_that_names_all_actions_is_left_to_the_dive() throws Exception {
+    Spec spec = SPECS.getFirst();
+
+    assertThat(draft(spec, Walk.random(spec, 1, 5).events(Walk.Detail.EA))).isEmpty();
+  }
+
+  private static void compare(long seed, int length) throws Exception {
+    Random random = new Random(seed);
+    Spec spec = SPECS.get(random.nextInt(SPECS.size()));
+    SearchOptions options =
+        SearchOptions.DEFAULT.withPaths().withInvariants(random.nextInt(4) == 0);
+    List<TraceEvent> events = someLog(Walk.random(spec, seed, length), random);
+    Outcome swept = sweep(spec, options, events);
+    List<SpecState> ends =
+        swept.ending() == Outcome.Ending.ACCEPTED
+            ? swept.nodes().stream().filter(Node::isSound).map(Node::state).toList()
+            : List.of();
+
+    for (long room : List.of(ENDLESS, 1L + random.nextInt(30))) {
+      Optional<Node> end = draft(spec, options, events, room);
+      if (room == ENDLESS) {
+        assertThat(end.isPresent()).isEqualTo(!ends.isEmpty());
+      }
+      if (end.isPresent()) {
+        assertThat(ends).contains(end.get().state());
+        assertIsBehaviour(spec, end.get(), events);
+      }
+    }
+  }
+
+  /** Some events have a name, and some may be no step; the first has none. */
+  private static List<TraceEvent> someLog(Walk walk, Random random) {
+    List<TraceEvent> events = new ArrayList<>(LockServer.valuesOf(walk, "pc"));
+    List<TraceEvent> named = walk.events(Walk.Detail.E);
+    int at = 1 + random.nextInt(events.size() - 1);
+    for (int index = 1; index < events.size(); index++) {
+      switch (random.nextInt(10)) {
+        case 0 -> events.set(index, named.get(index));
+        case 1 ->
+            events.set(index, events.get(index).with(new Steps(List.of(), Steps.Stuttering.MAYBE)));
+        default -> {}
+      }
+    }
+    switch (random.nextInt(4)) {
+      case 0 -> events.remove(at);
+      case 1 -> events.add(at, events.get(at));
+      case 2 -> Collections.swap(events, at, 1 + random.nextInt(events.size() - 1));
+      default -> {}
+    }
+    return events;
+  }
+
+  private static void assertIsBehaviour(Spec spec, Node end, List<TraceEvent> events)
+      throws Exception {
+    assertThat(end.path().stream().map(taken -> taken.event().orElseThrow())).isEqualTo(events);
+    SpecState state = end.start();
+    assertThat(spec.initialStates()).contains(state);
+    for (Node.Taken taken : end.path()) {
+      if (taken.call().isPresent()) {
+        assertThat(spec.successors(state).stream().map(SpecStep::target)).contains(taken.state());
+      } else {
+        assertThat(taken.event().orElseThrow().steps().stuttering())
+            .isEqualTo(Steps.Stuttering.MAYBE);
+      }
+      state = taken.state();
+    }
+  }
+
+  private static Spec counter(String initialY, String next) throws Exception {
+    return LockServer.load(
+        """
+        ---- MODULE LockServer ----
+        EXTENDS Naturals
+        CONSTANT Client
+        VARIABLES x, y
+        Init == x = 0 /\\ %s
+        Up == x' = x + 1 /\\ UNCHANGED y
+        Aside == y' = 1 /\\ UNCHANGED x
+        Next == %s
+        ====
+        """
+            .formatted(initialY, next),
+        "",
+        1);
+  }
+
+  private static List<TraceEvent> valuesOfX(int... values) {
+    List<TraceEvent> events = new ArrayList<>();
+    for (int value : values) {
+      events.add(
+          TraceEvent.ANY.withState(
+              new TreeMap<>(Map.of(Place.of("x"), new LoggedValue.Whole(value)))));
+    }
+    return events;
+  }
+
+  private static Outcome sweep(Spec spec, SearchOptions options, List<TraceEvent> events)
+      throws Exception {
+    return new Search(spec, Observations.of(spec, spec.initialStates()), options.withoutLookAhead())
+        .run(new Line(new Log(events)), spec.initialStates());
+  }
+
+  private static Optional<Node> draft(Spec spec, List<TraceEvent> events) throws Exception {
+    return draft(spec, SearchOptions.DEFAULT.withPaths(), events, ENDLESS);
+  }
+
+  private static Optional<Node> draft(
+      Spec spec, SearchOptions options, List<TraceEvent> events, long room) throws Exception {
+    Schedule schedule = new Line(new Log(events));
+    Observations observations = Observations.of(spec, spec.initialStates());
+    Expander expander = new Expander(spec, observations, options, new Meter(options));
+    Level start = new Level(0);
+    expander.initial(spec.initialStates()).forEach(node -> start.add(schedule.start(), node));
+    return new Draft(new Entries(schedule, expander, spec.variables(), start), room)
+        .run(expander)
+        .map(end -> end.nodes().getFirst());
+  }
+}
