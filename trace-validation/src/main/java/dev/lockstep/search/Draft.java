@@ -11,9 +11,10 @@ import java.util.Optional;
 /**
  * Finds one behaviour for a log in which many events have no name and show no change. A {@link
  * Dive} has to guess their steps as they come. A draft leaves them blank, and puts a step in when a
- * later event needs it. A blank that nothing has needed gets a step that spoils nothing.
+ * later event needs it. A blank that nothing has needed gets a step after which the events so far
+ * are still possible.
  *
- * <p>It tries one order of the events and no hidden steps, so that finding nothing says nothing.
+ * <p>It tries one order of the events, and gives up early, so that finding nothing says nothing.
  */
 final class Draft {
 
@@ -24,15 +25,20 @@ final class Draft {
   private final long room;
   private final List<Entry> draft = new ArrayList<>();
 
-  /** The first position that may have a blank. */
-  private int firm = 1;
+  /** How many states it may still try. */
+  private long allowance;
+
+  /** The first position that may have a blank; the steps before it can still be revised. */
+  private int firstOpen = 1;
 
   /**
    * Creates an empty draft.
    *
-   * @param room how many states it tries for one event before it gives up
+   * @param allowance how many states it tries in all before it gives up
+   * @param room how many of them for one event, which it keeps until the next
    */
-  Draft(Entries entries, long room) {
+  Draft(Entries entries, long allowance, long room) {
+    this.allowance = allowance;
     this.entries = entries;
     this.room = room;
   }
@@ -44,8 +50,8 @@ final class Draft {
         return Optional.empty();
       }
     } catch (SpecException | TraceException e) {
-      // Blanks lead to states and events that the log may not let the spec get to. If it does, the
-      // sweep gets there, too, and reports the error.
+      // Blanks lead to states and events that the log may not let the spec get to, so that only a
+      // sweep or a dive may report this. To go on could cost the diagnosis of an error per state.
       return Optional.empty();
     }
     return confirm(expander);
@@ -57,8 +63,8 @@ final class Draft {
     }
     SpecState start = entries.starts().getFirst().searched();
     draft.add(new Entry(start, start, null, false));
-    while (entries.has(firm)) {
-      boolean goesOn = draft.size() - firm < OPEN && entries.has(draft.size());
+    while (entries.has(firstOpen)) {
+      boolean goesOn = draft.size() - firstOpen < OPEN && entries.has(draft.size());
       if (!(goesOn ? extend() : fill())) {
         return false;
       }
@@ -74,26 +80,28 @@ final class Draft {
     }
     Optional<Revision.Result> revised = revise(draft.size());
     if (revised.isPresent()) {
-      for (int position = Math.max(firm, revised.get().from());
+      for (int position = Math.max(firstOpen, revised.get().since());
           position < draft.size() - 1;
           position++) {
-        moveUp(position);
+        moveEarlier(position);
       }
     }
     return revised.isPresent();
   }
 
-  /** Closes the oldest position that is open. */
+  /** Forbids a blank at the oldest position that may have one, and then replaces it, if it has. */
   private boolean fill() throws SpecException, OutOfBudgetException {
-    int position = firm++;
+    int position = firstOpen++;
     return !draft.get(position).blank() || revise(position).isPresent();
   }
 
   private Optional<Revision.Result> revise(int stuckAt) throws SpecException, OutOfBudgetException {
-    Optional<Revision.Result> revised = new Revision(entries, draft, stuckAt, firm).find(room);
+    Revision revision = new Revision(entries, draft, stuckAt, firstOpen, Math.min(room, allowance));
+    Optional<Revision.Result> revised = revision.find();
+    allowance -= revision.tried();
     revised.ifPresent(
         result -> {
-          draft.subList(result.from(), draft.size()).clear();
+          draft.subList(result.since(), draft.size()).clear();
           draft.addAll(result.entries());
         });
     return revised;
@@ -103,12 +111,12 @@ final class Draft {
    * Exchanges a step with the earliest blank where that comes to the same. A later blank can serve
    * more needs, since less has to have happened by then.
    */
-  private void moveUp(int position) throws SpecException, OutOfBudgetException {
+  private void moveEarlier(int position) throws SpecException, OutOfBudgetException {
     Entry step = draft.get(position);
     if (step.blank() || entries.blank(position, step.from()).isEmpty()) {
       return;
     }
-    for (int earlier = firm; earlier < position; earlier++) {
+    for (int earlier = firstOpen; earlier < position; earlier++) {
       if (draft.get(earlier).blank() && exchange(earlier, position)) {
         return;
       }

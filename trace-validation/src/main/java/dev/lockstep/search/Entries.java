@@ -3,6 +3,8 @@ package dev.lockstep.search;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.trace.Steps;
+import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,14 +64,18 @@ final class Entries {
     return position <= events.size();
   }
 
-  /** Says whether any event has no name of an action. */
+  /** Says whether any event may be a step and does not name its action. */
   boolean anyWithoutName() throws TraceException {
     for (int position = 1; has(position); position++) {
-      if (event(position).event().action().isEmpty()) {
+      if (isStepWithoutName(event(position).event())) {
         return true;
       }
     }
     return false;
+  }
+
+  private static boolean isStepWithoutName(TraceEvent event) {
+    return event.action().isEmpty() && event.steps().stuttering() != Steps.Stuttering.ALWAYS;
   }
 
   /** Returns the cut after a position. */
@@ -99,13 +105,13 @@ final class Entries {
       return Optional.empty();
     }
     Schedule.Next next = event(position);
-    return next.event().action().isEmpty()
+    return isStepWithoutName(next.event())
             && expander.showsNoChange(from, next.event(), next.after().level())
         ? Optional.of(new Entry(from, from, null, true))
         : Optional.empty();
   }
 
-  /** Returns the entry that does at a position, after {@code from}, what {@code usual} did. */
+  /** Returns an entry after {@code from} with the action of {@code usual}, or a blank like it. */
   Optional<Entry> like(Entry usual, int position, SpecState from)
       throws SpecException, OutOfBudgetException {
     if (usual.blank()) {
@@ -123,7 +129,11 @@ final class Entries {
     if (found.size() > 1) {
       // The action chooses something that is not among its arguments.
       Set<String> names = names(usual);
-      found.removeIf(entry -> !names(entry).equals(names));
+      for (Entry entry : found) {
+        if (names(entry).equals(names)) {
+          return Optional.of(entry);
+        }
+      }
     }
     return found.stream().findFirst();
   }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for the few entries of a {@link Draft} that have to be different, so that a position gets
- * one. All other entries are repeated as they were. Few and near changes are tried first, as by
- * {@link Detours}.
+ * one. Few and near changes are tried first, as by {@link Detours}. The other entries are repeated
+ * where they can be; where not, a blank or else any step is taken, which counts as no change.
  */
 final class Revision {
 
@@ -27,9 +27,9 @@ final class Revision {
   /**
    * New entries.
    *
-   * @param from the position of the first; the draft keeps those before it
+   * @param since the position of the first; the draft keeps those before it
    */
-  record Result(int from, List<Entry> entries) {}
+  record Result(int since, List<Entry> entries) {}
 
   /** The new entries up to one, which is the last. */
   private record Trail(Entry entry, @Nullable Trail before) {}
@@ -37,17 +37,18 @@ final class Revision {
   /**
    * A position at which other entries are to be tried.
    *
-   * @param from the position of the first change
+   * @param since the position of the first change
    * @param trail the entries from there up to this position; null if this is the first change
    */
-  private record Turn(int position, int from, @Nullable Trail trail, int changes, long number) {}
+  private record Turn(int position, int since, @Nullable Trail trail, int changes, long number) {}
 
   private record Spot(int position, SpecState state) {}
 
   private final Entries entries;
   private final List<Entry> draft;
   private final int stuckAt;
-  private final int firm;
+  private final int firstOpen;
+  private final long room;
   private final Set<Spot> visited = new HashSet<>();
   private final PriorityQueue<Turn> turns =
       new PriorityQueue<>(Comparator.comparingDouble(this::cost).thenComparingLong(Turn::number));
@@ -56,20 +57,22 @@ final class Revision {
   /**
    * Creates the search.
    *
-   * @param stuckAt the position after the draft's last, or one that has a blank and must not
-   * @param firm the first position that may have a blank
+   * @param stuckAt the position after the draft's last, or one whose blank is to be replaced
+   * @param firstOpen the first position that may have a blank
+   * @param room how many states it tries before it gives up
    */
-  Revision(Entries entries, List<Entry> draft, int stuckAt, int firm) {
+  Revision(Entries entries, List<Entry> draft, int stuckAt, int firstOpen, long room) {
+    this.room = room;
     this.entries = entries;
     this.draft = draft;
     this.stuckAt = stuckAt;
-    this.firm = firm;
+    this.firstOpen = firstOpen;
   }
 
-  /** Returns entries up to the draft's end at least, unless that takes more than {@code room}. */
-  Optional<Result> find(long room) throws SpecException, OutOfBudgetException {
+  /** Returns entries up to the draft's end at least; nothing if there are none within its room. */
+  Optional<Result> find() throws SpecException, OutOfBudgetException {
     add(stuckAt, stuckAt, null, 0);
-    while (!turns.isEmpty()) {
+    while (!turns.isEmpty() && tried() < room) {
       Turn turn = turns.remove();
       if (turn.trail() == null && turn.position() > 0) {
         add(turn.position() - 1, turn.position() - 1, null, 0);
@@ -83,7 +86,7 @@ final class Revision {
       others.addAll(entries.steps(turn.position(), from));
       for (Entry other : others) {
         Optional<Result> result = follow(turn, other);
-        if (result.isPresent() || visited.size() > room) {
+        if (result.isPresent()) {
           return result;
         }
       }
@@ -91,19 +94,24 @@ final class Revision {
     return Optional.empty();
   }
 
+  /** Returns how many states it has tried; one at two positions counts twice. */
+  long tried() {
+    return visited.size();
+  }
+
   /** Takes an entry at a turn, and then the usual ones, as far as that goes. */
   private Optional<Result> follow(Turn turn, Entry first)
       throws SpecException, OutOfBudgetException {
     Trail trail = new Trail(first, turn.trail());
     int position = turn.position();
-    while (visited.add(new Spot(position, trail.entry().state()))) {
+    while (tried() < room && visited.add(new Spot(position, trail.entry().state()))) {
       position++;
       if (position > stuckAt && position >= draft.size()) {
-        return Optional.of(result(turn.from(), trail));
+        return Optional.of(result(turn.since(), trail));
       }
       // At the position after the last, any step will do, so that there is nothing to turn to.
       if (position < draft.size()) {
-        add(position, turn.from(), trail, turn.changes() + 1);
+        add(position, turn.since(), trail, turn.changes() + 1);
       }
       Optional<Entry> next = usual(position, trail.entry().state());
       if (next.isEmpty()) {
@@ -127,23 +135,23 @@ final class Revision {
   }
 
   private Optional<Entry> blank(int position, SpecState from) throws OutOfBudgetException {
-    return position < firm ? Optional.empty() : entries.blank(position, from);
+    return position < firstOpen ? Optional.empty() : entries.blank(position, from);
   }
 
-  private void add(int position, int from, @Nullable Trail trail, int changes) {
-    turns.add(new Turn(position, from, trail, changes, turnsAdded++));
+  private void add(int position, int since, @Nullable Trail trail, int changes) {
+    turns.add(new Turn(position, since, trail, changes, turnsAdded++));
   }
 
   private double cost(Turn turn) {
-    return (Math.max(stuckAt, turn.position()) - turn.from() + 1)
+    return (Math.max(stuckAt, turn.position()) - turn.since() + 1)
         * Math.pow(DEARER, turn.changes());
   }
 
-  private static Result result(int from, Trail last) {
+  private static Result result(int since, Trail last) {
     Deque<Entry> found = new ArrayDeque<>();
     for (Trail trail = last; trail != null; trail = trail.before()) {
       found.addFirst(trail.entry());
     }
-    return new Result(from, List.copyOf(found));
+    return new Result(since, List.copyOf(found));
   }
 }

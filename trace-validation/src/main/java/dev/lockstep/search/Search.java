@@ -45,7 +45,7 @@ public final class Search {
   /** How many states a sweep gets, between two dives, for each that the first was allowed. */
   private static final int SWEEP_SHARE = 4;
 
-  /** How many states a draft tries for each that a dive expands, which has many successors. */
+  /** How many states a draft tries in all, for each that a dive expands at one hard event. */
   private static final int DRAFT_SHARE = 20;
 
   private static final long DIVE_PER_EVENT = 20;
@@ -200,9 +200,6 @@ public final class Search {
     private long slow = SLOW;
     private int lookAheads;
 
-    /** The room of the last draft from the anchor. */
-    private long draftRoom;
-
     Attempt(Schedule schedule) {
       this.schedule = schedule;
       this.sweep = new Sweep(schedule, expander, meter);
@@ -236,7 +233,6 @@ public final class Search {
           level = next;
           if (!dives || level.size() == 1 || CommonWay.isDue(level)) {
             anchor = level;
-            draftRoom = 0;
             schedule.forget(level.least());
           }
           commonWay.ifPresent(way -> way.handOn(next));
@@ -325,16 +321,22 @@ public final class Search {
       }
     }
 
-    /** A draft that is repeated with no more room would fail as before. */
     private Optional<Outcome.Reached> draft(long patience)
         throws SpecException, OutOfBudgetException {
-      long room = Math.min(DRAFT_SHARE * patience, options.maxStates());
-      if (!options.hidden().isNone() || room <= draftRoom) {
+      if (!options.hidden().isNone()) {
         return Optional.empty();
       }
-      draftRoom = room;
       Expander naming = new Expander(spec, observations, options.withPaths(), meter);
-      return new Draft(new Entries(schedule, naming, spec.variables(), anchor), room).run(expander);
+      Entries entries = new Entries(schedule, naming, spec.variables(), anchor);
+      try {
+        return new Draft(entries, DRAFT_SHARE * patience, options.maxStates()).run(expander);
+      } catch (OutOfBudgetException e) {
+        // The steps tied to an event may have been too many only in a state after a blank.
+        if (meter.hasTime()) {
+          return Optional.empty();
+        }
+        throw e;
+      }
     }
 
     private long patience(Level from) {

@@ -89,8 +89,25 @@ class DraftTest {
   @Example
   void a_log_that_names_all_actions_is_left_to_the_dive() throws Exception {
     Spec spec = SPECS.getFirst();
+    List<TraceEvent> events = new ArrayList<>(Walk.random(spec, 1, 5).events(Walk.Detail.EA));
+    events.add(TraceEvent.ANY.with(Steps.NONE));
 
-    assertThat(draft(spec, Walk.random(spec, 1, 5).events(Walk.Detail.EA))).isEmpty();
+    assertThat(draft(spec, events)).isEmpty();
+    events.add(TraceEvent.ANY);
+    assertThat(draft(spec, events)).isPresent();
+  }
+
+  @Example
+  void it_gives_up_after_so_many_states_in_all_or_for_one_event() throws Exception {
+    // The first event takes five starts and a step, and each of the others one step.
+    try (Spec spec = counter("y \\in 0..5", "y = 4 /\\ Up")) {
+      SearchOptions options = SearchOptions.DEFAULT.withPaths();
+      List<TraceEvent> events = valuesOfX(1, 2, 3);
+
+      assertThat(draft(spec, options, events, 8, 6)).isPresent();
+      assertThat(draft(spec, options, events, 7, 6)).isEmpty();
+      assertThat(draft(spec, options, events, 8, 5)).isEmpty();
+    }
   }
 
   private static void compare(long seed, int length) throws Exception {
@@ -106,7 +123,7 @@ class DraftTest {
             : List.of();
 
     for (long room : List.of(ENDLESS, 1L + random.nextInt(30))) {
-      Optional<Node> end = draft(spec, options, events, room);
+      Optional<Node> end = draft(spec, options, events, ENDLESS, room);
       if (room == ENDLESS) {
         assertThat(end.isPresent()).isEqualTo(!ends.isEmpty());
       }
@@ -190,17 +207,18 @@ class DraftTest {
   }
 
   private static Optional<Node> draft(Spec spec, List<TraceEvent> events) throws Exception {
-    return draft(spec, SearchOptions.DEFAULT.withPaths(), events, ENDLESS);
+    return draft(spec, SearchOptions.DEFAULT.withPaths(), events, ENDLESS, ENDLESS);
   }
 
   private static Optional<Node> draft(
-      Spec spec, SearchOptions options, List<TraceEvent> events, long room) throws Exception {
+      Spec spec, SearchOptions options, List<TraceEvent> events, long allowance, long room)
+      throws Exception {
     Schedule schedule = new Line(new Log(events));
     Observations observations = Observations.of(spec, spec.initialStates());
     Expander expander = new Expander(spec, observations, options, new Meter(options));
     Level start = new Level(0);
     expander.initial(spec.initialStates()).forEach(node -> start.add(schedule.start(), node));
-    return new Draft(new Entries(schedule, expander, spec.variables(), start), room)
+    return new Draft(new Entries(schedule, expander, spec.variables(), start), allowance, room)
         .run(expander)
         .map(end -> end.nodes().getFirst());
   }
