@@ -25,20 +25,15 @@ final class Draft {
   private final long room;
   private final List<Entry> draft = new ArrayList<>();
 
-  /** How many states it may still try. */
-  private long allowance;
-
   /** The first position that may have a blank; the steps before it can still be revised. */
   private int firstOpen = 1;
 
   /**
    * Creates an empty draft.
    *
-   * @param allowance how many states it tries in all before it gives up
-   * @param room how many of them for one event, which it keeps until the next
+   * @param room how many states it tries for one event before it gives up
    */
-  Draft(Entries entries, long allowance, long room) {
-    this.allowance = allowance;
+  Draft(Entries entries, long room) {
     this.entries = entries;
     this.room = room;
   }
@@ -96,9 +91,8 @@ final class Draft {
   }
 
   private Optional<Revision.Result> revise(int stuckAt) throws SpecException, OutOfBudgetException {
-    Revision revision = new Revision(entries, draft, stuckAt, firstOpen, Math.min(room, allowance));
-    Optional<Revision.Result> revised = revision.find();
-    allowance -= revision.tried();
+    Optional<Revision.Result> revised =
+        new Revision(entries, draft, stuckAt, firstOpen, room).find();
     revised.ifPresent(
         result -> {
           draft.subList(result.since(), draft.size()).clear();

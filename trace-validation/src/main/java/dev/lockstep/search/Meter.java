@@ -10,14 +10,31 @@ final class Meter {
 
   private final long maxStates;
   private final Duration maxTime;
-  private final long start = System.nanoTime();
+  private final long start;
+  private final long maxSteps;
   private long examined;
   private long nextClock = STEPS_BETWEEN_CLOCKS;
   private long peak;
 
   Meter(SearchOptions options) {
-    this.maxStates = options.maxStates();
-    this.maxTime = options.maxTime();
+    this(options.maxStates(), options.maxTime(), System.nanoTime(), Long.MAX_VALUE);
+  }
+
+  private Meter(long maxStates, Duration maxTime, long start, long maxSteps) {
+    this.maxStates = maxStates;
+    this.maxTime = maxTime;
+    this.start = start;
+    this.maxSteps = maxSteps;
+  }
+
+  /** Returns a meter for a part of the search, which also stops after so many steps. */
+  Meter part(long steps) {
+    return new Meter(maxStates, maxTime, start, steps);
+  }
+
+  /** Counts the steps of a part. */
+  void add(Meter part) {
+    examined += part.examined;
   }
 
   /** Counts a step that is compared with an event. */
@@ -25,6 +42,9 @@ final class Meter {
     if (++examined >= nextClock) {
       nextClock = examined + STEPS_BETWEEN_CLOCKS;
       checkTime(event, number);
+      if (examined > maxSteps) {
+        throw new OutOfBudgetException("a part of the search has compared its share of steps");
+      }
     }
   }
 

@@ -72,7 +72,7 @@ final class Revision {
   /** Returns entries up to the draft's end at least; nothing if there are none within its room. */
   Optional<Result> find() throws SpecException, OutOfBudgetException {
     add(stuckAt, stuckAt, null, 0);
-    while (!turns.isEmpty() && tried() < room) {
+    while (!turns.isEmpty() && visited.size() < room) {
       Turn turn = turns.remove();
       if (turn.trail() == null && turn.position() > 0) {
         add(turn.position() - 1, turn.position() - 1, null, 0);
@@ -94,17 +94,12 @@ final class Revision {
     return Optional.empty();
   }
 
-  /** Returns how many states it has tried; one at two positions counts twice. */
-  long tried() {
-    return visited.size();
-  }
-
   /** Takes an entry at a turn, and then the usual ones, as far as that goes. */
   private Optional<Result> follow(Turn turn, Entry first)
       throws SpecException, OutOfBudgetException {
     Trail trail = new Trail(first, turn.trail());
     int position = turn.position();
-    while (tried() < room && visited.add(new Spot(position, trail.entry().state()))) {
+    while (visited.size() < room && visited.add(new Spot(position, trail.entry().state()))) {
       position++;
       if (position > stuckAt && position >= draft.size()) {
         return Optional.of(result(turn.since(), trail));

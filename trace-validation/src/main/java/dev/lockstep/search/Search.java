@@ -45,8 +45,8 @@ public final class Search {
   /** How many states a sweep gets, between two dives, for each that the first was allowed. */
   private static final int SWEEP_SHARE = 4;
 
-  /** How many states a draft tries in all, for each that a dive expands at one hard event. */
-  private static final int DRAFT_SHARE = 20;
+  /** How many steps the drafts may compare for each that sweeps and dives have. */
+  private static final int DRAFT_SHARE = 3;
 
   private static final long DIVE_PER_EVENT = 20;
   private static final long DIVE_PER_STATE = 10;
@@ -200,6 +200,9 @@ public final class Search {
     private long slow = SLOW;
     private int lookAheads;
 
+    /** How many of the steps that were compared went into drafts. */
+    private long drafted;
+
     Attempt(Schedule schedule) {
       this.schedule = schedule;
       this.sweep = new Sweep(schedule, expander, meter);
@@ -295,9 +298,9 @@ public final class Search {
         if (result.all() && attempt == 0) {
           return Optional.of(outcome(Outcome.Ending.BLOCKED, result.furthest(), List.of()));
         }
-        Optional<Outcome.Reached> drafted = attempt == 0 ? draft(patience) : Optional.empty();
-        if (drafted.isPresent()) {
-          return drafted.map(this::witness);
+        Optional<Outcome.Reached> end = attempt == 0 ? draft() : Optional.empty();
+        if (end.isPresent()) {
+          return end.map(this::witness);
         }
         // The dive got stuck at an event: perhaps nothing gets past it.
         RenamedSweep.Result renamed =
@@ -321,21 +324,22 @@ public final class Search {
       }
     }
 
-    private Optional<Outcome.Reached> draft(long patience)
-        throws SpecException, OutOfBudgetException {
+    /** Drafts get a share of the work so far, so that they cannot delay a sweep by much. */
+    private Optional<Outcome.Reached> draft() throws SpecException {
       if (!options.hidden().isNone()) {
         return Optional.empty();
       }
-      Expander naming = new Expander(spec, observations, options.withPaths(), meter);
+      Meter part = meter.part(DRAFT_SHARE * (meter.examined() - drafted) - drafted);
+      Expander naming = new Expander(spec, observations, options.withPaths(), part);
       Entries entries = new Entries(schedule, naming, spec.variables(), anchor);
       try {
-        return new Draft(entries, DRAFT_SHARE * patience, options.maxStates()).run(expander);
+        return new Draft(entries, options.maxStates()).run(expander);
       } catch (OutOfBudgetException e) {
-        // The steps tied to an event may have been too many only in a state after a blank.
-        if (meter.hasTime()) {
-          return Optional.empty();
-        }
-        throw e;
+        // States may have been too many only after a blank. If the time is up, the sweep says so.
+        return Optional.empty();
+      } finally {
+        drafted += part.examined();
+        meter.add(part);
       }
     }
 

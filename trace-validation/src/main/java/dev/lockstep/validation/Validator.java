@@ -2,6 +2,7 @@ package dev.lockstep.validation;
 
 import dev.lockstep.observation.Observations;
 import dev.lockstep.search.Line;
+import dev.lockstep.search.Node;
 import dev.lockstep.search.Outcome;
 import dev.lockstep.search.Schedule;
 import dev.lockstep.search.Search;
@@ -16,6 +17,7 @@ import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -204,12 +206,21 @@ public final class Validator {
           verdict == Verdict.VIOLATED ? stop : Optional.empty(),
           verdict == Verdict.VIOLATED ? Optional.empty() : stop,
           outcome.budget(),
-          outcome.nodes().stream().limit(SAMPLE).toList(),
+          sample(verdict, outcome),
           outcome.nodes().size(),
           outcome.peak(),
           outcome.examined(),
           warnings(verdict, outcome, stop),
           Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    /** The first is shown: of a run that holds, it has to be one that breaks no invariant. */
+    private static List<Node> sample(Verdict verdict, Outcome outcome) {
+      return outcome.nodes().stream()
+          .sorted(
+              Comparator.comparing(node -> verdict == Verdict.HOLDS && node.broken().isPresent()))
+          .limit(SAMPLE)
+          .toList();
     }
 
     private List<String> warnings(

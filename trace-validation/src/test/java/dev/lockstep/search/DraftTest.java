@@ -8,10 +8,13 @@ import dev.lockstep.testing.Walk;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Steps;
+import dev.lockstep.trace.TiedSteps;
 import dev.lockstep.trace.TraceEvent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -98,15 +101,75 @@ class DraftTest {
   }
 
   @Example
-  void it_gives_up_after_so_many_states_in_all_or_for_one_event() throws Exception {
+  void it_gives_up_after_so_many_states_for_one_event() throws Exception {
     // The first event takes five starts and a step, and each of the others one step.
     try (Spec spec = counter("y \\in 0..5", "y = 4 /\\ Up")) {
       SearchOptions options = SearchOptions.DEFAULT.withPaths();
       List<TraceEvent> events = valuesOfX(1, 2, 3);
 
-      assertThat(draft(spec, options, events, 8, 6)).isPresent();
-      assertThat(draft(spec, options, events, 7, 6)).isEmpty();
-      assertThat(draft(spec, options, events, 8, 5)).isEmpty();
+      assertThat(draft(spec, options, events, 6)).isPresent();
+      assertThat(draft(spec, options, events, 5)).isEmpty();
+    }
+  }
+
+  @Example
+  void states_that_are_too_many_only_after_blanks_do_not_end_the_search() throws Exception {
+    try (Spec spec =
+        LockServer.load(
+            """
+            ---- MODULE LockServer ----
+            EXTENDS Naturals
+            CONSTANT Client
+            VARIABLES time, any, x
+            Init == time = 0 /\\ any = 0 /\\ x = 0
+            Tick == time' = time + 1 /\\ any' \\in 1..40 /\\ UNCHANGED x
+            Spill == time = 0 /\\ x' \\in 1..500 /\\ UNCHANGED <<time, any>>
+            Next == Tick \\/ Spill
+            ====
+            """,
+            "",
+            1)) {
+      List<TraceEvent> events = valuesOfX(new int[60]);
+      events.set(
+          20,
+          events
+              .get(20)
+              .with(LoggedCall.of("Tick"))
+              .withTied(new TiedSteps(List.of(LoggedCall.of("Spill")), 1)));
+      events.addAll(valuesOfX(1));
+
+      Outcome outcome =
+          search(spec, SearchOptions.DEFAULT.withBudget(400, Duration.ofMinutes(10)), events);
+
+      assertThat(outcome.ending()).isEqualTo(Outcome.Ending.BLOCKED);
+      assertThat(outcome.peak()).isEqualTo(40);
+    }
+  }
+
+  @Example
+  void drafts_that_succeed_at_every_event_but_the_last_get_only_their_share() throws Exception {
+    try (Spec spec =
+        LockServer.load(
+            """
+            ---- MODULE LockServer ----
+            EXTENDS Naturals
+            CONSTANT Client
+            VARIABLES at, x
+            Init == at = 0 /\\ x = 1
+            Hop(far) == at' = (at + far) % 60 /\\ x' = IF at' = 0 THEN 1 ELSE 0
+            Next == \\E far \\in 1..2 : Hop(far)
+            ====
+            """,
+            "", 1)) {
+      List<TraceEvent> events =
+          new ArrayList<>(LockServer.valuesOf(Walk.random(spec, 1, 1000), "x"));
+      events.addAll(valuesOfX(2));
+      Outcome swept = sweep(spec, SearchOptions.DEFAULT, events);
+
+      Outcome outcome = search(spec, SearchOptions.DEFAULT, events);
+
+      assertThat(outcome.ending()).isEqualTo(Outcome.Ending.BLOCKED);
+      assertThat(outcome.examined()).as("seed 1").isLessThan(6 * swept.examined());
     }
   }
 
@@ -123,7 +186,7 @@ class DraftTest {
             : List.of();
 
     for (long room : List.of(ENDLESS, 1L + random.nextInt(30))) {
-      Optional<Node> end = draft(spec, options, events, ENDLESS, room);
+      Optional<Node> end = draft(spec, options, events, room);
       if (room == ENDLESS) {
         assertThat(end.isPresent()).isEqualTo(!ends.isEmpty());
       }
@@ -202,23 +265,27 @@ class DraftTest {
 
   private static Outcome sweep(Spec spec, SearchOptions options, List<TraceEvent> events)
       throws Exception {
-    return new Search(spec, Observations.of(spec, spec.initialStates()), options.withoutLookAhead())
+    return search(spec, options.withoutLookAhead(), events);
+  }
+
+  private static Outcome search(Spec spec, SearchOptions options, List<TraceEvent> events)
+      throws Exception {
+    return new Search(spec, Observations.of(spec, spec.initialStates()), options)
         .run(new Line(new Log(events)), spec.initialStates());
   }
 
   private static Optional<Node> draft(Spec spec, List<TraceEvent> events) throws Exception {
-    return draft(spec, SearchOptions.DEFAULT.withPaths(), events, ENDLESS, ENDLESS);
+    return draft(spec, SearchOptions.DEFAULT.withPaths(), events, ENDLESS);
   }
 
   private static Optional<Node> draft(
-      Spec spec, SearchOptions options, List<TraceEvent> events, long allowance, long room)
-      throws Exception {
+      Spec spec, SearchOptions options, List<TraceEvent> events, long room) throws Exception {
     Schedule schedule = new Line(new Log(events));
     Observations observations = Observations.of(spec, spec.initialStates());
     Expander expander = new Expander(spec, observations, options, new Meter(options));
     Level start = new Level(0);
     expander.initial(spec.initialStates()).forEach(node -> start.add(schedule.start(), node));
-    return new Draft(new Entries(schedule, expander, spec.variables(), start), allowance, room)
+    return new Draft(new Entries(schedule, expander, spec.variables(), start), room)
         .run(expander)
         .map(end -> end.nodes().getFirst());
   }

@@ -249,6 +249,33 @@ class ValidatorTest {
   }
 
   @Test
+  void the_state_of_a_run_that_holds_breaks_no_invariant(@TempDir Path directory) throws Exception {
+    Files.writeString(
+        directory.resolve("Either.tla"),
+        """
+        ---- MODULE Either ----
+        VARIABLE x
+        Init == x = 0
+        Next == x' \\in {1, 2}
+        NotOne == x # 1
+        ====
+        """);
+    SpecSource source =
+        new SpecSource(
+            "Either", List.of(directory), "Either.cfg", "INIT Init NEXT Next INVARIANT NotOne");
+
+    try (Spec either = Spec.load(source)) {
+      Validation validation =
+          new Validator(either, SearchOptions.DEFAULT.withInvariants(true))
+              .validate(new Log(List.of(TraceEvent.ANY)), Log.HEADER);
+
+      assertThat(validation.verdict()).isEqualTo(Verdict.HOLDS);
+      assertThat(validation.nodes().stream().map(node -> node.state().get("x").toString()))
+          .containsExactly("2", "1");
+    }
+  }
+
+  @Test
   void hidden_steps_that_break_an_invariant_hide_no_others_to_the_same_state(
       @TempDir Path directory) throws Exception {
     Files.writeString(
