@@ -121,6 +121,11 @@ final class SplitLog implements TraceSource {
   }
 
   @Override
+  public List<String> warnings() {
+    return first ? whole.warnings() : List.of();
+  }
+
+  @Override
   public void close() {
     // The whole log belongs to whoever opened it.
   }

@@ -3,6 +3,7 @@ package dev.lockstep.trace;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -54,6 +55,11 @@ public interface TraceSource extends Closeable {
    */
   default SortedSet<String> missingFields() {
     return Collections.emptySortedSet();
+  }
+
+  /** Returns what else a user should know about how the lines so far were read, a sentence each. */
+  default List<String> warnings() {
+    return List.of();
   }
 
   /**

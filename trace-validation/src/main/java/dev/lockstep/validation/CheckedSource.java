@@ -10,6 +10,7 @@ import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -120,6 +121,11 @@ final class CheckedSource implements TraceSource {
   @Override
   public SortedSet<String> missingFields() {
     return source.missingFields();
+  }
+
+  @Override
+  public List<String> warnings() {
+    return source.warnings();
   }
 
   @Override

@@ -35,6 +35,10 @@ final class Warnings {
       addFields(warnings);
     }
     addLeftOut(warnings);
+    for (CheckedSource source : sources) {
+      String log = sources.size() > 1 ? source.name() + ": " : "";
+      source.warnings().forEach(warning -> warnings.add(log + warning));
+    }
     return warnings;
   }
 
