@@ -69,6 +69,7 @@
 
     <!-- Libraries: one version each, here and nowhere else (docs/decisions/0003-dependencies.md). -->
     <tlatools.version>1.1.0</tlatools.version>
+    <asm.version>9.9.1</asm.version>
     <jackson.version>2.22.4</jackson.version>
     <edn.version>0.7.1</edn.version>
     <picocli.version>4.7.7</picocli.version>
@@ -244,6 +245,11 @@
         <groupId>de.hhu.stups</groupId>
         <artifactId>tlatools</artifactId>
         <version>${tlatools.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>us.bpsm</groupId>

@@ -192,6 +192,11 @@ public final class Tlc {
     return jars.isEmpty();
   }
 
+  /** Says whether it is one of the releases 1.7, which have no debugger. */
+  boolean isRelease17() {
+    return isBundled() || find("tlc2/tool/impl/DebugTool.class").isEmpty();
+  }
+
   /** Returns the address of a file of this TLC, if it has one of that name. */
   Optional<URL> find(String name) {
     return Optional.ofNullable(files.getResource(name));

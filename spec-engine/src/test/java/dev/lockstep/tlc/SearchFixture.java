@@ -39,7 +39,7 @@ final class SearchFixture {
       Leaves == x = 1 => TLCSet("exit", TRUE)
       LeavesLast == Next /\\ (x = N /\\ y = N => TLCSet("exit", TRUE))
       Begins == Init /\\ TLCGet("level") = 0
-      Level == x + y = 0 => TLCGet("level") = 0
+      Level == x + y = 0 => TLCGet("level") = 1
       NotAlong == ~(y = 0 /\\ x' > x)
       Grows == [][x' + y' > x + y]_vars
       BeginsLarge == x > 0 /\\ [][TRUE]_vars

@@ -93,8 +93,8 @@ class SpecErrorsTest {
             + " version of TLC does not know POSTCONDITION",
         "SPECIFICATION Spec CONSTANT Limit = 3 POSTCONDITION Foo | 1 | 39 | this version of TLC"
             + " does not know POSTCONDITION",
-        "SPECIFICATION Spec ALIAS Foo CONSTANT Limit = 3 | 1 | 20 | this version of TLC does not"
-            + " know ALIAS",
+        "SPECIFICATION Spec ALIAS Foo CONSTANT Limit = 3 | 1 | 26 | Counter.cfg names Foo as an"
+            + " alias",
         "SPECIFICATION Spec CONSTANT Limit = 2..3 | 1 | 37 | the value of Limit is a formula, but a"
             + " configuration has only numbers from 0 on, strings, names and sets of them: write"
             + " MCLimit == … in a module and Limit <- MCLimit here",

@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.objectweb.asm.ClassReader;
 import tlc2.TLC;
 
 @DisplayName("The class loader of TLC")
@@ -58,7 +59,8 @@ class TlcClassLoaderTest {
       }
     }
     List<URL> urls = new ArrayList<>();
-    for (Path path : List.of(jar, origin(TLC.class), origin(NullMarked.class))) {
+    for (Path path :
+        List.of(jar, origin(TLC.class), origin(ClassReader.class), origin(NullMarked.class))) {
       urls.add(path.toUri().toURL());
     }
     TestSpecs.write(directory, "Counter", TestSpecs.COUNTER);

@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -169,8 +170,9 @@ class TlcWorldTest {
     }
     File ours = new File(Spec.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     String engine = TlcClassLoader.ENGINE.replace('.', '/');
-    for (String file : new File(ours, engine).list()) {
-      names.add(engine + file);
+    try (Stream<Path> files = Files.walk(ours.toPath().resolve(engine))) {
+      files.forEach(
+          file -> names.add(ours.toPath().relativize(file).toString().replace('\\', '/')));
     }
     return names.stream()
         .filter(name -> name.endsWith(".class") && !name.endsWith("package-info.class"))

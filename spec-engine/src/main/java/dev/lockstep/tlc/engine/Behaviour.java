@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;

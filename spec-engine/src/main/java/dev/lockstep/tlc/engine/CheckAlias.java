@@ -6,7 +6,9 @@ import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 
-/** The states of a counterexample, which TLC prints through the {@code ALIAS} if there is one. */
+/**
+ * The states of a counterexample, which TLC 1.8 prints through the {@code ALIAS} if there is one.
+ */
 final class CheckAlias {
 
   private CheckAlias() {}
@@ -41,10 +43,7 @@ final class CheckAlias {
     if (!alias.isEmpty()
         && !shown.isEmpty()
         && shown.stream().allMatch(state -> Releases.alias(state).isEmpty())) {
-      spec.diagnosis()
-          .warn(
-              "the ALIAS %s does not give a record, so the variables are shown"
-                  .formatted(alias.getFirst()));
+      spec.diagnosis().warn(Alias.useless(alias.getFirst(), "does not give a record"));
     }
     return shown;
   }

@@ -4,6 +4,7 @@ import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.SearchResult.ActionCount;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import dev.lockstep.tlc.SearchResult.Kept;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.CheckpointFolder.Unusable;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import tla2sany.semantic.AssumeNode;
-import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
@@ -174,34 +176,46 @@ final class CheckProperties {
       return;
     }
     owners.putIfAbsent(node, property);
-    if (!(node instanceof OpApplNode application)) {
-      return;
-    }
-    ExprOrOpArgNode[] arguments = application.getArgs();
-    if (arguments.length == 0) {
-      SymbolNode operator = application.getOperator();
-      if (tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition
-          && definition.getArity() == 0) {
-        walk(property, definition.getBody());
-      }
-      return;
-    }
-    switch (BuiltInOPs.getOpCode(application.getOperator().getName())) {
-      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> {
-        for (ExprOrOpArgNode conjunct : arguments) {
-          walk(property, conjunct);
-        }
-      }
-      case ToolGlobals.OPCODE_box, ToolGlobals.OPCODE_nop -> {
-        if (arguments[0] instanceof ExprNode argument) {
-          owners.putIfAbsent(inside(argument), property);
-          if (BuiltInOPs.getOpCode(application.getOperator().getName()) == ToolGlobals.OPCODE_nop) {
-            walk(property, argument);
-          }
-        }
-      }
+    switch (node) {
+      case LetInNode let -> walk(property, let.getBody());
+      case LabelNode label -> walk(property, label.getBody());
+      case OpApplNode application -> walk(property, application);
       default -> {}
     }
+  }
+
+  private void walk(Property property, OpApplNode application) {
+    SymbolNode operator = application.getOperator();
+    switch (BuiltInOPs.getOpCode(operator.getName())) {
+      case 0 -> {
+        if (tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition
+            && definition.getBody() != null
+            && !definition.getInRecursive()
+            && (definition.getArity() == 0 || isTemporal(application))) {
+          walk(property, definition.getBody());
+          walkArguments(property, application);
+        }
+      }
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land, ToolGlobals.OPCODE_nop ->
+          walkArguments(property, application);
+      case ToolGlobals.OPCODE_bf -> {
+        if (isTemporal(application)) {
+          walkArguments(property, application);
+        }
+      }
+      case ToolGlobals.OPCODE_box -> owners.putIfAbsent(inside(application.getArgs()[0]), property);
+      default -> {}
+    }
+  }
+
+  private void walkArguments(Property property, OpApplNode application) {
+    for (ExprOrOpArgNode argument : application.getArgs()) {
+      walk(property, (SemanticNode) argument);
+    }
+  }
+
+  private static boolean isTemporal(OpApplNode application) {
+    return application.getLevel() == LevelConstants.TemporalLevel;
   }
 
   private static SemanticNode inside(SemanticNode node) {

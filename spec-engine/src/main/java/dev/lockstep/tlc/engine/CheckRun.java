@@ -38,7 +38,6 @@ import tlc2.tool.fp.FPSetConfiguration;
 import tlc2.tool.fp.MSBDiskFPSet;
 import tlc2.tool.impl.FastTool;
 import tlc2.value.RandomEnumerableValues;
-import tlc2.value.impl.RecordValue;
 import util.ToolIO;
 
 /** One run of TLC's checker. Its statics make it the only one at a time in this class loader. */
@@ -267,7 +266,8 @@ public final class CheckRun implements ModelChecker.Run {
     return counts();
   }
 
-  private Result violated(CheckRecorder.Finding finding, CheckedModel checked) {
+  private Result violated(CheckRecorder.Finding finding, CheckedModel checked)
+      throws SpecException {
     CheckProperties properties = new CheckProperties(tool);
     List<TLCStateInfo> shown = CheckAlias.shown(spec, recorder.states(), checked.errorState());
     OptionalInt loop = recorder.loopsBackTo();
@@ -276,6 +276,9 @@ public final class CheckRun implements ModelChecker.Run {
       shown.removeLast();
     }
     List<TLCState> states = shown.stream().map(Releases::state).toList();
+    if (finding.code() != EC.TLC_TEMPORAL_PROPERTY_VIOLATED) {
+      new SafetyConjuncts(spec).confirm(states);
+    }
     Violation violation =
         switch (finding.code()) {
           case EC.TLC_INVARIANT_VIOLATED_INITIAL, EC.TLC_INVARIANT_VIOLATED_BEHAVIOR ->
@@ -302,7 +305,7 @@ public final class CheckRun implements ModelChecker.Run {
                   + " run that does goes on for ever, but closed the loop too early when it wrote"
                   + " one down");
     }
-    List<TraceStep> trace = trace(shown);
+    List<TraceStep> trace = trace(shown, loop);
     loop.ifPresent(index -> CheckReductions.comesBack(spec, index + 1, trace.size()));
     return violated(violation, trace, loop);
   }
@@ -325,16 +328,19 @@ public final class CheckRun implements ModelChecker.Run {
    * Names the actions as everybody else here does, with their arguments. TLC itself knows only the
    * name of the definition, or nothing but a line.
    */
-  private List<TraceStep> trace(List<TLCStateInfo> printed) {
+  private List<TraceStep> trace(List<TLCStateInfo> printed, OptionalInt loop) {
     List<TraceStep> trace = new ArrayList<>();
     for (TLCStateInfo info : printed) {
       Map<String, TlaValue> values = values(info);
       Optional<ActionCall> action =
           trace.isEmpty() ? Optional.empty() : action(trace.getLast().state(), values, info);
-      trace.add(
-          new TraceStep(action, values, Releases.alias(info).map(this::fields).orElse(Map.of())));
+      Map<String, TlaValue> alias =
+          Releases.alias(info).map(shown -> Alias.fields(shown, spec.values())).orElse(Map.of());
+      trace.add(new TraceStep(action, values, alias));
     }
-    return trace;
+    return Releases.keywords().contains("ALIAS")
+        ? trace
+        : spec.aliased(trace, printed.stream().map(Releases::state).toList(), loop);
   }
 
   private Optional<ActionCall> action(
@@ -361,20 +367,6 @@ public final class CheckRun implements ModelChecker.Run {
     return values;
   }
 
-  private Map<String, TlaValue> fields(RecordValue alias) {
-    Map<String, TlaValue> fields = new LinkedHashMap<>();
-    for (int i = 0; i < alias.names.length; i++) {
-      TlaValue value;
-      try {
-        value = spec.values().fromTlc(alias.values[i]);
-      } catch (IllegalArgumentException infinite) {
-        value = TlaValue.of(alias.values[i].toString());
-      }
-      fields.put(alias.names[i].toString(), value);
-    }
-    return fields;
-  }
-
   private Result counts() {
     Progress progress = progress();
     return new Result(
@@ -397,6 +389,7 @@ public final class CheckRun implements ModelChecker.Run {
     SpecException failure = failure(errors, cause);
     Optional<String> asserted = CheckFailure.asserted(errors);
     if (asserted.isPresent() && failure instanceof CheckException known) {
+      new SafetyConjuncts(spec).confirm(recorder.states().stream().map(Releases::state).toList());
       String place = new Place(known.file(), known.line(), known.column()).toString();
       return violated(
           new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place),
@@ -443,7 +436,7 @@ public final class CheckRun implements ModelChecker.Run {
             errors.isEmpty() ? reasons : errors,
             evaluating,
             cause),
-        trace(run),
+        trace(run, OptionalInt.empty()),
         evaluating,
         warnings(),
         printed());

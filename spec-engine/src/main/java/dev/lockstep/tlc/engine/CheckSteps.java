@@ -11,6 +11,7 @@ import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -248,6 +249,7 @@ final class CheckSteps {
       throws SpecException {
     List<TLCState> run = finding.after(before);
     if (finding.violation != null) {
+      new SafetyConjuncts(spec).confirm(run);
       return result(Optional.of(finding.violation), trace(run, action), counts);
     }
     Throwable cause = finding.getCause();
@@ -266,6 +268,7 @@ final class CheckSteps {
     if (asserted.isEmpty()) {
       throw new CheckException(failure, trace(run, action), evaluating, spec.warnings(), printed);
     }
+    new SafetyConjuncts(spec).confirm(run);
     Place place = new Place(failure.file(), failure.line(), failure.column());
     Violation violation = new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place);
     return result(Optional.of(violation), trace(run, action), counts);
@@ -309,6 +312,6 @@ final class CheckSteps {
       trace.add(
           new TraceStep(trace.isEmpty() ? Optional.empty() : action.apply(trace.size()), values));
     }
-    return trace;
+    return spec.aliased(trace, run, OptionalInt.empty());
   }
 }

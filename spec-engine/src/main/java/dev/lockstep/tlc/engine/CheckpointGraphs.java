@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

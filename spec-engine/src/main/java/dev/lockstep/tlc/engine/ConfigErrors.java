@@ -233,12 +233,7 @@ final class ConfigErrors {
   /** A trace spec needs such words; whoever has one has a log, which can be validated without. */
   private SpecException newerKeyword(String keyword, Throwable failure) {
     if (keyword.equals("ALIAS")) {
-      return at(
-          keyword,
-          "this version of TLC does not know ALIAS: remove it; it only changes how a counterexample"
-              + " is shown. Or "
-              + Libraries.NEWER_TLC,
-          failure);
+      return at(keyword, "a configuration has one ALIAS, with one name behind it", failure);
     }
     return at(
         keyword,

@@ -43,14 +43,14 @@ public final class ConfigReader {
       } catch (RuntimeException e) {
         throw diagnosis.ofLoading(e, "");
       }
-      return new ConfigReader().read(config);
+      return new ConfigReader().read(config, new ConfigText(source.config()));
     } catch (IOException e) {
       throw new SpecException(
           source.module(), 0, 0, "cannot write to a temporary folder: " + e.getMessage(), e);
     }
   }
 
-  private Configuration read(ModelConfig config) {
+  private Configuration read(ModelConfig config, ConfigText text) {
     for (Vect<?> line : lines(config.getConstants())) {
       if (line.size() == 2) {
         constants.put(name(line), value(line, 1));
@@ -83,7 +83,7 @@ public final class ConfigReader {
     single("SYMMETRY", config.getSymmetry());
     section("TYPE", Releases.names(config, "getType"));
     section("TYPE_CONSTRAINT", Releases.names(config, "getTypeConstraint"));
-    section("ALIAS", Releases.names(config, "getAlias"));
+    text.alias().ifPresent(name -> single("ALIAS", name.image));
     section("POSTCONDITION", Releases.names(config, "getPostCondition", "getPostConditions"));
     section("_PERIODIC", Releases.names(config, "getPeriodic"));
     section("_POSSIBLE", Releases.names(config, "getPossible"));

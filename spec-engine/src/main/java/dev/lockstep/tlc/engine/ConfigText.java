@@ -170,6 +170,35 @@ final class ConfigText {
     return Optional.empty();
   }
 
+  /** Returns the name behind {@code ALIAS}. */
+  Optional<Token> alias() {
+    return section(Set.of("ALIAS"))
+        .map(keyword -> tokens.indexOf(keyword) + 1)
+        .filter(name -> name < tokens.size() && !isKeyword(tokens.get(name).image))
+        .map(tokens::get);
+  }
+
+  /** Returns a configuration as TLC gets it: with blanks for an {@code ALIAS} if it knows none. */
+  static String forTlc(String config) {
+    if (!config.contains("ALIAS") || Releases.keywords().contains("ALIAS")) {
+      return config;
+    }
+    ConfigText text = new ConfigText(config);
+    String[] lines = config.split("(?<=\\n)|(?<=\\r)(?!\\n)", -1);
+    text.alias()
+        .ifPresent(
+            name -> {
+              for (Token word : List.of(text.tokens.get(text.tokens.indexOf(name) - 1), name)) {
+                lines[word.beginLine - 1] =
+                    new StringBuilder(lines[word.beginLine - 1])
+                        .replace(
+                            word.beginColumn - 1, word.endColumn, " ".repeat(word.image.length()))
+                        .toString();
+              }
+            });
+    return String.join("", lines);
+  }
+
   /** Returns the constants that are given several values that differ. */
   SortedSet<String> ambiguous() {
     Map<String, String> given = new HashMap<>();

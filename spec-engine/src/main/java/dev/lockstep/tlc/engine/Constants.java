@@ -16,6 +16,7 @@ import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
 import tlc2.util.Vect;
 import tlc2.value.IValue;
+import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.Value;
 
 /** What the configuration and the constant definitions of a spec evaluate to. */
@@ -51,7 +52,23 @@ final class Constants {
       }
     }
     assigned.removeAll(known);
+    assigned.removeAll(declaredModelValues(assignments));
     assigned.stream().sorted().forEach(diagnosis::unknownConstant);
+  }
+
+  /** Returns the names that only declare themselves as model values, as {@code n1 = n1} does. */
+  private static Set<String> declaredModelValues(Vect<?> assignments) {
+    Set<String> names = new HashSet<>();
+    for (int i = 0; i < assignments.size(); i++) {
+      Vect<?> line = (Vect<?>) assignments.elementAt(i);
+      String name = (String) line.elementAt(0);
+      if (line.size() == 2
+          && line.elementAt(1) instanceof ModelValue value
+          && value.val.toString().equals(name)) {
+        names.add(name);
+      }
+    }
+    return names;
   }
 
   private void put(SymbolNode constant) {

@@ -54,7 +54,7 @@ final class ModuleResolver implements FilenameToStream, AutoCloseable {
     this.scratch = Files.createTempDirectory("lockstep-spec-");
     this.config = scratch.resolve(configFile(source));
     // TLC does not end a comment at the end of the file.
-    Files.writeString(config, source.config() + "\n");
+    Files.writeString(config, ConfigText.forTlc(source.config()) + "\n");
   }
 
   /** Returns how TLC is told to call the configuration; it appends {@code .cfg} to it. */

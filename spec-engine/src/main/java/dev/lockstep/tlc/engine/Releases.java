@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.io.BufferedWriter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.rmi.NotBoundException;

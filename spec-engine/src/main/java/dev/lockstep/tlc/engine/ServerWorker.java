@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine;
 
 import dev.lockstep.tlc.engine.Wire.Kind;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.reflect.Method;

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine;
 
 import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -6,6 +6,7 @@ import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Atoms;
 import dev.lockstep.tlc.Exercise;
 import dev.lockstep.tlc.Interchangeable;
+import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.Part;
 import dev.lockstep.tlc.Reads;
 import dev.lockstep.tlc.Reduction;
@@ -32,6 +33,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -87,6 +89,7 @@ public final class SpecEngine implements Spec {
   private final boolean comparesWholeStates;
   private final Guard guard;
   private final Runnable onClose;
+  private final Optional<Alias> alias;
 
   private SpecEngine(SpecSource source, FastTool tool, TlcMessages diagnosis, Runnable onClose)
       throws SpecException {
@@ -116,6 +119,7 @@ public final class SpecEngine implements Spec {
     this.next = new NextRelation(tool, values, diagnosis);
     this.bounds = new ActionBounds(tool, next);
     this.explainer = new Explainer(tool, values, next);
+    this.alias = Alias.of(this, source);
   }
 
   /**
@@ -145,6 +149,7 @@ public final class SpecEngine implements Spec {
     SpecEngine engine = open(source, onClose);
     engine.assigned.checkEvaluated();
     engine.diagnosis.checkAssumptions(engine.tool);
+    new SafetyConjuncts(engine).refuseAny();
     return engine;
   }
 
@@ -205,6 +210,11 @@ public final class SpecEngine implements Spec {
 
   TlcMessages diagnosis() {
     return diagnosis;
+  }
+
+  /** Returns a counterexample with what the configuration's {@code ALIAS} makes of its states. */
+  List<TraceStep> aliased(List<TraceStep> trace, List<TLCState> states, OptionalInt loopsBackTo) {
+    return alias.map(named -> named.addTo(trace, states, loopsBackTo)).orElse(trace);
   }
 
   void checkOpen() {

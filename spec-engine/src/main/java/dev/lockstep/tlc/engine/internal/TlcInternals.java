@@ -1,4 +1,4 @@
-package dev.lockstep.tlc.engine;
+package dev.lockstep.tlc.engine.internal;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
 
 /** Members of TLC that are not public, or whose results have other types in other releases. */
-final class TlcInternals {
+public final class TlcInternals {
 
   private TlcInternals() {}
 
-  static Object get(Class<?> type, String field, Object owner) {
+  public static Object get(Class<?> type, String field, Object owner) {
     try {
       return field(type, field).get(owner);
     } catch (ReflectiveOperationException e) {
@@ -19,7 +19,7 @@ final class TlcInternals {
     }
   }
 
-  static void set(Class<?> type, String field, Object owner, Object value) {
+  public static void set(Class<?> type, String field, Object owner, Object value) {
     try {
       field(type, field).set(owner, value);
     } catch (ReflectiveOperationException e) {
@@ -27,7 +27,7 @@ final class TlcInternals {
     }
   }
 
-  static Method method(Class<?> type, String name, Class<?>... parameters) {
+  public static Method method(Class<?> type, String name, Class<?>... parameters) {
     try {
       Method method = type.getDeclaredMethod(name, parameters);
       method.setAccessible(true);
@@ -38,12 +38,13 @@ final class TlcInternals {
   }
 
   /** Returns the method that gives a state its level: that of the argument, and one more. */
-  static Method follow() {
+  public static Method follow() {
     return method(TLCState.class, "setPredecessor", TLCState.class);
   }
 
   /** Calls a method; what it throws unchecked is thrown as it is. */
-  static @Nullable Object call(Method method, Object owner, Object @Nullable ... arguments) {
+  public static @Nullable Object call(
+      Method method, @Nullable Object owner, Object @Nullable ... arguments) {
     try {
       return method.invoke(owner, arguments);
     } catch (InvocationTargetException e) {
@@ -58,7 +59,7 @@ final class TlcInternals {
   }
 
   /** Returns an object on which no constructor has run. */
-  static <T> T allocate(Class<T> type) {
+  public static <T> T allocate(Class<T> type) {
     try {
       Class<?> unsafe = Class.forName("sun.misc.Unsafe");
       Object one = field(unsafe, "theUnsafe").get(null);
@@ -68,7 +69,7 @@ final class TlcInternals {
     }
   }
 
-  static IllegalStateException unknown(Exception cause) {
+  public static IllegalStateException unknown(Exception cause) {
     return new IllegalStateException("this is not the TLC that this class was written for", cause);
   }
 

@@ -1,0 +1,156 @@
+package dev.lockstep.tlc;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * Corrects TLC while its classes are loaded: the methods that a patch names are made to call it.
+ * docs/tlc-patches.md lists the faults.
+ */
+final class Patches {
+
+  /** Where the patches are. */
+  static final String PACKAGE = TlcClassLoader.ENGINE + "patch.";
+
+  /** Their names; a test keeps the list complete. */
+  static final List<String> NAMES =
+      List.of(
+          "AppliedFunction",
+          "ArgumentCache",
+          "BagCounts",
+          "ClosureMode",
+          "CopiedFunction",
+          "Division",
+          "EmptyFunction",
+          "EmptyPowerSet",
+          "EmptyStateCopy",
+          "FunctionAsSequence",
+          "FunctionOrder",
+          "FunctionParameters",
+          "IntervalFunction",
+          "LargestInteger",
+          "MixedSuccessors",
+          "NestedSpec",
+          "NoAction",
+          "OperatorTable",
+          "ProductLevel",
+          "ProductSets",
+          "SharedExcept",
+          "SortedWhileRead",
+          "StateLevel",
+          "StringAsSequence",
+          "StrongFairness",
+          "SubsetsOfOneSize",
+          "SubstitutionArity",
+          "TemporalLabel",
+          "UnchangedConstant",
+          "UnicodeSymbols",
+          "UnlikeFields",
+          "UnlistedValue",
+          "WrappedVariable");
+
+  /** The hooks of all patches. */
+  static final List<Hook> HOOKS = read();
+
+  private Patches() {}
+
+  private static List<Hook> read() {
+    List<Hook> hooks = new ArrayList<>();
+    for (String name : NAMES) {
+      String file = PACKAGE.replace('.', '/').concat(name).concat(".class");
+      try {
+        hooks.addAll(Hook.in(PackedFile.read(Patches.class.getClassLoader(), file).orElseThrow()));
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot read " + file, e);
+      }
+    }
+    return List.copyOf(hooks);
+  }
+
+  /**
+   * Returns the bytes of the class {@code name} of {@code tlc} with its patches; most have none.
+   */
+  static byte[] apply(String name, byte[] bytes, Tlc tlc) {
+    return apply(name, bytes, tlc, applied -> {});
+  }
+
+  /**
+   * As {@link #apply(String, byte[], Tlc)}. A hook whose method this release lacks is left out.
+   *
+   * @param applied told each hook that has found its place
+   */
+  static byte[] apply(String name, byte[] bytes, Tlc tlc, Consumer<Hook> applied) {
+    boolean isPatch = name.startsWith(PACKAGE) && NAMES.contains(name.substring(PACKAGE.length()));
+    List<Hook> hooks = new ArrayList<>();
+    for (Hook hook : HOOKS) {
+      if (hook.type().equals(name) && (!hook.only17() || tlc.isRelease17())) {
+        hooks.add(hook);
+      }
+    }
+    if (!isPatch && hooks.isEmpty()) {
+      return bytes;
+    }
+    ClassReader reader = new ClassReader(bytes);
+    ClassWriter writer = new ClassWriter(reader, 0);
+    reader.accept(isPatch ? new Opened(writer) : new Hooked(writer, hooks, applied), 0);
+    return writer.toByteArray();
+  }
+
+  /** A class of TLC with hooks in its methods. */
+  private static final class Hooked extends ClassVisitor {
+    private final List<Hook> hooks;
+    private final Consumer<Hook> applied;
+
+    Hooked(ClassVisitor next, List<Hook> hooks, Consumer<Hook> applied) {
+      super(Opcodes.ASM9, next);
+      this.hooks = hooks;
+      this.applied = applied;
+    }
+
+    @Override
+    public @Nullable MethodVisitor visitMethod(
+        int access, String name, String descriptor, String signature, String[] exceptions) {
+      MethodVisitor method = super.visitMethod(access, name, descriptor, signature, exceptions);
+      for (Hook hook : hooks) {
+        if ((access & Opcodes.ACC_BRIDGE) == 0 && Hook.selects(hook.method(), name, descriptor)) {
+          HookedMethod hooked = new HookedMethod(method, hook, access, descriptor, applied);
+          if (hook.kind() == Hook.Kind.REPLACE) {
+            hooked.writeReplacement();
+            return null;
+          }
+          method = hooked;
+        }
+      }
+      return method;
+    }
+  }
+
+  /** A patch that TLC's packages can call. In its source nothing is public, as it is no API. */
+  private static final class Opened extends ClassVisitor {
+    Opened(ClassVisitor next) {
+      super(Opcodes.ASM9, next);
+    }
+
+    @Override
+    public void visit(
+        int version, int access, String name, String signature, String parent, String[] others) {
+      super.visit(version, access | Opcodes.ACC_PUBLIC, name, signature, parent, others);
+    }
+
+    @Override
+    public MethodVisitor visitMethod(
+        int access, String name, String descriptor, String signature, String[] exceptions) {
+      int opened = access == Opcodes.ACC_STATIC ? access | Opcodes.ACC_PUBLIC : access;
+      return super.visitMethod(opened, name, descriptor, signature, exceptions);
+    }
+  }
+}

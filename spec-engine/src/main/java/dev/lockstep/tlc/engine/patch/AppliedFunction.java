@@ -1,0 +1,66 @@
+package dev.lockstep.tlc.engine.patch;
+
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDeclNode;
+import tlc2.tool.Action;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.IValue;
+import tlc2.value.impl.FcnLambdaValue;
+
+/**
+ * {@code f[x]} as a conjunct has the value that it has everywhere else. If TLC keeps {@code f} as a
+ * formula, it goes into the formula as into an action. That loses each {@code EXCEPT}, and the
+ * state of {@code f'} or of a function from an earlier step.
+ */
+final class AppliedFunction {
+
+  private static final String FORMULA = "instanceof FcnLambdaValue";
+
+  private AppliedFunction() {}
+
+  @Redirect(
+      instruction = FORMULA,
+      in = {"tlc2.tool.impl.Tool.getInitStatesAppl", "tlc2.tool.impl.Tool.enabledApplImpl"})
+  static boolean isItsFormula(
+      Object value, Tool tool, OpApplNode use, Object rest, Context context, TLCState state) {
+    if (!(value instanceof FcnLambdaValue function)
+        || function.excepts != null
+        || function.pstate == null) {
+      return false;
+    }
+    for (OpDeclNode variable : state.getVars()) {
+      if (!isSame(function.state.lookup(variable.getName()), state.lookup(variable.getName()))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Redirect(instruction = FORMULA, in = "tlc2.tool.impl.Tool.getNextStatesApplSwitch")
+  static boolean isItsFormula(
+      Object value,
+      Tool tool,
+      Action action,
+      OpApplNode use,
+      Object rest,
+      Context context,
+      TLCState state) {
+    return isItsFormula(value, tool, use, rest, context, state);
+  }
+
+  /** In a temporal formula, TLC also forgets the argument. */
+  @Redirect(
+      instruction = "instanceof IFcnLambdaValue",
+      in = "tlc2.tool.liveness.Liveness.astToLiveAppl")
+  static boolean isTemporalFormula(Object value) {
+    return false;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // A function keeps the very values of its state.
+  private static boolean isSame(@Nullable IValue kept, @Nullable IValue current) {
+    return kept == null || kept == current;
+  }
+}

@@ -1,0 +1,18 @@
+package dev.lockstep.tlc.engine.patch;
+
+import tlc2.module.Integers;
+import tlc2.value.impl.IntValue;
+
+/**
+ * {@code \div} rounds down in {@code Naturals} as it does in {@code Integers}. TLC rounds a
+ * quotient between -1 and 0 up.
+ */
+final class Division {
+
+  private Division() {}
+
+  @Replace("tlc2.module.Naturals.Divide")
+  static IntValue divide(IntValue dividend, IntValue divisor) {
+    return Integers.Divide(dividend, divisor);
+  }
+}

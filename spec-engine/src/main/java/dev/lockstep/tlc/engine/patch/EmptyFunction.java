@@ -1,0 +1,31 @@
+package dev.lockstep.tlc.engine.patch;
+
+import org.jspecify.annotations.Nullable;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
+
+/**
+ * There is one empty function. TLC tells those on {@code 1 .. 0} and on {@code 2 .. 1} apart, and
+ * takes only the first for a sequence and neither for a record (tlaplus#1432).
+ */
+final class EmptyFunction {
+
+  private EmptyFunction() {}
+
+  @Before("tlc2.value.impl.FcnRcdValue.compareToInterval")
+  static @Nullable Integer compare(FcnRcdValue function) {
+    // TLC has compared the sizes.
+    return function.values.length == 0 ? 0 : null;
+  }
+
+  @Before("tlc2.value.impl.FcnRcdValue.toTuple")
+  static @Nullable Value toTuple(FcnRcdValue function) {
+    return function.values.length == 0 ? TupleValue.EmptyTuple : null;
+  }
+
+  @Before("tlc2.value.impl.FcnRcdValue.toRcd")
+  static @Nullable Value toRcd(FcnRcdValue function) {
+    return function.values.length == 0 ? TupleValue.EmptyTuple.toRcd() : null;
+  }
+}

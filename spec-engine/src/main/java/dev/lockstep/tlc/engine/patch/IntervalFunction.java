@@ -1,0 +1,32 @@
+package dev.lockstep.tlc.engine.patch;
+
+import org.jspecify.annotations.Nullable;
+import tlc2.value.IMVPerm;
+import tlc2.value.IValue;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.Value;
+import tlc2.value.impl.ValueExcept;
+
+/**
+ * A function whose domain is kept as an interval, as after {@code TLCEval} of a sequence, is
+ * changed at the right key and can be permuted. TLC writes the new value beside it.
+ */
+@Only17
+final class IntervalFunction {
+
+  private IntervalFunction() {}
+
+  @Before("tlc2.value.impl.FcnRcdValue.takeExcept(ValueExcept)")
+  static @Nullable Value takeExcept(FcnRcdValue function, ValueExcept except) {
+    return function.intv == null ? null : withKeys(function).takeExcept(except);
+  }
+
+  @Before("tlc2.value.impl.FcnRcdValue.permute")
+  static @Nullable IValue permute(FcnRcdValue function, IMVPerm permutation) {
+    return function.intv == null ? null : withKeys(function).permute(permutation);
+  }
+
+  private static FcnRcdValue withKeys(FcnRcdValue function) {
+    return new FcnRcdValue(function.getDomainAsValues(), function.values, /* isNorm= */ true);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.lockstep.tlc.engine.patch;
+
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import tlc2.module.Sequences;
+import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.SetCupValue;
+import tlc2.value.impl.SetDiffValue;
+import tlc2.value.impl.SetOfFcnsValue;
+import tlc2.value.impl.SetOfRcdsValue;
+import tlc2.value.impl.SetOfTuplesValue;
+import tlc2.value.impl.UserValue;
+import tlc2.value.impl.Value;
+
+/**
+ * Sets of functions, records, tuples and sequences with an empty part. TLC compares sets of
+ * functions part by part, although {@code [{} -> S]} has one element for every {@code S} and {@code
+ * [S -> {}]} has none (tlaplus#1407). And it calls such a set infinite if another part is.
+ */
+final class ProductSets {
+
+  private ProductSets() {}
+
+  @Before("tlc2.value.impl.SetOfFcnsValue.equals")
+  static @Nullable Boolean areEqual(SetOfFcnsValue functions, Object other) {
+    if (!(other instanceof SetOfFcnsValue others)) {
+      return null;
+    }
+    if (isEmpty(functions.domain) || isEmpty(others.domain)) {
+      return isEmpty(functions.domain) && isEmpty(others.domain);
+    }
+    return (isEmpty(functions.range) && isEmpty(others.range)) ? true : null;
+  }
+
+  @After({
+    "tlc2.value.impl.SetOfFcnsValue.isFinite",
+    "tlc2.value.impl.SetOfRcdsValue.isFinite",
+    "tlc2.value.impl.SetOfTuplesValue.isFinite"
+  })
+  static boolean isFinite(boolean allPartsAre, Value product) {
+    return allPartsAre
+        || isEmpty(product)
+        || (product instanceof SetOfFcnsValue functions
+            && (isEmpty(functions.domain) || hasOneElement(functions.range)));
+  }
+
+  @After("tlc2.module.Sequences.isFinite")
+  static boolean isFinite(boolean bounded, Sequences sequences) {
+    return bounded || isEmpty((Value) TlcInternals.get(Sequences.class, "range", sequences));
+  }
+
+  private static boolean hasOneElement(Value set) {
+    if (set instanceof UserValue) {
+      // Of Nat, Int, STRING and Seq(S), only Seq({}) is finite.
+      return set.isFinite();
+    }
+    return set.isFinite() && set.size() == 1;
+  }
+
+  /** Unlike TLC's, it needs no list of the elements of a product, which may be infinite. */
+  private static boolean isEmpty(Value set) {
+    return switch (set) {
+      case SetOfFcnsValue functions -> isEmpty(functions.range) && !isEmpty(functions.domain);
+      case SetOfRcdsValue records -> Arrays.stream(records.values).anyMatch(ProductSets::isEmpty);
+      case SetOfTuplesValue tuples -> Arrays.stream(tuples.sets).anyMatch(ProductSets::isEmpty);
+      case SetCupValue union -> isEmpty(union.set1) && isEmpty(union.set2);
+      case SetDiffValue rest when rest.set1 instanceof UserValue ->
+          rest.isFinite() && rest.isEmpty();
+      case IntervalValue interval -> interval.high < interval.low;
+      default -> set instanceof Enumerable && set.isEmpty();
+    };
+  }
+}

@@ -1,0 +1,75 @@
+package dev.lockstep.tlc.engine.patch;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LevelConstants;
+import tlc2.module.TLC;
+import tlc2.tool.EvalControl;
+import tlc2.tool.TLCState;
+import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.util.IdThread;
+import tlc2.value.impl.EvaluatingValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.Value;
+
+/**
+ * {@code TLCGet("level")} is the level of the state that it is evaluated in, 1 for an initial one.
+ * TLC answers with that of the state before in invariants, in constraints and under a prime
+ * (tlaplus#615).
+ */
+@Only17
+final class StateLevel {
+
+  /** {@code TLCGet}, with a look at the states. */
+  private static final class Get extends EvaluatingValue {
+    Get(Method method) {
+      super(method, LevelConstants.ConstantLevel);
+    }
+
+    @Override
+    public Value eval(
+        Tool tool,
+        ExprOrOpArgNode[] arguments,
+        Context context,
+        TLCState state,
+        TLCState next,
+        int control,
+        CostModel cost) {
+      Value name = tool.eval(arguments[0], context, state, next, control, cost);
+      Value answer = TLC.TLCGet(name);
+      return name instanceof StringValue text
+              && text.val.toString().equals("level")
+              && !EvalControl.isInit(control)
+              && isAfterCurrent(state, next)
+          ? IntValue.gen(((IntValue) answer).val + 1)
+          : answer;
+    }
+  }
+
+  private StateLevel() {}
+
+  @Before("tlc2.value.impl.MethodValue.get(Method, int)")
+  static @Nullable Value operator(Method method) {
+    return method.getDeclaringClass() == TLC.class && method.getName().equals("TLCGet")
+        ? new Get(method)
+        : null;
+  }
+
+  /** The current state is the one whose steps TLC looks at; it makes copies of it for functions. */
+  @SuppressWarnings("ReferenceEquality") // A copy has the very same values.
+  private static boolean isAfterCurrent(TLCState state, @Nullable TLCState next) {
+    TLCState current = IdThread.getCurrentState();
+    if (state == TLCState.Empty || state == current) {
+      return false;
+    }
+    return current == null
+        || next == null
+        || Arrays.stream(state.getVars())
+            .anyMatch(each -> state.lookup(each.getName()) != current.lookup(each.getName()));
+  }
+}

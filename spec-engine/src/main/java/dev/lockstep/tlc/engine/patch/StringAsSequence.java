@@ -1,0 +1,19 @@
+package dev.lockstep.tlc.engine.patch;
+
+import org.jspecify.annotations.Nullable;
+import tlc2.value.impl.Value;
+
+/**
+ * A string is not a sequence of strings. For TLC, {@code <<"a">> = "a"} and {@code "ab" \in
+ * Seq(STRING)} are true. With the patch they are errors, as in 1.8 (tlaplus#512).
+ */
+@Only17
+final class StringAsSequence {
+
+  private StringAsSequence() {}
+
+  @Replace("tlc2.value.impl.StringValue.toTuple")
+  static @Nullable Value toTuple() {
+    return null;
+  }
+}

@@ -1,0 +1,135 @@
+package dev.lockstep.tlc.engine.patch;
+
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.BitSet;
+import tla2sany.parser.SimpleCharStream;
+import tla2sany.parser.TLAplusParser;
+import tla2sany.parser.TLAplusParserTokenManager;
+import tla2sany.parser.Token;
+
+/**
+ * Modules can be written with the Unicode symbols of TLA+, as for release 1.8. The parser is given
+ * their ASCII forms in the columns of the symbols, so that bulleted lists and the places in
+ * messages are those of the file.
+ */
+@Only17
+final class UnicodeSymbols {
+
+  /** Each symbol with its ASCII form behind it. */
+  private static final String FORMS =
+      """
+      ≜== ←<- ∷:: ∀\\A ∃\\E ⟨<< ⟩>> →-> ↦|-> □[] ◇<> ↝~> ⇸-+-> ¬~ ∧/\\ ∨\\/ ⇒=> ⇔<=> ≡\\equiv
+      ≠/= ≤<= ≥>= ≪\\ll ≫\\gg ∈\\in ∉\\notin ∩\\cap ∪\\cup ⊂\\subset ⊆\\subseteq ⊃\\supset
+      ⊇\\supseteq ‥.. …... ×\\X ÷\\div ⋅\\cdot ∘\\o ⊕\\oplus ⊖\\ominus ⊙\\odot ⊘\\oslash ⊗\\otimes
+      ⊎\\uplus ⊓\\sqcap ⊔\\sqcup ⊏\\sqsubset ⊑\\sqsubseteq ⊐\\sqsupset ⊒\\sqsupseteq ≺\\prec
+      ⪯\\preceq ≻\\succ ⪰\\succeq ∼\\sim ≃\\simeq ≈\\approx ≍\\asymp ≅\\cong ≐\\doteq ∝\\propto
+      ◯\\bigcirc ●\\bullet ⋆\\star ≀\\wr ≔:= ⩴::= ⊢|- ⊣-| ⊨|= ⫤=| ‖|| ‼!! ⁇?? ⁺^+ ℕNat ℤInt ℝReal
+      """;
+
+  /** The characters of a module, of which some take no room. */
+  private static final class Columns extends SimpleCharStream {
+    private final BitSet added;
+    private int read;
+
+    Columns(String text, BitSet added) {
+      super(new StringReader(text), 1, 1);
+      this.added = added;
+    }
+
+    @Override
+    @SuppressWarnings("IdentifierName") // The name is the parser's.
+    protected void UpdateLineColumn(char character) {
+      if (added.get(read++)) {
+        bufline[bufpos] = line;
+        bufcolumn[bufpos] = column;
+      } else {
+        super.UpdateLineColumn(character);
+      }
+    }
+  }
+
+  private UnicodeSymbols() {}
+
+  @After("tla2sany.parser.TLAplusParser.<init>(InputStream, String)")
+  static void read(TLAplusParser parser, InputStream module) throws IOException {
+    String text;
+    try (module) {
+      text = new String(module.readAllBytes(), StandardCharsets.UTF_8);
+    }
+    BitSet added = new BitSet();
+    Columns characters = new Columns(ascii(text, added), added);
+    TlcInternals.set(TLAplusParser.class, "jj_input_stream", parser, characters);
+    parser.token_source = new TLAplusParserTokenManager(characters);
+    // The letters beyond ASCII that a string may have, by their lower byte: all of them.
+    Arrays.fill(
+        (long[]) TlcInternals.get(TLAplusParserTokenManager.class, "jjbitVec0", parser), -1L);
+  }
+
+  /** The parser aligns bullets by their second column, which a symbol does not have. */
+  @Redirect(
+      instruction = "endColumn",
+      in = {
+        "tla2sany.parser.TLAplusParser.Junctions",
+        "tla2sany.parser.TLAplusParser.ConjList",
+        "tla2sany.parser.TLAplusParser.DisjList"
+      })
+  static int secondColumn(Token bullet) {
+    return bullet.beginColumn + 1;
+  }
+
+  /** Replaces the symbols outside of strings and comments, and notes which characters are new. */
+  private static String ascii(String text, BitSet added) {
+    StringBuilder ascii = new StringBuilder(text.length());
+    // What stands before a module is no TLA+, and need not close its comments.
+    int at = Math.max(0, text.indexOf("----"));
+    ascii.append(text, 0, at);
+    while (at < text.length()) {
+      char character = text.charAt(at);
+      int form = character > Byte.MAX_VALUE ? FORMS.indexOf(character) : -1;
+      int end = form < 0 ? endOfText(text, at) : at + 1;
+      if (form < 0) {
+        ascii.append(text, at, end);
+      } else {
+        // The blanks keep it apart from its neighbours; the first takes the symbol's column.
+        int from = ascii.append(' ').length();
+        ascii.append(FORMS.substring(form + 1).split("\\s", 2)[0]);
+        if (!text.startsWith("⟩_", at)) {
+          ascii.append(' ');
+        }
+        added.set(from, ascii.length());
+      }
+      at = end;
+    }
+    return ascii.toString();
+  }
+
+  /** Returns the end of the string or comment that begins here, or else of the character. */
+  private static int endOfText(String text, int from) {
+    int at = from + 1;
+    if (text.charAt(from) == '"') {
+      while (at < text.length() && text.charAt(at) != '"' && text.charAt(at) != '\n') {
+        at += text.charAt(at) == '\\' ? 2 : 1;
+      }
+      at++;
+    } else if (text.startsWith("\\*", from)) {
+      while (at < text.length() && text.charAt(at) != '\n' && text.charAt(at) != '\r') {
+        at++;
+      }
+    } else if (text.startsWith("(*", from)) {
+      at++;
+      for (int open = 1; open > 0 && at < text.length(); ) {
+        int change = text.startsWith("(*", at) ? 1 : text.startsWith("*)", at) ? -1 : 0;
+        open += change;
+        at += change == 0 ? 1 : 2;
+      }
+    } else if (text.startsWith("/\\", from)) {
+      at++;
+    }
+    return Math.min(at, text.length());
+  }
+}

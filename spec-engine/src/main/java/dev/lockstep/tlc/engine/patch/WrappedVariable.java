@@ -1,0 +1,44 @@
+package dev.lockstep.tlc.engine.patch;
+
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.impl.SymbolNodeValueLookupProvider;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+
+/**
+ * A variable gets its value also behind an instance, a {@code LET} or a label, as in {@code I!x' =
+ * 1}. TLC compares it there, and fails because it has no value yet (tlaplus#725).
+ */
+@Only17
+final class WrappedVariable {
+
+  private WrappedVariable() {}
+
+  @Before("tlc2.tool.impl.SymbolNodeValueLookupProvider.getVar")
+  static @Nullable SymbolNode variable(
+      SymbolNodeValueLookupProvider tool,
+      SemanticNode expression,
+      Context context,
+      boolean cutoff,
+      int id) {
+    if (expression instanceof OpApplNode) {
+      return null;
+    }
+    Formula inner = new Formula(expression, context).unwrapped(tool, id);
+    return inner == null ? null : tool.getVar(inner.node(), inner.context(), cutoff, id);
+  }
+
+  @Before("tlc2.tool.impl.Spec.getPrimedVar")
+  static @Nullable SymbolNode primedVariable(
+      Object spec, SemanticNode expression, Context context, boolean cutoff) {
+    if (expression instanceof OpApplNode) {
+      return null;
+    }
+    Tool tool = (Tool) spec;
+    Formula inner = new Formula(expression, context).unwrapped(tool, tool.getId());
+    return inner == null ? null : tool.getPrimedVar(inner.node(), inner.context(), cutoff);
+  }
+}

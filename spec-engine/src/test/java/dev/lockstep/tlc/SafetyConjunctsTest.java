@@ -1,0 +1,71 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Specifications with a conjunct that rules out finite runs. */
+final class SafetyConjunctsTest extends SmallModels {
+
+  private static final String CONFIG = "SPECIFICATION Spec INVARIANT ";
+
+  private static String model(String conjunct) {
+    return """
+    VARIABLE x
+    Next == x < 5 /\\ x' = x + 1
+    Stays(n) == [](x < n)
+    Spec == x = 0 /\\ [][Next]_x /\\ (%s)
+    Below2 == x < 2
+    Below4 == x < 4
+    Natural == x \\in Nat
+    """
+        .formatted(conjunct);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[](x < 3)",
+        "Stays(3)",
+        "~<>(x = 3)",
+        "\\A n \\in {3} : [](x # n)",
+        "[](x = 1 => [](x < 3))",
+        "x = 0 => Stays(3)",
+        "IF x = 0 THEN Stays(3) ELSE TRUE"
+      })
+  void no_run_is_shown_that_the_spec_rules_out(String conjunct) throws Exception {
+    assertThatThrownBy(() -> check(model(conjunct), CONFIG + "Below4"))
+        .hasMessageContaining("is no fairness condition, and may rule out the counterexample");
+    assertThat(check(model(conjunct), CONFIG + "Below2").property()).contains("Below2");
+    holds(model(conjunct), CONFIG + "Natural");
+  }
+
+  @Test
+  void a_spec_is_not_loaded_for_logs_without_such_a_conjunct() {
+    assertThatThrownBy(() -> Spec.load(source(model("[](x < 3)"), CONFIG + "Natural")))
+        .hasMessageContaining("the conjunct [](x < 3) of the specification")
+        .hasMessageContaining("would be ignored");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "WF_x(Next)",
+        "\\A n \\in {1} : SF_x(Next) /\\ TRUE",
+        "IF 1 = 1 THEN WF_x(Next) ELSE TRUE",
+        "1 = 1 => WF_x(Next)",
+        "[]<>(x = 5)",
+        "x = 1 ~> x = 5",
+        "[](x = 1 => <>(x = 5))",
+        "~[](x < 5)"
+      })
+  void liveness_rules_out_no_finite_run(String conjunct) throws Exception {
+    assertThat(check(model(conjunct), CONFIG + "Below4").property()).contains("Below4");
+    try (Spec spec = Spec.load(source(model(conjunct), CONFIG + "Natural"))) {
+      assertThat(TestSpecs.explore(spec).distinct()).isEqualTo(6);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+
+/** For tests that check modules of a few lines. */
+abstract class SmallModels {
+
+  private static final String STANDARD = "Integers, Sequences, FiniteSets, Bags, TLC";
+
+  @TempDir Path directory;
+
+  /** Writes a module that extends the standard ones; {@code body} begins in line 3. */
+  final void module(String name, String body) {
+    TestSpecs.write(directory, name, text(name, body));
+  }
+
+  final SpecSource source(String body, String config) {
+    return TestSpecs.source(
+        directory, "Model", text("Model", body), config + "\nCHECK_DEADLOCK FALSE");
+  }
+
+  final Result check(String body, String config) throws Exception {
+    return ModelChecker.check(source(body, config), Options.deterministic());
+  }
+
+  /** Asserts that a model holds, and returns how many states it has. */
+  final long holds(String body, String config) throws Exception {
+    Result result = check(body, config);
+    assertThat(result.violation()).isEmpty();
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    return result.distinct();
+  }
+
+  /** Asserts constant formulas, one in a line. */
+  final void areTrue(String formulas) throws Exception {
+    holds(formulas.strip().replaceAll("(?m)^", "ASSUME "), "");
+  }
+
+  private static String text(String name, String body) {
+    return "---- MODULE %s ----\nEXTENDS %s\n%s\n====\n".formatted(name, STANDARD, body);
+  }
+}

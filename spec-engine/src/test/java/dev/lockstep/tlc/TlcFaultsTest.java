@@ -1,0 +1,604 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.ModelChecker.Violation;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.reflect.Method;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** What TLC gets wrong without its patches. */
+@Execution(ExecutionMode.CONCURRENT)
+final class TlcFaultsTest extends SmallModels {
+
+  /** The patch without which a test fails. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Patch {
+    String value();
+  }
+
+  private static final String STEPS = "INIT Init NEXT Next ";
+
+  @Test
+  @Patch("CopiedFunction")
+  void printing_a_function_does_not_change_it() throws Exception {
+    areTrue("LET f == (2 :> 20 @@ 1 :> 10) IN PrintT(f) /\\ f[1] = 10");
+  }
+
+  @Test
+  @Patch("FunctionAsSequence")
+  void a_function_keeps_its_except_as_a_sequence() throws Exception {
+    areTrue(
+        """
+        LET f[i \\in 1 .. 2] == IF i = 1 THEN 0 ELSE f[1] IN Head([f EXCEPT ![1] = 7]) = 7
+        Tail([[i \\in {k \\in Nat \\cap (1 .. 2) : TRUE} |-> 0] EXCEPT ![2] = 5])[1] = 5
+        LET f[i \\in 1 .. -1] == f[i] IN Len(f) = 0
+        LET f[i \\in 3 .. 2] == f[i] IN Append(f, 1) = <<1>>
+        """);
+  }
+
+  @Test
+  @Patch("SharedExcept")
+  void two_functions_can_share_an_except() throws Exception {
+    areTrue(
+        """
+        LET f == [[s \\in SUBSET {1} |-> <<0>>] EXCEPT ![{}][1] = 1] \
+            g == [f EXCEPT ![{1}] = <<2>>] \
+        IN f # g /\\ f = ({} :> <<1>> @@ {1} :> <<0>>) /\\ g = ({} :> <<1>> @@ {1} :> <<2>>)
+        """);
+  }
+
+  @Test
+  @Patch("IntervalFunction")
+  void an_evaluated_sequence_is_changed_at_the_right_place() throws Exception {
+    areTrue("[TLCEval(<<1, 2, 3>>) EXCEPT ![1] = 9] = <<9, 2, 3>>");
+    assertThat(
+            holds(
+                """
+                CONSTANT P
+                VARIABLE q
+                Init == \\E a, b \\in P : q = TLCEval(<<a, b>>)
+                Next == q' = q
+                Alike == Permutations(P)
+                """,
+                STEPS + "CONSTANT P = {p1, p2} SYMMETRY Alike"))
+        .isEqualTo(2);
+  }
+
+  @Test
+  @Patch("EmptyFunction")
+  void there_is_one_empty_function() throws Exception {
+    areTrue(
+        """
+        Cardinality({[i \\in 3 .. 2 |-> 0], [i \\in 2 .. 1 |-> 0], <<>>}) = 1
+        [a |-> 1] # TLCEval(<<>>)
+        Append([i \\in 3 .. 2 |-> 0], 1) = <<1>>
+        """);
+  }
+
+  @Test
+  @Patch("FunctionOrder")
+  void functions_with_distant_keys_are_found_in_a_set() throws Exception {
+    areTrue(
+        """
+        LET low == (-2147483647 - 1) :> 0 IN {low, <<0>>, 0 :> 0} = {<<0>>, 0 :> 0, low}
+        """);
+  }
+
+  @Test
+  @Patch("FunctionParameters")
+  void a_function_of_names_and_a_tuple_has_its_domain() throws Exception {
+    areTrue(
+        """
+        [a, b \\in {1}, <<c, d>> \\in {<<2, 3>>} |-> a + d] = (<<1, 1, <<2, 3>>>> :> 4)
+        """);
+  }
+
+  @Test
+  @Patch("UnlikeFields")
+  void records_and_functions_with_other_keys_differ() throws Exception {
+    areTrue(
+        """
+        [a |-> 1, b |-> 1] # [a |-> TRUE, c |-> 1]
+        (1 :> 1 @@ 2 :> 1) # (1 :> "x" @@ 3 :> 1)
+        <<1, 1>> # (1 :> "x" @@ 3 :> 1)
+        LET S == {[a |-> <<1>>, b |-> 1], [a |-> <<"x">>, c |-> 1], [a |-> {}, d |-> 1], \
+                  [a |-> <<2>>, b |-> 1], [a |-> <<0>>, e |-> 1], [a |-> <<1>>, b |-> 1]} \
+        IN Cardinality(S) = 5 /\\ \\A r \\in S : r \\in S
+        """);
+    assertThatThrownBy(() -> areTrue("[a |-> 1, b |-> 1] # [a |-> TRUE, b |-> 1]"))
+        .hasMessageContaining("integer 1 with non-integer");
+  }
+
+  @Test
+  void records_stay_in_the_order_that_checkpoints_have() throws Exception {
+    areTrue("(CHOOSE r \\in {[a |-> 2, b |-> 0], [a |-> 1, c |-> 0]} : TRUE).a = 1");
+  }
+
+  @Test
+  @Patch("ProductSets")
+  void products_with_an_empty_part_have_one_element_or_none() throws Exception {
+    areTrue(
+        """
+        [{} -> {1}] = [{} -> Nat]
+        [{1} -> {}] = [{2, 3} -> [{4} -> {}]]
+        [{} -> {}] # [{1} -> {}]
+        [{1} -> Nat] = [{1} -> Nat] /\\ [{1} -> {1}] # [{2} -> {1}]
+        IsFiniteSet([{} -> Nat]) /\\ IsFiniteSet([Nat -> {}]) /\\ IsFiniteSet([Nat -> {1}])
+        IsFiniteSet(Nat \\X {}) /\\ IsFiniteSet([a : Nat, b : {}]) /\\ IsFiniteSet(Seq({}))
+        ~IsFiniteSet([Nat -> {1, 2}]) /\\ ~IsFiniteSet([{1} -> Nat]) /\\ ~IsFiniteSet(Seq({1}))
+        ~IsFiniteSet((Nat \\ {0}) \\X {1})
+        """);
+  }
+
+  @Test
+  @Patch("EmptyPowerSet")
+  void the_empty_set_is_a_subset_for_everybody() throws Exception {
+    areTrue(
+        """
+        \\E a, b \\in SUBSET {} : a = b
+        {f : f \\in [1 .. 2 -> SUBSET {}]} = {<<{}, {}>>}
+        """);
+  }
+
+  @Test
+  @Patch("SubsetsOfOneSize")
+  void only_whole_power_sets_are_compared_by_their_bases() throws Exception {
+    areTrue("SUBSET Nat = SUBSET Nat /\\ SUBSET Nat # SUBSET Int");
+    Method takenForAll =
+        new TlcClassLoader()
+            .loadClass(TlcClassLoader.ENGINE + "SingletonSubsets")
+            .getMethod("areTakenForAll");
+
+    assertThat(takenForAll.invoke(null)).isEqualTo(false);
+  }
+
+  @Test
+  @Patch("LargestInteger")
+  void an_interval_ends_at_the_largest_integer() throws Exception {
+    holds(
+        """
+        Top == 2147483647
+        VARIABLE s
+        Init == s = (Top - 1) .. Top
+        Next == s' \\in {s \\ {Top}, s \\cap {Top}, s \\cup {0}}
+        Few == s \\subseteq {0, Top - 1, Top}
+        """,
+        STEPS + "INVARIANT Few");
+  }
+
+  @Test
+  @Patch("Division")
+  void division_of_naturals_rounds_down() throws Exception {
+    String module = "---- MODULE Half ----\nEXTENDS Naturals\nASSUME (0 - 1) \\div 2 = 0 - 1\n====";
+
+    assertThat(
+            ModelChecker.check(
+                    TestSpecs.source(directory, "Half", module, ""), Options.deterministic())
+                .verdict())
+        .isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  @Patch("BagCounts")
+  void too_many_copies_are_an_error() {
+    assertThatThrownBy(() -> areTrue("BagCardinality(1 :> 2147483647 @@ 2 :> 1) < 0"))
+        .hasMessageContaining("Overflow");
+    assertThatThrownBy(() -> areTrue("((1 :> 2147483647) (+) (1 :> 1))[1] < 0"))
+        .hasMessageContaining("Overflow");
+  }
+
+  @Test
+  @Patch("SortedWhileRead")
+  void a_predicate_can_look_at_the_set_that_it_filters() throws Exception {
+    areTrue(
+        """
+        LET S == {3, 1, 2} IN S \\ {x \\in Nat : \\E y \\in S : y < x} = {1}
+        LET S == {3, 1, 2} IN S \\cap {x \\in Nat : \\E y \\in S : y > x} = {1, 2}
+        LET S == (SUBSET {2}) \\cup (SUBSET {1}) IN {x \\in S : Cardinality(S) > 0} = S
+        LET B == (2 :> 1 @@ 1 :> 5) IN BagOfAll(LAMBDA e : e + Cardinality(DOMAIN B), B)[3] = 5
+        """);
+  }
+
+  @Test
+  @Patch("UnlistedValue")
+  void a_variable_outside_of_the_view_comes_back_from_the_disk() throws Exception {
+    assertThat(
+            holds(
+                """
+                VARIABLES n, small
+                Init == n = 0 /\\ small = {}
+                Next == n = 0 /\\ n' \\in 1 .. 30000
+                        /\\ small' = {s \\in SUBSET {1, 2} : Cardinality(s) < 1}
+                View == n
+                Again == Next \\/ (Assert(\\A s \\in small : s = {}, "other") /\\ UNCHANGED <<n, small>>)
+                """,
+                "INIT Init NEXT Again VIEW View"))
+        .isEqualTo(30001);
+  }
+
+  @Test
+  @Patch("StringAsSequence")
+  void a_string_is_no_sequence_of_strings() throws Exception {
+    assertThatThrownBy(() -> areTrue("\"ab\" \\in Seq(STRING)")).hasMessageContaining("\"ab\"");
+    assertThatThrownBy(() -> areTrue("<<\"a\">> = \"a\"")).hasMessageContaining("equality");
+    areTrue("Len(\"ab\" \\o \"c\") = 3 /\\ SubSeq(\"abc\", 2, 3) = Tail(\"abc\")");
+  }
+
+  @Test
+  @Patch("OperatorTable")
+  void a_configuration_gives_an_operator_as_a_table() throws Exception {
+    holds("CONSTANT After(_)\nASSUME After(After(0)) = 2", "CONSTANTS After(0) = 1 After(1) = 2");
+  }
+
+  @Test
+  @Patch("ArgumentCache")
+  void an_argument_follows_the_variable_behind_a_parameter() throws Exception {
+    String model =
+        """
+        VARIABLES x, y
+        Choose(v, w, copy) == v \\in 1 .. 3 /\\ w = copy + 0
+        Outer(v, w) == Choose(v, w, v + 10)
+        Init == Outer(x, y)
+        Next == Outer(x', y')
+        Tens == y = x + 10
+        """;
+
+    assertThat(holds(model, STEPS + "INVARIANT Tens")).isEqualTo(3);
+  }
+
+  @Test
+  @Patch("ArgumentCache")
+  void an_argument_follows_a_definition_that_the_configuration_replaces() throws Exception {
+    String model =
+        """
+        VARIABLES x, y
+        Source == 0
+        Own == x
+        Choose(copy) == x \\in 1 .. 3 /\\ y = copy + 0
+        Init == Choose(Source + 0)
+        Next == UNCHANGED <<x, y>>
+        Same == y = x
+        """;
+
+    assertThat(holds(model, STEPS + "CONSTANT Source <- Own INVARIANT Same")).isEqualTo(3);
+  }
+
+  @Test
+  @Patch("ProductLevel")
+  void a_product_of_variables_is_no_constant() throws Exception {
+    String model =
+        """
+        VARIABLES x, y
+        Choose(copy) == x' \\in 1 .. 3 /\\ y' = copy + 0
+        Init == x = 1 /\\ y = 10
+        Next == Choose(x' * 10)
+        Tens == y = x * 10
+        Some == []<>(x * 2 > 0)
+        """;
+
+    assertThat(holds(model, STEPS + "INVARIANT Tens PROPERTY Some")).isEqualTo(3);
+  }
+
+  @Test
+  @Patch("ArgumentCache")
+  void a_subscript_that_is_an_argument_has_two_values() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Changes(v) == <<v < 2 /\\ x' = x + 1>>_v
+        Init == x = 0
+        Next == Changes(x + 0)
+        """;
+
+    assertThat(holds(model, STEPS)).isEqualTo(3);
+  }
+
+  @Test
+  @Patch("ArgumentCache")
+  void a_variable_of_an_instance_is_an_argument_under_enabled() throws Exception {
+    module("Inner", "VARIABLE v\nSet(w) == w' = 1\nCan == ENABLED (Set(v) /\\ v' = 2)");
+
+    holds(
+        """
+        VARIABLE x
+        I == INSTANCE Inner WITH v <- x
+        Init == x = 0
+        Next == x' = x
+        Cannot == ~I!Can
+        """,
+        STEPS + "INVARIANT Cannot");
+  }
+
+  @Test
+  @Patch("ClosureMode")
+  void a_lambda_and_a_function_under_enabled_read_the_variables_of_their_instance()
+      throws Exception {
+    module(
+        "Inner",
+        """
+        VARIABLES a, b
+        Plus == [i \\in Nat |-> a + i]
+        ByLambda == ENABLED (a' = 0 /\\ b' = 9 /\\ SelectSeq(<<5>>, LAMBDA n : n > a') = <<5>>)
+        ByFunction == ENABLED (a' = 0 /\\ b' = 9 /\\ Plus'[1] = 1)
+        """);
+
+    holds(
+        """
+        VARIABLES a, b
+        I == INSTANCE Inner WITH a <- b, b <- a
+        Init == a = 0 /\\ b = 0
+        Next == UNCHANGED <<a, b>>
+        ByLambda == I!ByLambda
+        ByFunction == I!ByFunction
+        """,
+        STEPS + "INVARIANTS ByLambda ByFunction");
+  }
+
+  @Test
+  @Patch("ClosureMode")
+  void a_lambda_in_the_initial_predicate_sees_each_choice() throws Exception {
+    holds(
+        """
+        VARIABLES x, y
+        Begin(v) == x \\in 0 .. 2 /\\ y = SelectSeq(<<1, 2>>, LAMBDA n : n > v)
+        Init == Begin(x)
+        Next == UNCHANGED <<x, y>>
+        Rest == Len(y) = 2 - x
+        """,
+        STEPS + "INVARIANT Rest");
+  }
+
+  @Test
+  @Patch("AppliedFunction")
+  void a_function_as_a_conjunct_has_its_except_and_its_prime() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Open == [[i \\in Nat |-> FALSE] EXCEPT ![0] = TRUE]
+        Below == [i \\in Nat |-> x < i]
+        Init == Open[0] /\\ x = 0
+        Next == Open[0] /\\ x' = x + 1 /\\ Below'[3]
+        Goes == x < 2 <=> ENABLED Next
+        Spec == Init /\\ [][Next]_x /\\ WF_x(Next)
+        Ends == <>[]Below[3]
+        """;
+
+    assertThat(holds(model, "SPECIFICATION Spec INVARIANT Goes PROPERTY Ends")).isEqualTo(3);
+  }
+
+  @Test
+  @Patch("WrappedVariable")
+  void a_variable_gets_its_value_behind_an_instance_a_let_and_a_label() throws Exception {
+    module("Inner", "VARIABLE v\nIt == v\nThen == v'");
+    String model =
+        """
+        VARIABLE x
+        I == INSTANCE Inner WITH v <- x
+        Init == I!It = 0
+        Next == I!It' = 1 \\/ I!Then = 2 \\/ (LET y == x' IN y) = 3 \\/ (here :: x') = 4
+        """;
+
+    assertThat(holds(model, STEPS)).isEqualTo(5);
+  }
+
+  @Test
+  @Patch("NestedSpec")
+  void a_refinement_is_checked_for_each_key() throws Exception {
+    module(
+        "Once", "VARIABLE v\nSpec == v = 0 /\\ [][v = 0 /\\ v' = 1]_v /\\ WF_v(v = 0 /\\ v' = 1)");
+    String model =
+        """
+        CONSTANT Most
+        VARIABLE f
+        Up(k) == f[k] < (IF k = 2 THEN Most ELSE 1) /\\ f' = [f EXCEPT ![k] = @ + 1]
+        Runs(first, step) == first /\\ [][step]_f /\\ \\A k \\in 1 .. 2 : WF_f(Up(k))
+        Spec == LET zero == <<0, 0>> IN all :: Runs(f = zero, \\E k \\in 1 .. 2 : Up(k))
+        Key(k) == INSTANCE Once WITH v <- f[k]
+        Each == \\A k \\in 1 .. 2 : Key(k)!Spec
+        """;
+    String config = "SPECIFICATION Spec PROPERTY Each CONSTANT Most = ";
+
+    assertThat(holds(model, config + 1)).isEqualTo(4);
+    for (int most : new int[] {0, 2}) {
+      Violation violation = check(model, config + most).violation().orElseThrow();
+      assertThat(violation.kind()).isEqualTo(Kind.REFINEMENT);
+      assertThat(violation.property()).isEqualTo("Each");
+    }
+    try (Spec spec = Spec.load(source(model, config + 1))) {
+      assertThat(TestSpecs.explore(spec).distinct()).isEqualTo(4);
+      assertThat(spec.actions()).containsKey("Up");
+    }
+  }
+
+  @Test
+  @Patch("NestedSpec")
+  void arguments_of_a_property_are_those_of_its_instance() throws Exception {
+    module(
+        "Inner",
+        """
+        CONSTANT Step
+        VARIABLE v
+        By(w, n) == [][w' = w + n]_w
+        Spec == By(v, Step)
+        """);
+    String model =
+        """
+        VARIABLE x
+        Of(n) == INSTANCE Inner WITH v <- 2 * x, Step <- n
+        Init == x = 0
+        Next == x < 2 /\\ x' = x + 1
+        Two == Of(2)!Spec
+        One == Of(1)!Spec
+        """;
+
+    holds(model, STEPS + "PROPERTY Two");
+    holds(
+        model + "Or(a, b) == Init /\\ [][a \\/ b]_x\nBoth == Or(Next, FALSE)",
+        "SPECIFICATION Both");
+    assertThat(check(model, STEPS + "PROPERTY One").property()).contains("One");
+  }
+
+  @Test
+  @Patch("NoAction")
+  void a_choice_from_nothing_is_a_deadlock() throws Exception {
+    String module =
+        "---- MODULE Idle ----\nVARIABLE x\nInit == x = 0\nNext == \\E n \\in {} : x' = n\n====";
+    Result result =
+        ModelChecker.check(
+            TestSpecs.source(directory, "Idle", module, STEPS), Options.deterministic());
+
+    assertThat(result.violation().orElseThrow().kind()).isEqualTo(Kind.DEADLOCK);
+  }
+
+  @Test
+  @Patch("UnchangedConstant")
+  void a_constant_is_unchanged() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Limit == 2
+        Init == x = 0
+        Next == \\E n \\in 0 .. Limit : x' = n /\\ UNCHANGED <<Limit, n>>
+        """;
+
+    assertThat(holds(model, STEPS)).isEqualTo(3);
+  }
+
+  @Test
+  @Patch("EmptyStateCopy")
+  void a_function_is_made_under_enabled_before_any_variable_has_a_value() throws Exception {
+    assertThatThrownBy(
+            () ->
+                holds(
+                    """
+                    VARIABLE x
+                    Init == x = 0
+                    Next == x' = x
+                    Can == ENABLED ([i \\in {1} |-> x'] = <<0>>)
+                    """,
+                    STEPS + "INVARIANT Can"))
+        .hasMessageContaining("identifier x");
+  }
+
+  @Test
+  @Patch("StateLevel")
+  void the_level_is_that_of_the_state() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Level == TLCGet("level")
+        Init == x = Level + 1
+        Next == x' = Level + 1
+        Few == Level <= 4
+        Same == x = Level /\\ [i \\in Nat |-> Level][0] = x
+        Rises == [][x' = Level']_x
+        """;
+
+    assertThat(holds(model, STEPS + "CONSTRAINT Few INVARIANT Same PROPERTY Rises")).isEqualTo(4);
+  }
+
+  @Test
+  @Patch("StrongFairness")
+  void too_much_strong_fairness_is_refused() throws Exception {
+    String model =
+        """
+        CONSTANT N
+        VARIABLE x
+        Spec == x = 0 /\\ [][FALSE]_x /\\ \\A n \\in 1 .. N : SF_x(n > N /\\ x' = 1)
+        Done == <>(x = 1)
+        """;
+    String config = "SPECIFICATION Spec PROPERTY Done CONSTANT N = ";
+
+    assertThat(check(model, config + 6).property()).contains("Done");
+    for (int conditions : new int[] {31, 32, 64}) {
+      assertThatThrownBy(() -> check(model, config + conditions))
+          .hasMessageContaining("join actions in one SF");
+    }
+  }
+
+  @Test
+  @Patch("TemporalLabel")
+  void a_temporal_formula_has_labels() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Spec == x = 0 /\\ [][x' = 1]_x /\\ fair :: WF_x(x' = 1)
+        One == goal :: <>(inner :: [](x = 1))
+        Two == goal :: <>(x = 2)
+        """;
+
+    holds(model, "SPECIFICATION Spec PROPERTY One");
+    assertThat(check(model, "SPECIFICATION Spec PROPERTY Two").property()).contains("Two");
+  }
+
+  @Test
+  @Patch("MixedSuccessors")
+  void successors_have_values_of_different_kinds() throws Exception {
+    String model =
+        """
+        VARIABLES x, y
+        Init == x = 0 /\\ y = 0
+        Next == \\E n \\in 0 .. 9 : y' = n /\\ (x' = n \\/ x' = ToString(n) \\/ x' = {n})
+        Some == []<>(y < 10)
+        """;
+
+    assertThat(holds(model, STEPS + "PROPERTY Some")).isEqualTo(30);
+  }
+
+  @Test
+  @Patch("SubstitutionArity")
+  void an_instance_takes_over_no_operator_with_other_parameters() {
+    module("Inner", "CONSTANT Op(_)\nIt == Op(1)");
+
+    assertThatThrownBy(() -> holds("Op(a, b) == 5\nI == INSTANCE Inner", ""))
+        .hasMessageContaining("number of parameters of Op is 1 in the instantiated module and 2");
+    assertThatThrownBy(() -> holds("Op == 5\nI == INSTANCE Inner", ""))
+        .hasMessageContaining("number of parameters of Op is 1 in the instantiated module and 0");
+  }
+
+  @Test
+  @Patch("UnicodeSymbols")
+  void symbols_keep_their_columns_and_strings_their_letters() throws Exception {
+    String model =
+        """
+        VARIABLES x, s \\* a " in a comment (* ∧
+        Init ≜ x∈{0}∧s="a∧\\"b" (* ∨ " (* ¬ *) *)
+        Next ≜ ∨ ∧ x<3 ∧ ∃ n ∈ 1‥2 : ∧ n ≠ 2
+                                     ∧ x' = x+n
+                 /\\ s' = s
+               ∨ ∧ ⟨x⟩ = ⟨3⟩
+                 ∧ UNCHANGED ⟨x,s⟩
+        Spec ≜ Init ∧ □[Next]_⟨x, s⟩ ∧ WF_⟨x, s⟩(Next)
+        Typed ≜ x ∈ ℕ ∧ Len(s) = 4 ∧ [i ∈ {1}×{2} ↦ i] ∈ [{⟨1, 2⟩} → ℤ×ℤ] ∧ ¬(x ≥ 4)
+        Ends ≜ (x = 0 ↝ x = 3) ∧ ◇□(x = 3) ∧ ¬□◇⟨Next⟩_x
+        """;
+
+    assertThat(holds(model, "SPECIFICATION Spec INVARIANT Typed PROPERTY Ends")).isEqualTo(4);
+    assertThatThrownBy(() -> holds("It ≜ ∀ n ∈ {1} : n ⊆ unknown", ""))
+        .isInstanceOfSatisfying(
+            SpecException.class, failure -> assertThat(failure.column()).isEqualTo(22));
+  }
+
+  @Test
+  void a_temporal_property_that_fails_in_an_initial_state_hides_no_invariant() {
+    String model =
+        """
+        VARIABLE x
+        Init == x = 0
+        Next == x' = 1
+        Zero == x = 0
+        Broken == <>(<<>>[x] = 1)
+        """;
+
+    assertThatThrownBy(() -> check(model, STEPS + "INVARIANT Zero PROPERTY Broken"))
+        .isInstanceOf(SpecException.class);
+  }
+}

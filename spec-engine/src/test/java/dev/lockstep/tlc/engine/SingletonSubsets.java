@@ -1,0 +1,23 @@
+package dev.lockstep.tlc.engine;
+
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SubsetValue;
+import tlc2.value.impl.ValueVec;
+
+/** A kind of {@code SUBSET} with fewer elements, as TLC 1.8 has for {@code kSubset}. */
+public final class SingletonSubsets extends SubsetValue {
+
+  private SingletonSubsets() {
+    super(new IntervalValue(1, 2));
+    pset = new SetEnumValue(new ValueVec(kElements(1).all()), false);
+  }
+
+  /** Says whether TLC takes such a set for the whole power set, in any way. */
+  public static boolean areTakenForAll() {
+    SubsetValue all = new SubsetValue(new IntervalValue(1, 2));
+    return all.equals(new SingletonSubsets())
+        || new SingletonSubsets().equals(all)
+        || all.compareTo(new SingletonSubsets()) == 0;
+  }
+}
