@@ -37,6 +37,7 @@ final class Patches {
           "FunctionOrder",
           "FunctionParameters",
           "IntervalFunction",
+          "KeySearch",
           "LargestInteger",
           "MixedSuccessors",
           "NestedSpec",

@@ -56,6 +56,17 @@ final class TlcFaultsTest extends SmallModels {
   }
 
   @Test
+  @Patch("KeySearch")
+  void each_key_of_a_large_function_is_found() throws Exception {
+    areTrue(
+        """
+        LET f == [i \\in 1 .. 400000 |-> -i] IN \\A i \\in 1 .. 400000 : f[i] = -i
+        LET f == [i \\in {2 * k : k \\in 1 .. 400000} |-> -i] IN \\A i \\in DOMAIN f : f[i] = -i
+        LET f == (50 :> 0) @@ [i \\in 1 .. 49 |-> i] IN \\A i \\in 1 .. 50 : f[i] = i % 50
+        """);
+  }
+
+  @Test
   @Patch("IntervalFunction")
   void an_evaluated_sequence_is_changed_at_the_right_place() throws Exception {
     areTrue("[TLCEval(<<1, 2, 3>>) EXCEPT ![1] = 9] = <<9, 2, 3>>");
