@@ -10,7 +10,8 @@ import java.util.Set;
  * of operators. It is for those who repeat the relation in a module of their own; nothing in it was
  * evaluated.
  *
- * @param modules the files of the spec's own modules
+ * @param modules the files of the spec's own modules, and of the modules with operators that it has
+ *     from Lockstep
  * @param initial the initial predicate, as text that means the same in a module that extends the
  *     root; absent if there is none
  * @param next the next-state relation; absent if there is none

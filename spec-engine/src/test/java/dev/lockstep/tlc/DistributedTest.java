@@ -97,6 +97,26 @@ class DistributedTest {
     assertThat(outcome.states()).isEqualTo(alone.distinct());
   }
 
+  @Test
+  void a_worker_fits_the_modules_of_lockstep_to_the_spec_as_the_check_does() throws Exception {
+    String text =
+        """
+        ---- MODULE Sums ----
+        EXTENDS SequencesExt
+        Max == 3
+        VARIABLE log
+        Init == log = <<>>
+        Next == \\E n \\in 1..Max : log' = Append(log, n) /\\ FoldLeft(+, 0, log') <= 5
+        ====
+        """;
+    String config = "INIT Init NEXT Next CHECK_DEADLOCK FALSE";
+
+    Result result = check(TestSpecs.source(directory, "Sums", text, config), address -> {});
+
+    assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.distinct()).isEqualTo(1 + 1 + 2 + 4 + 7 + 13);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"{}", "Nat"})
   void a_state_that_cannot_be_sent_ends_the_check_with_the_reason(String first) throws Exception {

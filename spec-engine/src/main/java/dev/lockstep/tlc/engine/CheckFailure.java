@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.StandardModules;
 import tlc2.tool.Action;
 import tlc2.tool.FingerprintException;
 import tlc2.tool.StateVec;
@@ -120,6 +121,7 @@ final class CheckFailure {
     return PLACE
         .matcher(said)
         .results()
+        .filter(place -> !StandardModules.isDefinedInStandardModule(place.group(3)))
         .map(
             place ->
                 new Place(

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
-import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
@@ -110,7 +109,7 @@ final class Explainer {
     }
 
     private boolean speaksOfNext(SemanticNode formula, Context context) {
-      return tool.getLevelBound(formula, context, tool.getId()) > LevelConstants.VariableLevel;
+      return ReadScope.speaksOfNext(tool, formula, context);
     }
 
     private boolean holds(SemanticNode formula, Context context) {

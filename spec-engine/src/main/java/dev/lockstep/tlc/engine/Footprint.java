@@ -65,6 +65,7 @@ final class Footprint {
   private final Set<String> literals = new TreeSet<>();
   private @Nullable String obstacle;
   private @Nullable String stringOperator;
+  private @Nullable String libraryCall;
 
   Footprint(FastTool tool, Values values) {
     this.tool = tool;
@@ -159,7 +160,7 @@ final class Footprint {
     switch (BuiltInOPs.getOpCode(operator.getName())) {
       case ToolGlobals.OPCODE_bc, ToolGlobals.OPCODE_uc -> {
         if (!inValue) {
-          hinder("CHOOSE at " + place(where));
+          hinder(described("CHOOSE", where));
         }
         return;
       }
@@ -196,7 +197,7 @@ final class Footprint {
     switch (found) {
       case OpDefNode definition -> {
         if (definition.equals(operator)) {
-          walk(definition.getBody(), inValue);
+          enter(definition, where, inValue);
         } else {
           resolve(definition, where, inValue);
         }
@@ -215,6 +216,22 @@ final class Footprint {
     }
   }
 
+  private void enter(OpDefNode definition, SemanticNode where, boolean inValue) {
+    String outer = libraryCall;
+    if (!where.isStandardModule()) {
+      libraryCall = definition.getName() + " at " + place(where);
+    }
+    walk(definition.getBody(), inValue);
+    libraryCall = outer;
+  }
+
+  /** Names what stands at a place; in a standard module, what the spec has applied to get there. */
+  private String described(String what, SemanticNode where) {
+    return where.isStandardModule() && libraryCall != null
+        ? libraryCall
+        : what + " at " + place(where);
+  }
+
   /** An operator that TLC evaluates in Java. */
   private void java(SymbolNode operator, SemanticNode where, boolean inValue) {
     switch (JavaOperators.manner(operator)) {
@@ -222,6 +239,11 @@ final class Footprint {
         // It treats all atoms alike.
       }
       case OPENS_STRINGS -> mayOpenStrings(operator.getName().toString(), where, inValue);
+      case CHOOSES -> {
+        if (!inValue) {
+          hinder(described(operator.getName().toString(), where));
+        }
+      }
       case UNKNOWN ->
           hinder(operator.getName() + ", which TLC evaluates in Java, at " + place(where));
     }
@@ -229,7 +251,7 @@ final class Footprint {
 
   private void mayOpenStrings(String what, SemanticNode where, boolean inValue) {
     if (!inValue && stringOperator == null) {
-      stringOperator = what + " at " + place(where);
+      stringOperator = described(what, where);
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.lockstep.tlc.engine;
 
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SymbolNode;
@@ -14,13 +16,43 @@ final class JavaOperators {
     ALIKE,
     /** So it is for operands that are no strings; TLC takes a string for a sequence of letters. */
     OPENS_STRINGS,
-    /** Not known to be any of these: it chooses, prints, counts, or is not of TLC. */
+    /** Like CHOOSE: it yields the same each time, but that depends on TLC's order of the atoms. */
+    CHOOSES,
+    /** Not known to be any of these: it draws, prints, counts, or is not of TLC. */
     UNKNOWN
   }
 
   private static final Set<String> ALL_ALIKE = Set.of("Naturals", "Integers", "FiniteSets", "Bags");
   private static final Set<String> OF_TLC =
       Set.of(":>", "@@", "Assert", "Print", "PrintT", "Permutations", "TLCEval");
+
+  /** Of the modules from which Lockstep's are built. */
+  private static final Map<Manner, Set<String>> OF_LOCKSTEP =
+      Map.of(
+          Manner.ALIKE,
+          Set.of(
+              "javaCopies",
+              "javaFirstIndex",
+              "javaFold",
+              "javaGreatest",
+              "javaImage",
+              "javaIndexOf",
+              "javaIsInjective",
+              "javaLastIndex",
+              "javaLeast",
+              "javaOrderings",
+              "javaPicked",
+              "javaReversed",
+              "javaSize",
+              "javaSorted",
+              "javaSubsets",
+              "javaTally",
+              "javaUnordered",
+              "javaValuesAt"),
+          Manner.OPENS_STRINGS,
+          Set.of("javaCommonPrefix", "javaFlattened", "javaIsPrefix", "javaSplit"),
+          Manner.CHOOSES,
+          Set.of("javaFirstKeys", "javaListed"));
 
   private JavaOperators() {}
 
@@ -42,6 +74,11 @@ final class JavaOperators {
         }
         yield name.equals("SortSeq") ? Manner.OPENS_STRINGS : Manner.UNKNOWN;
       }
+      case String ours when BundledModules.IN_JAVA.containsKey(ours) ->
+          Stream.of(Manner.values())
+              .filter(manner -> OF_LOCKSTEP.getOrDefault(manner, Set.of()).contains(name))
+              .findFirst()
+              .orElse(Manner.UNKNOWN);
       case String other -> ALL_ALIKE.contains(other) ? Manner.ALIKE : Manner.UNKNOWN;
     };
   }

@@ -3,7 +3,9 @@ package dev.lockstep.tlc.engine;
 import java.util.Map;
 import java.util.Set;
 
-/** Where the modules come from that specs of other people need and TLC does not bring. */
+/**
+ * Where the modules come from that specs of other people need and neither TLC nor Lockstep brings.
+ */
 final class Libraries {
 
   /** What to do about something that only TLC 1.8 has, as the end of a sentence. */
@@ -19,24 +21,24 @@ final class Libraries {
       Map.of(
           COMMUNITY,
           Set.of(
-              "BagsExt",
               "Bitwise",
               "CSV",
               "Combinatorics",
               "DifferentialEquations",
               "DyadicRationals",
-              "FiniteSetsExt",
-              "Folds",
-              "Functions",
+              "FiniteSetsExtTheorems",
+              "FoldsTheorems",
+              "GraphTheorems",
               "GraphViz",
               "Graphs",
               "HTML",
               "IOUtils",
               "Json",
               "Quorum",
+              "QuorumTheorems",
               "Relation",
               "SVG",
-              "SequencesExt",
+              "SequencesExtTheorems",
               "ShiViz",
               "Statistics",
               "UndirectedGraphs",
@@ -53,6 +55,10 @@ final class Libraries {
   static String advice(String module) {
     if (module.equals("TLCExt")) {
       return "only TLC 1.8 brings it, and this is 1.7: " + NEWER_TLC;
+    }
+    if (MODULES.getOrDefault(COMMUNITY, Set.of()).contains(module)) {
+      return "it comes with %s, most of which need TLC 1.8: name both with --tlc tla2tools.jar:CommunityModules-deps.jar, or the directory or the jar that has it with --path"
+          .formatted(COMMUNITY);
     }
     String origin =
         MODULES.entrySet().stream()

@@ -4,12 +4,15 @@ import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +25,11 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
+import tla2sany.drivers.FrontEndException;
+import tla2sany.drivers.SANY;
+import tla2sany.modanalyzer.SpecObj;
 import util.FilenameToStream;
+import util.ToolIO;
 
 /**
  * Finds modules and the configuration for TLC, which insists on files. What is in a jar, the
@@ -32,9 +39,6 @@ import util.FilenameToStream;
 final class ModuleResolver implements FilenameToStream, AutoCloseable {
 
   private static final String STANDARD_MODULES = "tla2sany/StandardModules/";
-
-  /** Modules of ours with the names that proofs use, for specs without the library of proofs. */
-  private static final String STAND_INS = "dev/lockstep/tlc/modules/";
 
   private static final String MODULE = ".tla";
 
@@ -46,7 +50,8 @@ final class ModuleResolver implements FilenameToStream, AutoCloseable {
   private final Map<Path, PlusCal.Translation> translated = new ConcurrentHashMap<>();
 
   private final Set<String> resolved = ConcurrentHashMap.newKeySet();
-  private final Set<String> standIns = new ConcurrentSkipListSet<>();
+  private final BundledModules bundled = new BundledModules();
+  private final Map<String, Path> bundledCopies = new ConcurrentHashMap<>();
   private final Set<String> notInJava = new ConcurrentSkipListSet<>();
 
   ModuleResolver(SpecSource source) throws IOException {
@@ -99,8 +104,77 @@ final class ModuleResolver implements FilenameToStream, AutoCloseable {
   }
 
   /** Returns the modules of the spec that have only names of theorems and provers. */
-  Set<String> standIns() {
-    return standIns;
+  List<String> standIns() {
+    return bundled.standIns();
+  }
+
+  /** Returns the classes for those of the spec's modules that Lockstep evaluates in Java. */
+  List<Class<?>> bundledClasses() {
+    return resolved.stream()
+        .map(name -> name.replace(MODULE, ""))
+        .distinct()
+        .sorted()
+        .filter(BundledModules.IN_JAVA::containsKey)
+        .<Class<?>>map(BundledModules.IN_JAVA::get)
+        .toList();
+  }
+
+  /** Returns files with the modules of the spec that Lockstep has and another TLC would lack. */
+  List<Path> bundledModules() {
+    return bundled.withOperators().stream()
+        .map(
+            module ->
+                bundledCopies.computeIfAbsent(
+                    module, name -> lastingCopy(Path.of(name + MODULE), bundled.text(name))))
+        .toList();
+  }
+
+  /**
+   * Fits the modules of Lockstep to a spec that could not be loaded.
+   *
+   * @return whether it parses only now, so that it is worth loading again
+   */
+  boolean adaptBundled(String root) throws IOException {
+    if (bundled.withOperators().isEmpty()) {
+      return false;
+    }
+    boolean adapted = false;
+    Optional<String> refusal = refusal(root);
+    while (refusal.isPresent() && bundled.adapt(refusal.get())) {
+      adapted = true;
+      unpackBundled();
+      refusal = refusal(root);
+    }
+    if (refusal.isPresent()) {
+      bundled.restoreIfMissed(refusal.get());
+      unpackBundled();
+    }
+    return adapted && refusal.isEmpty();
+  }
+
+  private void unpackBundled() throws IOException {
+    for (String module : bundled.withOperators()) {
+      Files.writeString(standardModule(module + MODULE), bundled.text(module));
+    }
+  }
+
+  /** Returns all that the parser says, if it refuses the spec. */
+  private Optional<String> refusal(String root) {
+    SpecObj spec = new SpecObj(root, this);
+    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    PrintStream before = ToolIO.out;
+    try (PrintStream listening = new PrintStream(said, true, StandardCharsets.UTF_8)) {
+      ToolIO.out = listening;
+      SANY.frontEndMain(spec, root, listening);
+      if (Releases.errors(spec).isEmpty()) {
+        return Optional.empty();
+      }
+    } catch (FrontEndException | RuntimeException e) {
+      // The parser has said why.
+    } finally {
+      ToolIO.out = before;
+    }
+    return Optional.of(said.toString(StandardCharsets.UTF_8));
   }
 
   /** Returns the directories and jars in which operators written in Java may be. */
@@ -158,7 +232,15 @@ final class ModuleResolver implements FilenameToStream, AutoCloseable {
         text = translation.text();
         translated.put(module, translation);
       }
-      // Who asks the spec later on reads its modules again.
+      return lastingCopy(module, text);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot copy " + module + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Who asks the spec later on reads its modules again. */
+  private static Path lastingCopy(Path module, String text) {
+    try {
       Path copies = Files.createTempDirectory("lockstep-module-");
       Path copy = Files.writeString(copies.resolve(module.getFileName()), text);
       copies.toFile().deleteOnExit();
@@ -195,22 +277,18 @@ final class ModuleResolver implements FilenameToStream, AutoCloseable {
 
   private Path standardModule(String fileName) {
     Path file = scratch.resolve("standard").resolve(fileName);
-    if (fileName.endsWith(MODULE)
-        && !Files.exists(file)
-        && !copied(STANDARD_MODULES + fileName, file)
-        && copied(STAND_INS + fileName, file)) {
-      standIns.add(fileName.substring(0, fileName.length() - MODULE.length()));
+    if (!fileName.endsWith(MODULE) || Files.exists(file)) {
+      return file;
     }
-    return file;
-  }
-
-  private static boolean copied(String resource, Path file) {
+    String name = fileName.substring(0, fileName.length() - MODULE.length());
     try {
-      Optional<byte[]> module = PackedFile.read(ModuleResolver.class.getClassLoader(), resource);
+      Optional<byte[]> module =
+          PackedFile.read(ModuleResolver.class.getClassLoader(), STANDARD_MODULES + fileName)
+              .or(() -> bundled.use(name).map(text -> text.getBytes(StandardCharsets.UTF_8)));
       if (module.isPresent()) {
         copy(new ByteArrayInputStream(module.get()), file);
       }
-      return module.isPresent();
+      return file;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

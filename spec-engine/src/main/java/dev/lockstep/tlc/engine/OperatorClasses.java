@@ -3,7 +3,6 @@ package dev.lockstep.tlc.engine;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,10 +62,12 @@ public final class OperatorClasses extends TLAClass {
   public synchronized @Nullable Class<?> loadClass(String name) {
     try {
       Class<?> type = find(name, users);
-      if (type != null && name.equals(INDEX)) {
+      if (name.equals(INDEX)) {
         Class<?> ofTlc = find(name, OperatorClasses.class.getClassLoader());
         return OperatorIndex.of(
-            Stream.<Class<?>>of(Objects.requireNonNullElse(ofTlc, type), type).distinct().toList(),
+            Stream.<Class<?>>concat(Stream.ofNullable(ofTlc), Stream.ofNullable(type))
+                .distinct()
+                .toList(),
             modules);
       }
       if (type != null && users.equals(type.getClassLoader())) {

@@ -11,7 +11,7 @@ import tlc2.overrides.ITLCOverrides;
 /**
  * The classes that the indexes of operators list, the user's and that in the jars of TLC, without
  * those that need another version of TLC. Their operators are evaluated as they are written in
- * TLA+.
+ * TLA+. The classes for Lockstep's own modules are added.
  */
 public final class OperatorIndex implements ITLCOverrides {
 
@@ -30,6 +30,9 @@ public final class OperatorIndex implements ITLCOverrides {
   @SuppressWarnings("rawtypes")
   public Class[] get() {
     Set<Class<?>> fitting = new LinkedHashSet<>();
+    if (modules != null) {
+      fitting.addAll(modules.bundledClasses());
+    }
     try {
       for (Class<?> index : indexes) {
         for (Class<?> type : ((ITLCOverrides) index.getDeclaredConstructor().newInstance()).get()) {

@@ -11,6 +11,7 @@ import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
@@ -90,7 +91,13 @@ final class ReadScope {
   }
 
   boolean speaksOfNext(SemanticNode formula, Context context) {
-    return tool.getLevelBound(formula, context, tool.getId()) > LevelConstants.VariableLevel;
+    return speaksOfNext(tool, formula, context);
+  }
+
+  static boolean speaksOfNext(FastTool tool, SemanticNode formula, Context context) {
+    // TLC's bound knows what the parameters stand for, but does not look into a LAMBDA.
+    return tool.getLevelBound(formula, context, tool.getId()) > LevelConstants.VariableLevel
+        || (formula instanceof LevelNode node && node.getLevel() > LevelConstants.VariableLevel);
   }
 
   List<Context> bindings(OpApplNode quantifier, Context context) {

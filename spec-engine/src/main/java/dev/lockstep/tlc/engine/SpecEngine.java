@@ -169,7 +169,7 @@ public final class SpecEngine implements Spec {
       diagnosis.checkConfig();
       FastTool tool;
       try {
-        tool = new FastTool("", source.module(), ModuleResolver.configBaseName(source), resolver);
+        tool = newTool(source, resolver, warnings);
         Releases.resolveLateNames(tool);
       } catch (RuntimeException | StackOverflowError e) {
         throw diagnosis.ofLoading(e, said.toString(StandardCharsets.UTF_8));
@@ -177,6 +177,7 @@ public final class SpecEngine implements Spec {
       diagnosis.loaded();
       SpecEngine engine = new SpecEngine(source, tool, diagnosis, onClose);
       diagnosis.checkNext(tool);
+      ModuleCopies.warn(engine);
       warnings.forEach(diagnosis::warn);
       return engine;
     } catch (IOException e) {
@@ -187,6 +188,20 @@ public final class SpecEngine implements Spec {
           new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
       ToolIO.out = silent;
       ToolIO.err = silent;
+    }
+  }
+
+  private static FastTool newTool(SpecSource source, ModuleResolver resolver, Set<String> warnings)
+      throws IOException {
+    String config = ModuleResolver.configBaseName(source);
+    try {
+      return new FastTool("", source.module(), config, resolver);
+    } catch (RuntimeException e) {
+      if (!resolver.adaptBundled(source.module())) {
+        throw e;
+      }
+      warnings.clear();
+      return new FastTool("", source.module(), config, resolver);
     }
   }
 
@@ -293,7 +308,7 @@ public final class SpecEngine implements Spec {
   @Override
   public SpecOutline outline() {
     guard.checkOpen();
-    return Outliner.outline(tool, diagnosis.modules());
+    return Outliner.outline(tool, diagnosis.modulesForAnyTlc());
   }
 
   @Override

@@ -3,8 +3,10 @@ package dev.lockstep.tlc.engine;
 import dev.lockstep.tlc.SpecException;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -53,6 +55,24 @@ final class SpecUses {
         .flatMap(Stream::of)
         .forEach(this::add);
     add(tool.getViewSpec());
+    visitAll();
+  }
+
+  /** Returns where operators are applied in all that TLC evaluates, temporal formulas included. */
+  static List<OpApplNode> applications(SpecEngine spec) {
+    SpecUses uses = new SpecUses(spec);
+    Stream.of(spec.tool().getTemporals(), spec.tool().getImpliedTemporals())
+        .flatMap(Stream::of)
+        .forEach(formula -> uses.add(formula.pred));
+    uses.visitAll();
+    return uses.seen.stream()
+        .filter(OpApplNode.class::isInstance)
+        .map(OpApplNode.class::cast)
+        .sorted(Comparator.comparingInt(SemanticNode::getUid))
+        .toList();
+  }
+
+  private void visitAll() {
     while (!open.isEmpty()) {
       visit(open.removeFirst());
     }

@@ -16,11 +16,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.drivers.FrontEndException;
 import tla2sany.drivers.SANY;
 import tla2sany.modanalyzer.SpecObj;
 import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.StandardModules;
 import tla2sany.st.Location;
 import tlc2.output.EC;
 import tlc2.tool.ConfigFileException;
@@ -97,6 +99,11 @@ final class TlcMessages {
   /** Returns the files of the spec's own modules. */
   List<Path> modules() {
     return resolver.modules();
+  }
+
+  /** Returns the files of the spec's own modules, and of those that only Lockstep brings. */
+  List<Path> modulesForAnyTlc() {
+    return Stream.concat(modules().stream(), resolver.bundledModules().stream()).toList();
   }
 
   /** Returns the file of a module of the spec's own; none of a standard module. */
@@ -429,9 +436,11 @@ final class TlcMessages {
     int line = plain.line();
     int column = plain.column();
     while (place.find()) {
-      line = Integer.parseInt(place.group(1));
-      column = Integer.parseInt(place.group(2));
-      file = resolver.fileOf(place.group(3));
+      if (!StandardModules.isDefinedInStandardModule(place.group(3))) {
+        line = Integer.parseInt(place.group(1));
+        column = Integer.parseInt(place.group(2));
+        file = resolver.fileOf(place.group(3));
+      }
     }
     return new SpecException(file, line, column, String.valueOf(plain.getMessage()), failure);
   }

@@ -1,0 +1,36 @@
+--------------------------------- MODULE BagsExt ----------------------------------
+\* Lockstep's module for specs that import BagsExt of the CommunityModules.
+LOCAL INSTANCE Integers
+LOCAL INSTANCE TLC
+LOCAL INSTANCE LockstepSets
+LOCAL INSTANCE LockstepSequences
+
+\* The bag with one copy of x more, with one less if it has any, and with none.
+BagAdd(B, x) == IF x \in DOMAIN B THEN [B EXCEPT ![x] = @ + 1] ELSE B @@ (x :> 1)
+
+BagRemoveAll(B, x) == [other \in DOMAIN B \ {x} |-> B[other]]
+
+BagRemove(B, x) ==
+  CASE x \notin DOMAIN B -> B
+    [] B[x] = 1 -> BagRemoveAll(B, x)
+    [] OTHER -> [B EXCEPT ![x] = @ - 1]
+
+-----------------------------------------------------------------------------------
+\* Folds
+
+\* op(... op(op(base, x1), x2) ..., xn) for all copies, in TLC's order. Unlike in
+\* FoldSet, the result so far is the first operand.
+FoldBag(op(_, _), base, B) ==
+  javaFold(LAMBDA result, x : op(result, x), base, javaCopies(B, javaListed(DOMAIN B)))
+
+SumBag(B) == javaFold(LAMBDA sum, n : sum + n, 0, javaCopies(B, javaUnordered(DOMAIN B)))
+
+ProductBag(B) ==
+  javaFold(LAMBDA product, n : product * n, 1, javaCopies(B, javaUnordered(DOMAIN B)))
+
+\* Folds the copies of each element by themselves, and then these results. So base
+\* has to be neutral. As in the CommunityModules, choose has no effect.
+MapThenFoldBag(op(_, _), base, f(_), choose(_), B) ==
+  LET ofCopies(x) == javaFold(LAMBDA result, copy : op(result, f(copy)), base, javaCopies(B, <<x>>))
+  IN  javaFold(LAMBDA result, x : op(ofCopies(x), result), base, javaReversed(javaListed(DOMAIN B)))
+===================================================================================

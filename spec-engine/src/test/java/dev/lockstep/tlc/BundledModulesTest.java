@@ -1,0 +1,223 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("The modules that come with Lockstep")
+class BundledModulesTest {
+
+  private static final String CONFIG = "INIT Init NEXT Next INVARIANT Right";
+
+  /** Its fold goes from the last element to the first. */
+  private static final String OWN_SETS =
+      """
+      ---- MODULE FiniteSetsExt ----
+      Max(S) == 42
+      FoldSet(op(_, _), base, S) ==
+        LET rest[T \\in SUBSET S] ==
+              IF T = {} THEN base ELSE LET x == CHOOSE y \\in T : TRUE IN op(x, rest[T \\ {x}])
+        IN  rest[S]
+      ====
+      """;
+
+  @TempDir Path directory;
+  @TempDir Path library;
+
+  private SpecSource source(String top, String invariant, Path... path) throws Exception {
+    TestSpecs.write(
+        directory,
+        "Uses",
+        """
+        ---- MODULE Uses ----
+        %s
+        VARIABLE v
+        Init == v = 0
+        Next == UNCHANGED v
+        Right == v = 0 /\\ %s
+        ====
+        """
+            .formatted(top, invariant));
+    Path config = Files.writeString(directory.resolve("Uses.cfg"), CONFIG);
+    return SpecSource.ofFiles(directory.resolve("Uses.tla"), config, List.of(path));
+  }
+
+  private static Result check(SpecSource source) throws Exception {
+    return ModelChecker.check(source, Options.deterministic());
+  }
+
+  private static void assertHolds(SpecSource source) throws Exception {
+    Result result = check(source);
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.warnings()).isEmpty();
+  }
+
+  private static @Nullable String refusal(SpecSource source) {
+    return catchThrowableOfType(SpecException.class, () -> Spec.load(source)).getMessage();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          EXTENDS SequencesExt; Max(Range(<<-1>>)) = -Cardinality(BagToSet(2 :> 1))
+          EXTENDS FiniteSetsExt; Range(<<1>>) = {Cardinality({-1})}
+          EXTENDS Functions; MapThenFoldSet(+, 0, LAMBDA x : x, LAMBDA S : 3, {3}) = 3
+          S == INSTANCE SequencesExt; S!FoldLeft(S!Append, <<>>, <<1>>) = <<S!Max({1})>>
+          LOCAL INSTANCE FiniteSetsExt; SumSet({1, 2}) = 3
+          EXTENDS BagsExt  Len(s) == 7  EmptyBag == 8  Int == 9; SumBag(<<2>>) = 2 /\\ Len(<<>>) = 7
+          EXTENDS FiniteSetsExt  Head == 1  Sum(f) == 2  Product == 3; Sum({9}) = 2
+          """)
+  void export_what_the_community_modules_export(String top, String invariant) throws Exception {
+    assertHolds(source(top, invariant));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          EXTENDS SequencesExt  Max(a, b) == a  Range(f) == 7; Max(1, 2) = 1 /\\ Range(<<>>) = 7 /\\ ToSet(<<1>>) = {1}
+          EXTENDS SequencesExt  IsSorted(s) == TRUE  Min[n \\in {1}] == 5; IsSorted(SetToSeq({1})) /\\ Min[1] = 5
+          EXTENDS SequencesExt  EmptyBag == 3  Any == 4; Interleave(<<EmptyBag>>, <<Any>>) = <<<<3>>, <<4>>>>
+          EXTENDS SequencesExt  Cardinality(S) == 3; Cardinality({}) = Last(<<3>>)
+          EXTENDS SequencesExt  Last(s) == 7; \\E Front \\in {1} : LET Zip == 2 IN Last(<<Front, Zip>>) = 7
+          EXTENDS SequencesExt  RECURSIVE Max(_)  Max(n) == IF n = 0 THEN 7 ELSE Max(n - 1); Max(2) = 7
+          EXTENDS SequencesExt  Range == INSTANCE Naturals  ASSUME Last == TRUE; 1 \\in Range!Nat
+          EXTENDS FiniteSetsExt; Sum({2, 3}) = 5 /\\ Product({2, 3}) = 6
+          EXTENDS SequencesExt  Sum(s) == ReduceSeq(-, s, 0); Sum(<<5, 3>>) = 2
+          """)
+  void fit_a_spec_that_was_written_for_an_earlier_release(String top, String invariant)
+      throws Exception {
+    assertHolds(source(top, invariant));
+  }
+
+  @Test
+  void do_not_hide_an_error_of_such_a_spec() throws Exception {
+    assertThat(refusal(source("EXTENDS SequencesExt  Max(S) == 1", "Missing")))
+        .contains("Unknown operator: 'Missing'")
+        .doesNotContain("more error");
+  }
+
+  @Test
+  void refuse_a_name_that_one_module_takes_from_them_and_another_defines() throws Exception {
+    TestSpecs.write(
+        directory, "Top", "---- MODULE Top ----\nEXTENDS FiniteSetsExt\nTop == Max({1})\n====\n");
+    assertThat(refusal(source("EXTENDS Top  Max(S) == 2", "Top = 1")))
+        .contains("Max already defined");
+  }
+
+  @Test
+  void leave_alone_variables_and_definitions_with_the_names_of_their_operators() throws Exception {
+    String text =
+        """
+        ---- MODULE Uses ----
+        F == INSTANCE Functions
+        CONSTANT Limit
+        VARIABLES Head, Range
+        IsInjective == 3
+        Init == Head \\in F!Range(<<Limit>>) /\\ Range = 5
+        Next == UNCHANGED <<Head, Range>>
+        Right == <<Head, Range>> = <<3, 5>>
+        ====
+        """;
+    assertHolds(
+        TestSpecs.source(directory, "Uses", text, CONFIG + " CONSTANT Limit <- IsInjective"));
+  }
+
+  @Test
+  void give_way_to_a_copy_beside_the_spec_in_a_directory_or_in_a_jar() throws Exception {
+    String top = "EXTENDS SequencesExt";
+    String own = "Max({1}) = 42 /\\ SelectLastInSeq(<<1, 1>>, LAMBDA x : TRUE) = 2";
+    Path jar = library.resolve("own.jar");
+    try (JarOutputStream archive = new JarOutputStream(Files.newOutputStream(jar))) {
+      archive.putNextEntry(new JarEntry("FiniteSetsExt.tla"));
+      archive.write(OWN_SETS.getBytes(StandardCharsets.UTF_8));
+    }
+    TestSpecs.write(library, "FiniteSetsExt", OWN_SETS);
+
+    assertThat(check(source(top, own)).verdict()).isEqualTo(Verdict.VIOLATED);
+    assertHolds(source(top, own, jar));
+    assertHolds(source(top, own, library));
+    TestSpecs.write(directory, "FiniteSetsExt", OWN_SETS);
+    assertHolds(source(top, own));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          FoldSet(LAMBDA x, last : x, 0, {1, 2}) = 1; true
+          FoldSet(LAMBDA x, n : x * n + n, 1, {1, 2}) = 6; true
+          FoldSet(-, 0, {1, 3}) = 1 - 3; true
+          FoldSet(+, 0, {1, 2}) = 3; false
+          FoldSet(LAMBDA x, S : S \\cup {x}, {}, {1}) = {1}; false
+          """)
+  void warn_of_a_copy_whose_definition_may_differ_from_the_java_that_specs_rely_on(
+      String invariant, boolean warns) throws Exception {
+    TestSpecs.write(directory, "FiniteSetsExt", OWN_SETS);
+
+    Result result =
+        check(source("EXTENDS Naturals, FiniteSetsExt  Unused == FoldSet(-, 0, {})", invariant));
+
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.warnings())
+        .hasSize(warns ? 1 : 0)
+        .allSatisfy(
+            warning ->
+                assertThat(warning)
+                    .startsWith("module Uses, line 6: FoldSet is evaluated as ")
+                    .contains("FiniteSetsExt.tla", "opposite order"));
+  }
+
+  @Test
+  void are_among_the_files_that_another_tlc_needs_and_work_from_there() throws Exception {
+    String top = "EXTENDS SequencesExt  Max == 2";
+    String invariant = "FoldSet(LAMBDA x, last : x, 0, 1..20000) = 10000 * Max";
+    try (Spec spec = Spec.load(source(top, invariant))) {
+      for (Path module : spec.outline().modules()) {
+        Files.copy(module, library.resolve(module.getFileName()));
+      }
+    }
+
+    assertThat(library.toFile().list()).contains("Uses.tla", "Folds.tla", "LockstepSets.tla");
+    assertHolds(new SpecSource("Uses", List.of(library), "Uses.cfg", CONFIG));
+  }
+
+  @Test
+  void leave_nothing_behind_for_the_next_spec_in_a_class_loader() throws Exception {
+    TlcWorld world = new TlcWorld();
+    SpecSource adapted = source("EXTENDS SequencesExt  Max == 2", "SumSet({Max}) = 2");
+    Result first = ModelChecker.check(adapted, Options.deterministic(), world, used -> {});
+    assertThat(first.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(world.restore()).isTrue();
+
+    TestSpecs.write(directory, "FiniteSetsExt", OWN_SETS);
+    SpecSource own = source("EXTENDS FiniteSetsExt", "Max({}) = 42");
+    Result second = ModelChecker.check(own, Options.deterministic(), world, used -> {});
+    assertThat(second.verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Json", "IOUtils", "TLCExt", "Graphs", "SequencesExtTheorems"})
+  void are_not_all_that_specs_import_and_the_others_need_another_tlc(String module)
+      throws Exception {
+    assertThat(refusal(source("EXTENDS " + module, "TRUE"))).contains(module, "--tlc");
+  }
+}
