@@ -1,0 +1,59 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.RandomExpressions.Expression;
+import dev.lockstep.tlc.RandomExpressions.Type;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/**
+ * TLC's values of random expressions against the definitions.
+ *
+ * <p>{@code -Dlockstep.values.tries=1000} makes a long run of it.
+ */
+final class ValuesAgainstDefinitionsTest extends SmallModels {
+
+  private static final int TRIES = Integer.getInteger("lockstep.values.tries", 8);
+  private static final long SEED = Long.getLong("lockstep.values.seed", 20262);
+  private static final int EXPRESSIONS = 50;
+
+  @Test
+  void equal_values_are_one_element_and_one_state_in_whatever_form() throws Exception {
+    for (long seed = SEED; seed < SEED + TRIES; seed++) {
+      RandomExpressions random = new RandomExpressions(new Random(seed));
+      StringBuilder model = new StringBuilder("VARIABLES i, x\nNext == UNCHANGED <<i, x>>\n");
+      StringBuilder init = new StringBuilder("Init ==\n");
+      for (int i = 0; i < EXPRESSIONS; i++) {
+        Type type = random.type(3);
+        Expression one = random.of(type, 3);
+        Expression other = random.of(type, 2);
+        String same = random.literal(one.value());
+        boolean equal = one.value().equals(other.value());
+        model.append(
+            """
+            ASSUME %1$s = %2$s /\\ %2$s = %1$s
+            ASSUME %1$s %4$s %3$s
+            ASSUME Cardinality({%1$s, %3$s, %2$s}) = %5$d
+            """
+                .formatted(one.text(), same, other.text(), equal ? "=" : "#", equal ? 1 : 2));
+        init.append("  \\/ i = %d /\\ (x = %s \\/ x = %s)\n".formatted(i, one.text(), same));
+      }
+      String about = "-Dlockstep.values.seed=" + seed;
+      Result result;
+      try {
+        result = check(model.append(init).toString(), "INIT Init NEXT Next");
+      } catch (SpecException e) {
+        throw new AssertionError(about + ": " + e.getMessage() + line(model, e.line()), e);
+      }
+
+      assertThat(result.violation()).as(about).isEmpty();
+      assertThat(result.distinct()).as(about).isEqualTo(EXPRESSIONS);
+    }
+  }
+
+  private static String line(StringBuilder model, int line) {
+    return line < 3 ? "" : "\n" + model.toString().lines().skip(line - 3).findFirst().orElse("");
+  }
+}
