@@ -15,9 +15,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Constant expressions with their values by the definitions of TLA+. They are made so that TLC keeps
- * the same value in many forms: listed or as a formula, sorted or not, shared or not. A value is an
- * {@code Integer}, a {@code Set} or a {@code Map}.
+ * Constant expressions with their values by the definitions of TLA+. They are made so that TLC
+ * keeps the same value in many forms: listed or as a formula, sorted or not, shared or not. A value
+ * is an {@code Integer}, a {@code Set} or a {@code Map}.
  */
 final class RandomExpressions {
 
@@ -186,7 +186,8 @@ final class RandomExpressions {
       String form =
           random.nextBoolean()
               ? "[%1$s \\in %2$s |-> %3$s]"
-              : "LET %4$sd == %2$s IN LET %4$s[%1$s \\in %4$sd] == IF TRUE THEN %3$s ELSE %4$s[%1$s] IN %4$s";
+              : "LET %4$sd == %2$s IN LET %4$s[%1$s \\in %4$sd] == IF TRUE THEN %3$s ELSE"
+                    + " %4$s[%1$s] IN %4$s";
       return with(constant, form, name(), keys.text(), image.text(), name());
     }
     Expression old = of(type, lower);
@@ -215,7 +216,9 @@ final class RandomExpressions {
     List<Object> path = new ArrayList<>();
     Type reached = type;
     Object part = old.value();
-    while (reached instanceof FunctionOf function && part instanceof Map<?, ?> map && !map.isEmpty()) {
+    while (reached instanceof FunctionOf function
+        && part instanceof Map<?, ?> map
+        && !map.isEmpty()) {
       path.add(shuffled(map.keySet()).getFirst());
       part = Objects.requireNonNull(map.get(path.getLast()));
       reached = function.image();
@@ -241,7 +244,8 @@ final class RandomExpressions {
     }
     Map<Object, Object> function = new Expression("", value).function();
     Object inner = Objects.requireNonNull(function.get(path.getFirst()));
-    return changed(function, path.getFirst(), changedAt(inner, path.subList(1, path.size()), image));
+    return changed(
+        function, path.getFirst(), changedAt(inner, path.subList(1, path.size()), image));
   }
 
   private static Map<Object, Object> changed(Map<Object, Object> old, Object key, Object image) {

@@ -536,7 +536,41 @@ final class TlcFaultsTest extends SmallModels {
   }
 
   @Test
-  @Patch("TemporalLabel")
+  @Patch("ReplacedConstant")
+  void a_constant_that_is_chosen_at_random_is_chosen_once() throws Exception {
+    String model =
+        """
+        CONSTANT Secret
+        Chosen == RandomElement(1 .. 1000)
+        VARIABLE x
+        Init == x = Secret
+        Next == x' = Secret
+        Same == x = Secret /\\ x = Chosen
+        """;
+
+    assertThat(holds(model, STEPS + "CONSTANT Secret <- Chosen INVARIANT Same")).isEqualTo(1);
+  }
+
+  @Test
+  @Patch("TemporalOperators")
+  void a_temporal_operator_has_arguments_of_any_level() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Fair(action) == WF_x(action)
+        Reaches(Test(_), value) == <>Test(value)
+        Either(one, other) == one \\/ other
+        Spec == x = 0 /\\ [][x' = 1]_x /\\ \\A n \\in {1} : Fair(x' = n)
+        One == Either([](x = 0), Reaches(LAMBDA n : n = 1, x))
+        Two == Either([](x = 0), Reaches(LAMBDA n : n = 2, x))
+        """;
+
+    holds(model, "SPECIFICATION Spec PROPERTY One");
+    assertThat(check(model, "SPECIFICATION Spec PROPERTY Two").property()).contains("Two");
+  }
+
+  @Test
+  @Patch("TemporalOperators")
   void a_temporal_formula_has_labels() throws Exception {
     String model =
         """

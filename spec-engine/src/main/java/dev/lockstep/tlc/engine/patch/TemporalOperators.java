@@ -1,0 +1,71 @@
+package dev.lockstep.tlc.engine.patch;
+
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tlc2.tool.ITool;
+import tlc2.tool.Specs;
+import tlc2.tool.liveness.LiveExprNode;
+import tlc2.tool.liveness.Liveness;
+import tlc2.util.Context;
+import tlc2.value.impl.LazyValue;
+
+/**
+ * A temporal formula can have labels, and operators whose arguments are not constant, as in {@code
+ * Fair(Send)}. TLC refuses both (tlaplus#647, tlaplus#1161).
+ */
+@Only17
+final class TemporalOperators {
+
+  private TemporalOperators() {}
+
+  @Before("tlc2.tool.liveness.Liveness.astToLive(ITool, ExprNode, Context)")
+  static @Nullable LiveExprNode translate(ITool tool, ExprNode formula, Context context) {
+    if (formula instanceof LabelNode label && label.getBody() instanceof ExprNode body) {
+      return translated(tool, body, context);
+    }
+    if (!(formula instanceof OpApplNode use)
+        || level(use, context) < LevelConstants.TemporalLevel) {
+      return null;
+    }
+    return switch (tool.lookup(use.getOperator(), context, false)) {
+      case LazyValue argument -> translated(tool, (ExprNode) argument.expr, argument.con);
+      case OpDefNode called when isUnfolded(called) && !areConstant(use.getArgs(), context) ->
+          translated(
+              tool, called.getBody(), tool.getOpContext(called, use.getArgs(), context, false));
+      default -> null;
+    };
+  }
+
+  private static boolean isUnfolded(OpDefNode operator) {
+    return operator.getBody() != null && !operator.getInRecursive();
+  }
+
+  /** TLC evaluates these itself. */
+  private static boolean areConstant(ExprOrOpArgNode[] arguments, Context context) {
+    return Arrays.stream(arguments)
+        .allMatch(
+            argument ->
+                argument instanceof ExprNode
+                    && level(argument, context) == LevelConstants.ConstantLevel);
+  }
+
+  private static int level(LevelNode formula, Context context) {
+    return Specs.getLevel(formula, context);
+  }
+
+  private static @Nullable LiveExprNode translated(ITool tool, ExprNode formula, Context context) {
+    Method translate =
+        TlcInternals.method(
+            Liveness.class, "astToLive", ITool.class, ExprNode.class, Context.class);
+    return (LiveExprNode) TlcInternals.call(translate, null, tool, formula, context);
+  }
+}
