@@ -38,6 +38,7 @@ class ArrowsTest {
           "mutation",
           "diagram",
           "trace",
+          "formats",
           "observation",
           "symmetry",
           "search",

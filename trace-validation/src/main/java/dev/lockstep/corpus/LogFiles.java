@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
 public record LogFiles(List<Path> logs, List<Path> leftOut) {
 
   private static final String PATTERN = "*?[{";
+
+  private static final Pattern OTHER_LOGS =
+      Pattern.compile("(?i)\\.(?:(?:csv|tsv|logfmt)(?:\\.gz)?|(?:log|json)\\.gz)$");
 
   /** Copies the lists. */
   public LogFiles {
@@ -63,18 +67,23 @@ public record LogFiles(List<Path> logs, List<Path> leftOut) {
   private static void addDirectory(Path directory, List<Path> logs, List<Path> leftOut)
       throws IOException, TraceException {
     List<Path> files = files(directory, file -> !isHidden(directory, file));
-    List<Path> found = files.stream().filter(LogFiles::looksLikeLog).toList();
+    Predicate<Path> isLog =
+        files.stream().anyMatch(LogFiles::looksLikeLog)
+            ? LogFiles::looksLikeLog
+            : LogFiles::mayBeLog;
+    List<Path> found = files.stream().filter(isLog).toList();
     if (found.isEmpty()) {
       throw new TraceException(
           directory.toString(),
           0,
           0,
-          "there is no log in this directory; logs are called *.ndjson, *.jsonl, *.json or *.log;"
-              + " name files that are called otherwise one by one, or by a pattern",
+          "there is no log in this directory; logs are called *.ndjson, *.jsonl, *.json or *.log,"
+              + " or else *.csv, *.tsv, *.logfmt or *.log.gz; name files that are called otherwise"
+              + " one by one, or by a pattern",
           null);
     }
     logs.addAll(found);
-    files.stream().filter(file -> !looksLikeLog(file)).forEach(leftOut::add);
+    files.stream().filter(isLog.negate()).forEach(leftOut::add);
   }
 
   /** A log that is still being written by {@code simulate} has a name with a dot in front. */
@@ -95,6 +104,11 @@ public record LogFiles(List<Path> logs, List<Path> leftOut) {
         || name.endsWith(".log");
   }
 
+  /** Beside other logs, these are more often results or archives. */
+  private static boolean mayBeLog(Path file) {
+    return OTHER_LOGS.matcher(String.valueOf(file.getFileName())).find();
+  }
+
   private static boolean isPattern(String word) {
     return word.chars().anyMatch(character -> PATTERN.indexOf(character) >= 0);
   }
@@ -109,7 +123,11 @@ public record LogFiles(List<Path> logs, List<Path> leftOut) {
     PathMatcher matcher = FileSystems.getDefault().getPathMatcher("glob:" + word);
     List<Path> found =
         Files.isDirectory(start)
-            ? files(start, file -> matcher.matches(slash < 0 ? start.relativize(file) : file))
+            ? files(
+                start,
+                file ->
+                    !Files.isDirectory(file)
+                        && matcher.matches(slash < 0 ? start.relativize(file) : file))
             : List.of();
     if (found.isEmpty()) {
       throw new TraceException(word, 0, 0, "no file matches this pattern", null);
@@ -119,7 +137,11 @@ public record LogFiles(List<Path> logs, List<Path> leftOut) {
 
   private static List<Path> files(Path start, Predicate<Path> wanted) throws IOException {
     try (Stream<Path> tree = Files.walk(start)) {
-      return tree.filter(Files::isRegularFile).filter(wanted).sorted().toList();
+      // A link to a directory or to nothing is not followed, and so has to be named.
+      return tree.filter(file -> Files.isRegularFile(file) || Files.isSymbolicLink(file))
+          .filter(wanted)
+          .sorted()
+          .toList();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

@@ -41,10 +41,13 @@ final class Calls {
       return named(action, call.named().get().values());
     }
     if (call.listed().isPresent()) {
-      Optional<List<LoggedValue>> logged = fields.arguments();
+      List<Optional<Word>> given = call.listed().get();
+      Optional<List<LoggedValue>> logged =
+          fields.arguments(index -> index < given.size() && given.get(index).isPresent());
       if (logged.isEmpty()) {
-        if (!call.listed().get().isEmpty()) {
+        if (!given.isEmpty()) {
           translator.lackedArguments();
+          translator.anyValue("the arguments of " + action + " are missing", fields.origin());
         }
         return LoggedCall.of(action);
       }
@@ -55,10 +58,13 @@ final class Calls {
 
   /** The arguments as the log has them: a list in order, or some by the name of the parameter. */
   LoggedCall asLogged(String action) throws TraceException {
-    Optional<List<LoggedValue>> logged = fields.arguments();
+    Optional<List<LoggedValue>> logged = fields.arguments(index -> true);
     if (logged.isPresent()) {
-      return LoggedCall.of(
-          action, logged.get().stream().map(translator.values()::argument).toList());
+      List<LoggedValue> listed = new ArrayList<>();
+      for (LoggedValue value : logged.get()) {
+        listed.add(translator.values().argument(value, fields.origin()));
+      }
+      return LoggedCall.of(action, listed);
     }
     List<String> parameters = translator.spec().actions().getOrDefault(action, List.of());
     List<LoggedValue> arguments = unknown(parameters);
@@ -67,7 +73,7 @@ final class Calls {
       Optional<LoggedValue> value = fields.argument(parameters.get(index));
       if (value.isPresent()) {
         any = true;
-        arguments.set(index, translator.values().argument(value.get()));
+        arguments.set(index, translator.values().argument(value.get(), fields.origin()));
       }
     }
     if (!any && !parameters.isEmpty()) {
@@ -84,7 +90,12 @@ final class Calls {
     for (ActionRule.Argument argument : given) {
       int at = parameters.indexOf(argument.parameter().text());
       String what = "the argument " + argument.parameter().text() + " of " + action;
-      ValuePattern value = new Filling(translator, fields, what).argument(argument.value());
+      Filling filling = new Filling(translator, fields, what);
+      ValuePattern value = filling.argument(argument.value());
+      if (value.isAny() && filling.lacking().isPresent()) {
+        translator.anyValue(
+            "\"" + filling.lacking().get() + "\", " + what + ", is missing", fields.origin());
+      }
       if (at >= 0 && value instanceof ValuePattern.Is known) {
         arguments.set(at, known.value());
       } else if (at >= 0 && !value.isAny()) {
@@ -112,7 +123,7 @@ final class Calls {
     for (int index = 0; index < given.size(); index++) {
       int at = given.get(index).map(word -> parameters.indexOf(word.text())).orElse(-1);
       if (at >= 0) {
-        arguments.set(at, translator.values().argument(logged.get(index)));
+        arguments.set(at, translator.values().argument(logged.get(index), fields.origin()));
       }
     }
     return arguments;

@@ -1,32 +1,108 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.formats.internal.Json;
+import dev.lockstep.formats.internal.Position;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
 import java.util.List;
+import java.util.Optional;
 
-/** What a field must be: one of some values, where {@code null} also stands for no such field. */
+/**
+ * What a field must be: one of some values, where {@code null} also stands for no such field. It
+ * compares values as they are written, so it needs no types, and a field may hold what TLC has not.
+ */
 record Condition(FieldPath path, List<Reference> oneOf) {
 
   Condition {
     oneOf = List.copyOf(oneOf);
   }
 
+  /** Says whether all hold. A field that cannot be read is an error only if it would decide. */
   static boolean all(List<Condition> conditions, LoggedFields fields) throws TraceException {
+    TraceException undecided = null;
     for (Condition condition : conditions) {
-      if (!condition.holds(fields)) {
-        return false;
+      try {
+        if (!condition.holds(fields)) {
+          return false;
+        }
+      } catch (TraceException e) {
+        undecided = undecided == null ? e : undecided;
       }
+    }
+    if (undecided != null) {
+      throw undecided;
     }
     return true;
   }
 
   private boolean holds(LoggedFields fields) throws TraceException {
-    LoggedValue value = fields.find(path).orElse(new LoggedValue.Nothing());
+    Reference field = new Reference.Field(path);
+    Json value = written(field, fields);
     for (Reference wanted : oneOf) {
-      if (fields.find(wanted).orElse(new LoggedValue.Nothing()).equals(value)) {
+      Json other = written(wanted, fields);
+      boolean same =
+          (isCompound(value) && isCompound(other))
+              ? fields.find(field).equals(fields.find(wanted))
+              : same(value, other);
+      if (same) {
         return true;
+      }
+      // In another encoding, it may be the text that is meant.
+      if (value.written().filter(text -> !JsonValues.isUnicode(text)).isPresent()
+          && other.written().filter(text -> text.chars().anyMatch(c -> c > 127)).isPresent()) {
+        fields.find(field);
       }
     }
     return false;
+  }
+
+  private static Json written(Reference reference, LoggedFields fields) throws TraceException {
+    Json value = fields.written(reference).orElse(LoggedFields.NULL);
+    if (value instanceof Json.Unreadable unreadable) {
+      throw value.position().fail(fields.origin().file(), unreadable.problem());
+    }
+    return value;
+  }
+
+  private static boolean isCompound(Json value) {
+    return value instanceof Json.Items
+        || value instanceof Json.Fields
+        || (value instanceof Json.Atom atom
+            && (atom.value() instanceof LoggedValue.Items
+                || atom.value() instanceof LoggedValue.Fields));
+  }
+
+  private static boolean same(Json one, Json other) {
+    if (one instanceof Json.Untyped untyped) {
+      return mayBe(untyped, other);
+    }
+    if (other instanceof Json.Untyped untyped) {
+      return mayBe(untyped, one);
+    }
+    if (one instanceof Json.Atom atom && other instanceof Json.Atom otherAtom) {
+      return atom.value().equals(otherAtom.value());
+    }
+    return number(one).isPresent() && number(one).equals(number(other));
+  }
+
+  private static boolean mayBe(Json.Untyped value, Json other) {
+    if (other.isNull()) {
+      return value.text().isEmpty() || value.text().equals("null");
+    }
+    if (other instanceof Json.Atom(LoggedValue.Truth truth, Position ignored)) {
+      return value.text().equalsIgnoreCase(truth.toString());
+    }
+    return number(other).isPresent()
+        ? number(other).equals(number(new Json.Numeral(value.text(), value.position())))
+        : value.written().equals(other.written());
+  }
+
+  /** Returns one text for all ways to write an integer. */
+  private static Optional<String> number(Json value) {
+    return switch (value) {
+      case Json.Numeral number -> number.integer().map(String::valueOf).or(number::written);
+      case Json.Atom(LoggedValue.Whole whole, Position ignored) -> Optional.of(whole.toString());
+      default -> Optional.empty();
+    };
   }
 }

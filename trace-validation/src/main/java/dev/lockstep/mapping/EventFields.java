@@ -1,5 +1,6 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.formats.internal.Json;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Origin;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /**
  * The fields of an event of trace format v1, and of what is read as one: {@code node}, {@code
@@ -28,7 +30,7 @@ record EventFields(TraceEvent event, Optional<LoggedCall> call) implements Logge
   }
 
   @Override
-  public Optional<List<LoggedValue>> arguments() {
+  public Optional<List<LoggedValue>> arguments(IntPredicate needed) {
     return call.flatMap(LoggedCall::arguments);
   }
 
@@ -48,7 +50,10 @@ record EventFields(TraceEvent event, Optional<LoggedCall> call) implements Logge
               .filter(clock -> clock == clock.intValue())
               .map(clock -> new LoggedValue.Whole(clock.intValue()))
               .flatMap(value -> inside(value, rest));
-      case "args" -> arguments().map(LoggedValue.Items::new).flatMap(value -> inside(value, rest));
+      case "args" ->
+          arguments(index -> true)
+              .map(LoggedValue.Items::new)
+              .flatMap(value -> inside(value, rest));
       case "state" -> inside(state(), rest);
       default -> Optional.empty();
     };
@@ -68,7 +73,7 @@ record EventFields(TraceEvent event, Optional<LoggedCall> call) implements Logge
       LoggedValue inner =
           switch (here) {
             case LoggedValue.Fields fields -> fields.values().get(key);
-            case LoggedValue.Items items -> element(items.values(), key).orElse(null);
+            case LoggedValue.Items items -> Json.element(items.values(), key).orElse(null);
             default -> null;
           };
       if (inner == null) {
@@ -77,19 +82,5 @@ record EventFields(TraceEvent event, Optional<LoggedCall> call) implements Logge
       here = inner;
     }
     return Optional.of(here);
-  }
-
-  /** Returns the element at a position that is counted from 0. */
-  static <T> Optional<T> element(List<T> items, String key) {
-    boolean number =
-        !key.isEmpty() && key.length() < 10 && key.chars().allMatch(EventFields::digit);
-    if (!number || Integer.parseInt(key) >= items.size()) {
-      return Optional.empty();
-    }
-    return Optional.of(items.get(Integer.parseInt(key)));
-  }
-
-  private static boolean digit(int character) {
-    return character >= '0' && character <= '9';
   }
 }

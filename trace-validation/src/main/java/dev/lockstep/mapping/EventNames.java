@@ -1,8 +1,13 @@
 package dev.lockstep.mapping;
 
 import dev.lockstep.catalog.Nearest;
+import dev.lockstep.formats.internal.Embedded;
+import dev.lockstep.formats.internal.Json;
+import dev.lockstep.formats.internal.Shape;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
@@ -14,11 +19,21 @@ final class EventNames {
 
   private static final int MAX_NAMES = 20;
 
+  /** How many lines without a name show what they have instead. */
+  private static final int MAX_LINES = 1000;
+
+  /** How many lines are searched for the name, and how deep. */
+  private static final int MAX_SEARCHES = 20;
+
+  private static final int MAX_DEPTH = 8;
+
   private final Optional<FieldPath> name;
   private final Tally fields = new Tally();
   private final Tally unknown = new Tally();
   private boolean afterHeader;
   private boolean known;
+  private long lines;
+  private Optional<FieldPath> elsewhere = Optional.empty();
 
   EventNames(Layout layout) {
     this.name = Optional.ofNullable(layout.at().get("name"));
@@ -39,8 +54,11 @@ final class EventNames {
 
   /** Takes note of a line without a name: of the fields that stand where the name should be. */
   void nameless(Json.Fields line) {
-    if (known) {
+    if (known || lines++ >= MAX_LINES) {
       return;
+    }
+    if (elsewhere.isEmpty() && name.isPresent() && lines <= MAX_SEARCHES) {
+      elsewhere = search(line, new FieldPath(List.of()), name.get().keys().getLast());
     }
     Json.Fields here = line;
     FieldPath way = new FieldPath(List.of());
@@ -54,6 +72,24 @@ final class EventNames {
     for (String key : here.values().keySet()) {
       fields.add(way.then(List.of(key)).toString());
     }
+  }
+
+  /** Returns the path of a field {@code key} anywhere in {@code value}, which is at {@code way}. */
+  private static Optional<FieldPath> search(Json value, FieldPath way, String key) {
+    Map<String, Json> inner =
+        switch (value.written().isPresent() ? Embedded.open(value, Set.of()) : value) {
+          case Json.Fields fields -> fields.values();
+          case Json.Items items when !items.values().isEmpty() ->
+              Map.of(Shape.EACH, items.values().getFirst());
+          default -> Map.of();
+        };
+    if (inner.containsKey(key)) {
+      return Optional.of(way.then(List.of(key)));
+    }
+    return inner.entrySet().stream()
+        .filter(field -> way.keys().size() < MAX_DEPTH)
+        .flatMap(field -> search(field.getValue(), way.then(List.of(field.getKey())), key).stream())
+        .findFirst();
   }
 
   /** Returns what is wrong if no event has a name that says anything. */
@@ -94,6 +130,10 @@ final class EventNames {
         + those
         + " have: "
         + list(names)
+        + elsewhere
+            .filter(path -> !name.equals(Optional.of(path)))
+            .map(path -> "; did you mean " + Nearest.shortened(path.toString()) + "?")
+            .orElse("")
         + (afterHeader && names.contains("action")
             ? ". This is trace format v1: if its names are those of the spec, validate it without"
                 + " --mapping and --only-events"

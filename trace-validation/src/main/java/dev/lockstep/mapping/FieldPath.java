@@ -1,8 +1,10 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.formats.internal.Shape;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Where something is in a JSON object: {@code event.msg.from}, or a JSON Pointer (RFC 6901) such as
@@ -39,6 +41,12 @@ record FieldPath(List<String> keys) implements Comparable<FieldPath> {
     List<String> longer = new ArrayList<>(keys);
     longer.addAll(more);
     return new FieldPath(longer);
+  }
+
+  /** Says whether one of the two fields is in the other, or is the other. */
+  boolean overlaps(FieldPath other) {
+    return IntStream.range(0, Math.min(keys.size(), other.keys.size()))
+        .allMatch(at -> keys.get(at).equals(other.keys.get(at)) || keys.get(at).equals(Shape.EACH));
   }
 
   @Override

@@ -85,7 +85,8 @@ final class Filling {
       translator.lacks(of.reference(), what);
       return ValuePattern.any();
     }
-    return new ValuePattern.Is(translator.values().in(of.values()).value(value.get()));
+    return new ValuePattern.Is(
+        translator.values().in(of.values()).value(value.get(), fields.origin()));
   }
 
   private List<ValuePattern> all(List<Template> templates) throws TraceException {

@@ -1,19 +1,31 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.catalog.Nearest;
+import dev.lockstep.formats.internal.FieldType;
+import dev.lockstep.formats.internal.Format;
+import dev.lockstep.formats.internal.Shape;
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where the parts of an event are in a log of JSON lines that others write.
+ * Where the parts of an event are in a log that others write.
  *
  * @param where which lines are events; empty for all
  * @param at where the parts are that are at one place, by their name in the mapping file
  * @param arguments where the arguments are that have names
  * @param state where values are, by the name of the field
  * @param runs which lines start a run; if none do, the file is one run
+ * @param format how the log is written
+ * @param types what fields are, however they are written
+ * @param unnamed what a line without a name is, if the mapping says so
+ * @param oneOfBatch whether the other elements of an array that the name is in are no events
  * @param preset whether it is built in, so that a log may lack some of its fields
  */
 record Layout(
@@ -22,6 +34,10 @@ record Layout(
     SortedMap<String, FieldPath> arguments,
     SortedMap<String, FieldPath> state,
     Optional<Runs> runs,
+    Format format,
+    List<Typed> types,
+    Optional<UnnamedLines.Rule> unnamed,
+    boolean oneOfBatch,
     boolean preset) {
 
   /** The parts of {@link #at}. */
@@ -36,6 +52,9 @@ record Layout(
    */
   record Runs(List<Condition> where, SortedMap<String, FieldPath> constants) {}
 
+  /** The type of a field, whose path stands in the mapping file as {@code word}. */
+  record Typed(FieldPath field, Word word, FieldType type) {}
+
   Layout {
     where = List.copyOf(where);
     at = Collections.unmodifiableSortedMap(new TreeMap<>(at));
@@ -44,7 +63,79 @@ record Layout(
   }
 
   Layout asPreset() {
-    return new Layout(where, at, arguments, state, runs, true);
+    return new Layout(where, at, arguments, state, runs, format, types, unnamed, oneOfBatch, true);
+  }
+
+  boolean hasState() {
+    return at.containsKey("state") || !state.isEmpty();
+  }
+
+  /** Returns the fields that it names, and where those are that {@code translator} asks for. */
+  List<FieldPath> paths(Translator translator) {
+    List<FieldPath> paths = new ArrayList<>(at.values());
+    paths.addAll(arguments.values());
+    paths.addAll(state.values());
+    List<Condition> conditions = new ArrayList<>(where);
+    runs.ifPresent(starts -> conditions.addAll(starts.where()));
+    runs.ifPresent(starts -> paths.addAll(starts.constants().values()));
+    for (Condition condition : conditions) {
+      paths.add(condition.path());
+      for (Reference reference : condition.oneOf()) {
+        if (reference instanceof Reference.Field field) {
+          paths.add(field.path());
+        }
+      }
+    }
+    translator.references().forEach(path -> paths.add(resolve(path)));
+    return paths;
+  }
+
+  /** Returns what records have to look like. An event is known by its name, or by its values. */
+  Shape shape(Translator translator) {
+    List<FieldPath> anchors = new ArrayList<>();
+    if (at.containsKey("name")) {
+      anchors.add(at.get("name"));
+    } else {
+      anchors.addAll(state.values());
+      at.forEach(
+          (part, path) -> {
+            if (part.equals("state") || !hasState()) {
+              anchors.add(path);
+            }
+          });
+    }
+    Map<List<String>, FieldType> byPath = new LinkedHashMap<>();
+    types.forEach(typed -> byPath.put(typedField(typed).keys(), typed.type()));
+    return new Shape(
+        anchors.stream().map(FieldPath::keys).toList(),
+        paths(translator).stream().map(FieldPath::keys).toList(),
+        byPath);
+  }
+
+  private FieldPath typedField(Typed typed) {
+    FieldPath node = at.get("node");
+    return node != null && typed.word().text().equals(Reference.NODE)
+        ? node
+        : resolve(typed.field());
+  }
+
+  /** Checks that every type is of a field that is used, since a slip would go unnoticed. */
+  void checkTypes(String file, Translator translator) throws TraceException {
+    List<FieldPath> paths = paths(translator);
+    for (Typed typed : types) {
+      if (paths.stream().noneMatch(typedField(typed)::overlaps)) {
+        Word word = typed.word();
+        throw new TraceException(
+            file,
+            word.line(),
+            word.column(),
+            "the mapping uses no field "
+                + Nearest.shortened(word.text())
+                + Nearest.hint(
+                    word.text(), paths.stream().map(FieldPath::toString).distinct().toList()),
+            null);
+      }
+    }
   }
 
   /** Returns where a field is that the mapping calls {@code path}. */

@@ -1,5 +1,7 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.formats.internal.FieldType;
+import dev.lockstep.formats.internal.Format;
 import dev.lockstep.trace.JsonLine;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
@@ -19,6 +21,10 @@ final class LayoutFile {
   private SortedMap<String, FieldPath> arguments = new TreeMap<>();
   private SortedMap<String, FieldPath> state = new TreeMap<>();
   private Optional<Layout.Runs> runs = Optional.empty();
+  private Format format = Format.UNKNOWN;
+  private final List<Layout.Typed> types = new ArrayList<>();
+  private Optional<UnnamedLines.Rule> unnamed = Optional.empty();
+  private boolean oneOfBatch;
 
   private LayoutFile(JsonLine json) {
     this.json = json;
@@ -31,13 +37,28 @@ final class LayoutFile {
       throw json.failAtLast(
           "the layout says nothing about events; it needs at least \"name\" or \"state\"", null);
     }
-    return new Layout(file.where, file.at, file.arguments, file.state, file.runs, false);
+    return new Layout(
+        file.where,
+        file.at,
+        file.arguments,
+        file.state,
+        file.runs,
+        file.format,
+        file.types,
+        file.unnamed,
+        file.oneOfBatch,
+        false);
   }
 
   private void field(String field) throws TraceException {
     switch (field) {
       case "where" -> where = MappingFile.conditions(json, field);
       case "runs" -> runs = Optional.of(runs());
+      case "format" -> format = new FormatFile(json).format();
+      case "types" -> json.object(field, name -> types.add(typed(name)));
+      case "unnamed" ->
+          unnamed = Optional.of(MappingFile.choice(json, field, UnnamedLines.Rule.values()));
+      case "oneOfBatch" -> oneOfBatch = json.truth(field);
       case "args" -> {
         if (json.atObject()) {
           arguments = paths(field);
@@ -55,11 +76,21 @@ final class LayoutFile {
       default -> {
         if (!Layout.PARTS.contains(field)) {
           List<String> known = new ArrayList<>(Layout.PARTS);
-          known.addAll(List.of("where", "runs"));
+          known.addAll(List.of("where", "runs", "format", "types", "unnamed", "oneOfBatch"));
           throw MappingFile.unknown(json, field, known);
         }
         at.put(field, MappingFile.path(json, field));
       }
+    }
+  }
+
+  private Layout.Typed typed(String name) throws TraceException {
+    Word word = new Word(name, json.lastLine(), json.lastColumn());
+    try {
+      return new Layout.Typed(
+          FieldPath.parse(name), word, MappingFile.choice(json, name, FieldType.values()));
+    } catch (IllegalArgumentException e) {
+      throw json.failAtLast(String.valueOf(e.getMessage()), e);
     }
   }
 

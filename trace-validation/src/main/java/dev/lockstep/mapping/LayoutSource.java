@@ -1,5 +1,7 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.formats.internal.LogRecord;
+import dev.lockstep.formats.internal.RecordReader;
 import dev.lockstep.trace.Causality;
 import dev.lockstep.trace.LineReader;
 import dev.lockstep.trace.LoggedValue;
@@ -22,15 +24,17 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Reads a log of JSON lines that others write, by a {@link Layout}. A header of trace format v1 may
- * stand before a run; without any, and without lines that the layout says start a run, the file is
- * one run.
+ * Reads a log that others write, by a {@link Layout}. A header of trace format v1 may stand before
+ * a run; without any, and without lines that the layout says start a run, the file is one run.
  */
 final class LayoutSource implements TraceSource {
 
   private final LineReader lines;
   private final Layout layout;
   private final Translator translator;
+  private final RecordReader records;
+  private final JsonValues values;
+  private final UnnamedLines unnamed;
   private final UsedFields used;
   private final EventNames names;
   private Optional<TraceHeader> pendingRun = Optional.empty();
@@ -38,14 +42,25 @@ final class LayoutSource implements TraceSource {
   private boolean started;
   private boolean hadStep;
   private long notSelected;
+  private long withoutName;
 
   private LayoutSource(LineReader lines, Layout layout, Translator translator) {
     this.lines = lines;
     this.layout = layout;
     this.translator = translator;
-    this.used = new UsedFields(layout);
+    this.values = new JsonValues(lines.name(), translator);
+    this.used = new UsedFields(layout.paths(translator));
+    this.unnamed = new UnnamedLines(layout, translator, used, lines.leavesOutText());
     this.names = new EventNames(layout);
-    translator.references().forEach(path -> used.add(layout.resolve(path)));
+    FieldPath name = layout.oneOfBatch() ? null : layout.at().get("name");
+    this.records =
+        new RecordReader(
+            lines,
+            layout.format(),
+            layout.shape(translator),
+            name == null ? List.of() : name.keys(),
+            this::isEvent,
+            translator.notes());
   }
 
   /** Reads {@code lines} without translating anything. */
@@ -86,6 +101,11 @@ final class LayoutSource implements TraceSource {
   @Override
   public SortedSet<String> missingFields() {
     return translator.missingFields();
+  }
+
+  @Override
+  public List<String> warnings() {
+    return translator.notes().warnings();
   }
 
   @Override
@@ -154,40 +174,63 @@ final class LayoutSource implements TraceSource {
   }
 
   private String nothingFound() {
-    if (notSelected > 0) {
+    long all = notSelected + withoutName + linesOfText();
+    if (notSelected > 0 && withoutName == 0) {
       return "none of its "
-          + (notSelected + linesOfText())
+          + all
           + " lines is what \"where\" in the mapping asks for: there is no event";
     }
-    if (linesOfText() == 0) {
-      return "the file is empty; expected one JSON object a line, an event each";
+    if (all == 0) {
+      return lines.lineNumber() == 0
+          ? "the file is empty; expected one JSON object a line, an event each"
+          : "the file has no records, and so no events";
     }
+    if (!layout.at().containsKey("name")) {
+      return "none of its " + all + " lines holds an event";
+    }
+    if (withoutName > 0) {
+      return "no event has " + names.field() + names.fields("events");
+    }
+    String instead = names.fields("objects");
     return "none of its "
-        + linesOfText()
-        + " lines "
-        + (layout.at().containsKey("name")
-            ? "has a JSON object with " + names.field() + names.fields("objects")
-            : "holds an event");
+        + all
+        + " lines has "
+        + (instead.isEmpty()
+            ? names.field()
+                + (layout.format().stages().isEmpty() ? ". " + RecordReader.PATTERN_ADVICE : "")
+            : "a JSON object with " + names.field() + instead);
   }
 
-  /** A log that is mixed with other text has other JSON objects, too. */
-  private boolean isOther(LineFields fields) throws TraceException {
-    FieldPath name = layout.at().get("name");
-    boolean other = lines.leavesOutText() && name != null && fields.raw().find(name).isEmpty();
-    if (other) {
-      names.nameless(fields.line());
-    }
-    return other;
+  private LineFields fields(LogRecord record) {
+    return new LineFields(
+        new Origin(name(), record.line()), record.fields(), layout, translator, values);
   }
 
-  private boolean isEvent(String text) throws TraceException {
-    Origin origin = new Origin(name(), lines.lineNumber());
-    if (TraceReader.header(name(), origin.line(), text).isPresent()) {
-      return true;
-    }
-    LineFields fields = new LineFields(origin, Json.line(origin, text), layout, translator);
-    return (layout.runs().isPresent() && Condition.all(layout.runs().get().where(), fields.raw()))
-        || (!isOther(fields) && Condition.all(layout.where(), fields.raw()));
+  private Optional<TraceHeader> header(LogRecord record) throws TraceException {
+    return record.fields().values().containsKey("lockstep-trace")
+        ? TraceReader.header(name(), record.line(), record.json())
+        : Optional.empty();
+  }
+
+  private boolean startsRun(LineFields fields) throws TraceException {
+    return layout.runs().isPresent() && Condition.all(layout.runs().get().where(), fields.raw());
+  }
+
+  /** A log that is mixed with other text has other records, too. */
+  private boolean isOther(LineFields fields) {
+    return lines.leavesOutText()
+        && layout.at().containsKey("name")
+        && layout.unnamed().isEmpty()
+        && !fields.hasPart("name");
+  }
+
+  private boolean isEvent(LogRecord record) throws TraceException {
+    LineFields fields = fields(record);
+    return header(record).isPresent()
+        || startsRun(fields)
+        || (!isOther(fields)
+            && Condition.all(layout.where(), fields.raw())
+            && (fields.hasPart("name") || unnamed.steps(fields).isPresent()));
   }
 
   private Optional<TraceHeader> takeRun() {
@@ -213,32 +256,45 @@ final class LayoutSource implements TraceSource {
       return Optional.of(pendingEvents.remove());
     }
     while (pendingRun.isEmpty()) {
-      Optional<String> text = lines.next(this::isEvent);
-      if (text.isEmpty()) {
+      Optional<LogRecord> record = records.next();
+      if (record.isEmpty()) {
         return Optional.empty();
       }
-      Origin origin = new Origin(name(), lines.lineNumber());
-      Optional<TraceHeader> header = TraceReader.header(name(), origin.line(), text.get());
+      Optional<TraceHeader> header = header(record.get());
+      LineFields fields = fields(record.get());
       if (header.isPresent()) {
         names.header();
         pendingRun = Optional.of(MappedSource.translated(header.get(), name(), translator));
-        return Optional.empty();
-      }
-      LineFields fields = new LineFields(origin, Json.line(origin, text.get()), layout, translator);
-      if (layout.runs().isPresent() && Condition.all(layout.runs().get().where(), fields.raw())) {
-        pendingRun = Optional.of(start(fields, layout.runs().get()));
-        return Optional.empty();
-      }
-      if (isOther(fields)) {
+      } else if (startsRun(fields)) {
+        pendingRun = Optional.of(start(fields, layout.runs().orElseThrow()));
+      } else if (isOther(fields)) {
+        names.nameless(fields.line());
         lines.leaveOut();
-        continue;
-      }
-      if (Condition.all(layout.where(), fields.raw())) {
+      } else if (!Condition.all(layout.where(), fields.raw())) {
+        notSelected++;
+      } else if (fields.hasPart("name") || unnamedSteps(fields).isPresent()) {
         return Optional.of(fields);
       }
-      notSelected++;
     }
     return Optional.empty();
+  }
+
+  /** Returns what a line without a name is, and counts it if it is no event. */
+  private Optional<Steps> unnamedSteps(LineFields line) throws TraceException {
+    names.nameless(line.line());
+    Optional<Steps> steps = unnamed.steps(line);
+    if (steps.isEmpty()) {
+      withoutName++;
+      translator
+          .notes()
+          .add(
+              layout.unnamed().isPresent()
+                  ? "left out, as \"unnamed\" in the layout says"
+                  : "left out, with no name and no observed value; if these are steps, write"
+                      + " \"unnamed\": \"step\" in the layout",
+              line.origin().line());
+    }
+    return steps;
   }
 
   private TraceHeader start(LineFields fields, Layout.Runs runs) throws TraceException {
@@ -255,7 +311,7 @@ final class LayoutSource implements TraceSource {
                               + constant.getValue()
                               + ", the value of the constant "
                               + constant.getKey()));
-      constants.put(constant.getKey(), translator.values().value(value));
+      constants.put(constant.getKey(), translator.values().value(value, fields.origin()));
     }
     return header(fields.origin().line(), constants);
   }
@@ -265,6 +321,7 @@ final class LayoutSource implements TraceSource {
     if (!started) {
       throw new IllegalStateException("call nextRun first");
     }
+    values.checkEarlier();
     while (true) {
       Optional<LineFields> line = advance();
       if (line.isEmpty()) {
@@ -281,9 +338,22 @@ final class LayoutSource implements TraceSource {
 
   private Optional<TraceEvent> event(LineFields line) throws TraceException {
     Optional<String> name = line.text("name");
-    Meaning meaning = Meaning.of(Steps.ANY);
+    Meaning meaning;
     if (name.isEmpty()) {
-      names.nameless(line.line());
+      // A line that was read before the spec was known may turn out to observe nothing.
+      Optional<Steps> steps = unnamedSteps(line);
+      if (steps.isEmpty()) {
+        return Optional.empty();
+      }
+      meaning = Meaning.of(steps.get());
+      if (layout.at().containsKey("name") && layout.unnamed().isEmpty()) {
+        translator
+            .notes()
+            .add(
+                "no name, so any step that fits its values is accepted; if these are no steps,"
+                    + " write \"unnamed\": \"observe\" in the layout",
+                line.origin().line());
+      }
     } else {
       names.named(name.get(), translator.knows(name.get()));
       Optional<Meaning> found = translator.meaning(name.get(), line);

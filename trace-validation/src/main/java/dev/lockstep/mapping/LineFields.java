@@ -1,5 +1,6 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.formats.internal.Json;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.Place;
@@ -11,16 +12,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /** A line of a foreign log as the fields of an event, by a layout. */
 final class LineFields implements LoggedFields {
 
   private final Origin origin;
+  private final JsonValues values;
   private final Json.Fields line;
   private final Layout layout;
   private final Translator translator;
 
-  LineFields(Origin origin, Json.Fields line, Layout layout, Translator translator) {
+  LineFields(
+      Origin origin, Json.Fields line, Layout layout, Translator translator, JsonValues values) {
+    this.values = values;
     this.origin = origin;
     this.line = line;
     this.layout = layout;
@@ -38,7 +43,7 @@ final class LineFields implements LoggedFields {
 
   /** The same line, with all paths as those of the line itself. */
   LoggedFields raw() {
-    return new RawFields(origin, line, Optional.ofNullable(layout.at().get("node")));
+    return new RawFields(origin, line, Optional.ofNullable(layout.at().get("node")), values);
   }
 
   @Override
@@ -48,33 +53,70 @@ final class LineFields implements LoggedFields {
 
   @Override
   public Optional<LoggedValue> find(FieldPath path) throws TraceException {
+    Optional<Json> value = written(path).filter(found -> !values.isAbsent(found));
+    return value.isEmpty()
+        ? Optional.empty()
+        : Optional.of(values.logged(value.get(), path.toString()));
+  }
+
+  @Override
+  public Optional<Json> written(Reference reference) throws TraceException {
+    return switch (reference) {
+      case Reference.Node ignored -> part("node");
+      case Reference.Field field -> written(field.path());
+      case Reference.Constant constant -> LoggedFields.super.written(constant);
+    };
+  }
+
+  private Optional<Json> written(FieldPath path) {
     FieldPath resolved = layout.resolve(path);
     Optional<Json> value = line.at(resolved.keys());
     if (value.isPresent() && !resolved.equals(path)) {
       translator.found(resolved);
     }
-    return value.isEmpty()
-        ? Optional.empty()
-        : Optional.of(value.get().logged(origin, path.toString()));
+    return value;
+  }
+
+  /** Says whether it has a value in the field that the mapping calls {@code path}. */
+  boolean has(FieldPath path) {
+    return line.at(layout.resolve(path).keys())
+        .filter(value -> !values.isAbsent(value))
+        .isPresent();
+  }
+
+  /** Says whether it has one of the layout's parts. */
+  boolean hasPart(String name) {
+    FieldPath path = layout.at().get(name);
+    return path != null
+        && line.at(path.keys()).filter(value -> !JsonValues.isNothing(value)).isPresent();
   }
 
   @Override
-  public Optional<List<LoggedValue>> arguments() throws TraceException {
-    Optional<LoggedValue> arguments = logged("args");
-    if (arguments.isEmpty() || arguments.get() instanceof LoggedValue.Fields) {
+  public Optional<List<LoggedValue>> arguments(IntPredicate needed) throws TraceException {
+    Optional<Json> all = part("args");
+    if (all.isEmpty() || all.get() instanceof Json.Fields) {
       return Optional.empty();
     }
-    return Optional.of(
-        arguments.get() instanceof LoggedValue.Items items
-            ? items.values()
-            : List.of(arguments.get()));
+    List<LoggedValue> arguments = new ArrayList<>();
+    for (Json one : all.get() instanceof Json.Items items ? items.values() : List.of(all.get())) {
+      arguments.add(
+          needed.test(arguments.size())
+              ? values.logged(one, pathOf("args"))
+              : new LoggedValue.Nothing());
+    }
+    return Optional.of(arguments);
   }
 
   @Override
   public Optional<LoggedValue> argument(String parameter) throws TraceException {
     FieldPath named = layout.arguments().get(parameter);
     if (named != null) {
-      return find(named, named);
+      Optional<LoggedValue> value = find(named, named);
+      if (value.isEmpty() && !layout.preset()) {
+        translator.anyValue(
+            "\"" + named + "\", the argument " + parameter + ", is missing", origin);
+      }
+      return value;
     }
     FieldPath all = layout.at().get("args");
     return all == null ? Optional.empty() : find(all.then(List.of(parameter)), all);
@@ -84,12 +126,12 @@ final class LineFields implements LoggedFields {
     Optional<Json> value = at(path, asked);
     return value.isEmpty()
         ? Optional.empty()
-        : Optional.of(value.get().logged(origin, path.toString()));
+        : Optional.of(values.logged(value.get(), path.toString()));
   }
 
   /** Returns what is at {@code path}, and keeps in mind whether the log ever had it. */
   private Optional<Json> at(FieldPath path, FieldPath asked) {
-    Optional<Json> value = line.at(path.keys());
+    Optional<Json> value = line.at(path.keys()).filter(found -> !values.isAbsent(found));
     if (!layout.preset()) {
       translator.asked(asked);
       if (value.isPresent()) {
@@ -102,22 +144,30 @@ final class LineFields implements LoggedFields {
   /** Returns one of the layout's parts, unless it is absent or null. */
   private Optional<Json> part(String name) {
     FieldPath path = layout.at().get(name);
-    return path == null ? Optional.empty() : at(path, path).filter(value -> !value.isNull());
+    return path == null
+        ? Optional.empty()
+        : at(path, path).filter(value -> !JsonValues.isNothing(value));
+  }
+
+  private String pathOf(String part) {
+    return String.valueOf(layout.at().get(part));
   }
 
   private Optional<LoggedValue> logged(String name) throws TraceException {
     Optional<Json> value = part(name);
-    return value.isEmpty() ? Optional.empty() : Optional.of(value.get().logged(origin, name));
+    return value.isEmpty()
+        ? Optional.empty()
+        : Optional.of(values.logged(value.get(), pathOf(name)));
   }
 
   Optional<String> text(String name) throws TraceException {
     Optional<Json> value = part(name);
-    return value.isEmpty() ? Optional.empty() : Optional.of(value.get().text(origin, name));
+    return value.isEmpty() ? Optional.empty() : Optional.of(values.text(value.get(), name));
   }
 
   Optional<Long> counter(String name) throws TraceException {
     Optional<Json> value = part(name);
-    return value.isEmpty() ? Optional.empty() : Optional.of(value.get().counter(origin, name));
+    return value.isEmpty() ? Optional.empty() : Optional.of(values.counter(value.get(), name));
   }
 
   SortedMap<String, Long> vector() throws TraceException {
@@ -127,14 +177,14 @@ final class LineFields implements LoggedFields {
       return vector;
     }
     if (!(value.get() instanceof Json.Fields counters)) {
-      throw value.get().fail(origin, "the vector clock must be an object: a number a node", null);
+      throw values.mustBe(value.get(), "the vector clock must be an object: a number a node");
     }
     for (Map.Entry<String, Json> counter : counters.values().entrySet()) {
-      long count = counter.getValue().counter(origin, counter.getKey());
+      long count = values.counter(counter.getValue(), counter.getKey());
       if (count < 0) {
-        throw counter.getValue().fail(origin, "a vector clock counts events", null);
+        throw values.mustBe(counter.getValue(), "a vector clock counts events");
       }
-      vector.put(counter.getKey(), count);
+      vector.put(values.checked(counter.getKey(), counter.getValue()), count);
     }
     return vector;
   }
@@ -146,13 +196,29 @@ final class LineFields implements LoggedFields {
       return List.of();
     }
     if (!(value.get() instanceof Json.Items items)) {
-      return List.of(value.get().text(origin, name));
+      return List.of(values.text(value.get(), name));
     }
     List<String> texts = new ArrayList<>();
     for (Json item : items.values()) {
-      texts.add(item.text(origin, name));
+      texts.add(values.text(item, name));
     }
     return texts;
+  }
+
+  /** Says whether it shows any value of the spec; before that is known, whether it may. */
+  boolean observes() {
+    Map<String, Json> shown = new LinkedHashMap<>();
+    layout.state().forEach((name, path) -> line.at(path.keys()).ifPresent(v -> shown.put(name, v)));
+    if (hasPart("state")) {
+      if (!(part("state").orElseThrow() instanceof Json.Fields fields)) {
+        return true;
+      }
+      shown.putAll(fields.values());
+    }
+    shown.values().removeIf(values::isAbsent);
+    Observed observed = new Observed(translator, this);
+    return shown.keySet().stream()
+        .anyMatch(name -> !translator.hasSpec() || !observed.leavesOut(name));
   }
 
   /** Adds the values that this line shows. */
@@ -160,28 +226,32 @@ final class LineFields implements LoggedFields {
     Optional<Json> all = part("state");
     if (all.isPresent()) {
       if (!(all.get() instanceof Json.Fields fields)) {
-        throw all.get().fail(origin, "the state must be an object: a value a field", null);
+        throw values.mustBe(all.get(), "the state must be an object: a value a field");
       }
       for (Map.Entry<String, Json> field : fields.values().entrySet()) {
-        observe(field.getKey(), field.getValue(), observed);
+        if (!values.isAbsent(field.getValue())) {
+          String name = field.getKey();
+          observe(name, pathOf("state") + "." + name, field.getValue(), observed);
+        }
       }
     }
     for (Map.Entry<String, FieldPath> field : layout.state().entrySet()) {
       Optional<Json> value = at(field.getValue(), field.getValue());
       if (value.isPresent()) {
-        observe(field.getKey(), value.get(), observed);
+        observe(field.getKey(), field.getKey(), value.get(), observed);
       }
     }
   }
 
-  private void observe(String name, Json value, Observed observed) throws TraceException {
+  private void observe(String name, String path, Json value, Observed observed)
+      throws TraceException {
     if (observed.leavesOut(name)) {
       translator.unused(name);
       return;
     }
     Optional<RuleTree> rules = translator.rules().inner(name);
     Json wanted = rules.isPresent() ? wanted(value, rules.get(), false, name) : value;
-    observed.add(Place.of(name), wanted.logged(origin, name), true);
+    observed.add(Place.of(name), values.logged(wanted, path), true);
   }
 
   /** Drops what is not mapped to any place, which may be anything. */
@@ -203,6 +273,6 @@ final class LineFields implements LoggedFields {
         translator.unused(path);
       }
     }
-    return new Json.Fields(kept, fields.column());
+    return new Json.Fields(kept, fields.position());
   }
 }

@@ -1,13 +1,19 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.formats.internal.Json;
+import dev.lockstep.formats.internal.Position;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** The fields of one event, in the words of the log. */
 interface LoggedFields {
+
+  /** What a field that is absent is compared as. */
+  Json NULL = new Json.Atom(new LoggedValue.Nothing(), new Position(0, 0));
 
   Origin origin();
 
@@ -17,8 +23,12 @@ interface LoggedFields {
   /** Returns what stands at {@code path}. */
   Optional<LoggedValue> find(FieldPath path) throws TraceException;
 
-  /** Returns the arguments of the action, if they are a list. */
-  Optional<List<LoggedValue>> arguments() throws TraceException;
+  /**
+   * Returns the arguments of the action, if they are a list.
+   *
+   * @param needed which of them have to be read, by their index; the others may be null
+   */
+  Optional<List<LoggedValue>> arguments(IntPredicate needed) throws TraceException;
 
   /** Returns the argument that the log gives under the name of a parameter. */
   Optional<LoggedValue> argument(String parameter) throws TraceException;
@@ -30,6 +40,11 @@ interface LoggedFields {
       case Reference.Field field -> find(field.path());
       case Reference.Constant constant -> Optional.of(constant.value());
     };
+  }
+
+  /** Returns what {@code reference} stands for as the log has it, which TLC may not have. */
+  default Optional<Json> written(Reference reference) throws TraceException {
+    return find(reference).map(value -> new Json.Atom(value, NULL.position()));
   }
 
   /** Returns an error in the line of this event. */

@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** A log in the words of the spec: another source with a {@link Mapping} applied. */
 final class MappedSource implements TraceSource {
@@ -64,6 +65,12 @@ final class MappedSource implements TraceSource {
   }
 
   @Override
+  public List<String> warnings() {
+    return Stream.concat(source.warnings().stream(), translator.notes().warnings().stream())
+        .toList();
+  }
+
+  @Override
   public Optional<String> whyWithoutArgument() {
     return translator.whyWithoutArgument();
   }
@@ -96,10 +103,11 @@ final class MappedSource implements TraceSource {
   static TraceHeader translated(TraceHeader header, String file, Translator translator)
       throws TraceException {
     SortedMap<String, LoggedValue> constants = new TreeMap<>();
-    header
-        .constants()
-        .forEach((name, value) -> constants.put(name, translator.values().value(value)));
     TraceEvent event = TraceEvent.ANY.from(new Origin(file, header.line()));
+    for (Map.Entry<String, LoggedValue> constant : header.constants().entrySet()) {
+      constants.put(
+          constant.getKey(), translator.values().value(constant.getValue(), event.origin()));
+    }
     Observed observed = new Observed(translator, new EventFields(event, Optional.empty()));
     for (Map.Entry<Place, LoggedValue> value : header.state().entrySet()) {
       observed.add(value.getKey(), value.getValue(), false);

@@ -50,6 +50,9 @@ public final class Mapping {
     /** The fields that templates refer to. */
     final List<FieldPath> used = new ArrayList<>();
 
+    /** Those of them that give the state in which a run begins. */
+    List<FieldPath> usedByStart = List.of();
+
     /** Names that the spec must have, each with its place in the file. */
     final MappingCheck check = new MappingCheck();
   }
@@ -102,6 +105,7 @@ public final class Mapping {
     copy.start = parts.start;
     copy.patterns.putAll(parts.patterns);
     copy.used.addAll(parts.used);
+    copy.usedByStart = parts.usedByStart;
     copy.check.addAll(parts.check);
     return new Mapping(file, copy);
   }
@@ -150,7 +154,7 @@ public final class Mapping {
   }
 
   /**
-   * Opens a log of JSON lines whose layout this mapping describes; {@link #apply} translates it.
+   * Opens a log whose layout this mapping describes; {@link #apply} translates it.
    *
    * @param maxLineBytes the longest line that is read
    * @throws TraceException if the log cannot be opened, or the mapping has no layout

@@ -6,7 +6,9 @@ import dev.lockstep.trace.JsonLine;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -53,6 +55,9 @@ final class MappingFile {
       json.end();
       templates.checkNames(file);
     }
+    if (parts.layout.isPresent()) {
+      parts.layout.get().checkTypes(file, new Translator(parts, () -> SpecNames.NONE));
+    }
     return parts;
   }
 
@@ -66,22 +71,16 @@ final class MappingFile {
       }
       case "layout" -> parts.layout = Optional.of(LayoutFile.read(json));
       case "actions" -> parts.actions = new ActionsFile(json, parts.check, templates).read();
-      case "others" -> {
-        String word = json.string(field);
-        if (!OTHERS.contains(word)) {
-          throw json.failAtLast(
-              "\"others\" cannot be "
-                  + new LoggedValue.Text(Nearest.shortened(word))
-                  + Nearest.hint(word, OTHERS),
-              null);
-        }
-        parts.othersNotModelled = word.equals("not-modelled");
-      }
+      case "others" -> parts.othersNotModelled = oneOf(json, field, OTHERS).equals("not-modelled");
       case "variables" -> parts.variables = new VariablesFile(json, parts.check).read();
       case "values" -> parts.values = values(json, field, parts.check);
       case "nil" -> parts.nil = Optional.of(nil(json));
       case "hidden" -> parts.hidden = hidden(json);
-      case "start" -> parts.start = Optional.of(StartRule.read(json, templates));
+      case "start" -> {
+        int before = parts.used.size();
+        parts.start = Optional.of(StartRule.read(json, templates));
+        parts.usedByStart = List.copyOf(parts.used.subList(before, parts.used.size()));
+      }
       case "patterns" -> templates.patterns();
       default -> throw unknown(json, field, FIELDS);
     }
@@ -150,6 +149,29 @@ final class MappingFile {
           }
         });
     return values;
+  }
+
+  /** Reads one of {@code words}. */
+  static String oneOf(JsonLine json, String what, List<String> words) throws TraceException {
+    String word = json.string(what);
+    if (!words.contains(word)) {
+      throw json.failAtLast(
+          "\""
+              + Nearest.shortened(what)
+              + "\" cannot be "
+              + new LoggedValue.Text(Nearest.shortened(word))
+              + Nearest.hint(word, words),
+          null);
+    }
+    return word;
+  }
+
+  /** Reads the name of one of {@code choices}, in lower case. */
+  static <E extends Enum<E>> E choice(JsonLine json, String what, E[] choices)
+      throws TraceException {
+    List<String> words =
+        Arrays.stream(choices).map(choice -> choice.name().toLowerCase(Locale.ROOT)).toList();
+    return choices[words.indexOf(oneOf(json, what, words))];
   }
 
   static Word word(JsonLine json, String what) throws TraceException {

@@ -122,7 +122,7 @@ final class Observed {
     }
     if (target.isEmpty()) {
       translator.unused(logged.toString());
-    } else if (state.put(target.get(), values.value(value)) != null) {
+    } else if (state.put(target.get(), values.value(value, fields.origin())) != null) {
       throw fields.fail("two fields of this event are mapped to " + target.get());
     }
   }
@@ -165,7 +165,7 @@ final class Observed {
       throw fields.fail(
           "the mapping needs " + from.text() + " for a place, and this event has no such text");
     }
-    return Values.keyText(translator.values().value(key.get()));
+    return Values.keyText(translator.values().value(key.get(), fields.origin()));
   }
 
   /** Returns changes in the words of the spec. */
@@ -196,8 +196,10 @@ final class Observed {
         }
         prefix.add(key.text());
       }
-      List<Change> changes =
-          entry.getValue().stream().map(change -> change(change, prefix, values)).toList();
+      List<Change> changes = new ArrayList<>();
+      for (Change change : entry.getValue()) {
+        changes.add(change(change, prefix, values));
+      }
       if (result.put(place.variable(), changes) != null) {
         throw fields.fail(
             "two fields of this event are mapped to the variable " + place.variable());
@@ -206,9 +208,8 @@ final class Observed {
     return result;
   }
 
-  private static Change change(Change change, List<String> prefix, Values values) {
-    List<LoggedValue> arguments =
-        new ArrayList<>(change.arguments().stream().map(values::value).toList());
+  private Change change(Change change, List<String> prefix, Values values) throws TraceException {
+    List<LoggedValue> arguments = values.all(change.arguments(), fields.origin());
     List<String> path = new ArrayList<>(prefix);
     change.path().forEach(key -> path.add(values.key(key)));
     boolean toNil =

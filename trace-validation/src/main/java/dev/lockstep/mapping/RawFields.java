@@ -1,13 +1,15 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.formats.internal.Json;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** A line of a foreign log before it is known to be an event. */
-record RawFields(Origin origin, Json.Fields line, Optional<FieldPath> nodePath)
+record RawFields(Origin origin, Json.Fields line, Optional<FieldPath> nodePath, JsonValues values)
     implements LoggedFields {
 
   @Override
@@ -17,14 +19,23 @@ record RawFields(Origin origin, Json.Fields line, Optional<FieldPath> nodePath)
 
   @Override
   public Optional<LoggedValue> find(FieldPath path) throws TraceException {
-    Optional<Json> value = line.at(path.keys());
+    Optional<Json> value = line.at(path.keys()).filter(found -> !values.isAbsent(found));
     return value.isEmpty()
         ? Optional.empty()
-        : Optional.of(value.get().logged(origin, path.toString()));
+        : Optional.of(values.logged(value.get(), path.toString()));
   }
 
   @Override
-  public Optional<List<LoggedValue>> arguments() {
+  public Optional<Json> written(Reference reference) throws TraceException {
+    return switch (reference) {
+      case Reference.Node ignored -> nodePath.flatMap(path -> line.at(path.keys()));
+      case Reference.Field field -> line.at(field.path().keys());
+      case Reference.Constant constant -> LoggedFields.super.written(constant);
+    };
+  }
+
+  @Override
+  public Optional<List<LoggedValue>> arguments(IntPredicate needed) {
     return Optional.empty();
   }
 

@@ -31,7 +31,7 @@ final class SpecWords {
   /** Returns the words, or nothing if the text of the modules is not at hand. */
   static Optional<Set<String>> of(Spec spec, SpecSource source) {
     SpecWords words = new SpecWords(source);
-    words.words.addAll(spec.modelValues());
+    spec.modelValues().forEach(name -> addString(name, words.words));
     spec.constants().values().forEach(words::add);
     words.add(source.config());
     return words.addModules() ? Optional.of(words.words) : Optional.empty();
@@ -86,6 +86,8 @@ final class SpecWords {
       words.add(word);
       if (matcher.group(1) == null) {
         names.add(word);
+      } else {
+        addString(word, words);
       }
     }
     return names;
@@ -93,7 +95,24 @@ final class SpecWords {
 
   private void add(TlaValue value) {
     for (TlaValue atom : value.atoms()) {
-      words.add(atom instanceof TlaValue.Str string ? string.value() : atom.toString());
+      if (atom instanceof TlaValue.Str string) {
+        addString(string.value(), words);
+      } else {
+        words.add(atom.toString());
+      }
     }
+  }
+
+  /** A string that could be taken for a number or the like is also kept with its quotes. */
+  private static void addString(String text, Set<String> words) {
+    words.add(text);
+    if (JsonValues.mayBeOther(text)) {
+      words.add("\"" + text + "\"");
+    }
+  }
+
+  /** Says whether a spec with {@code words} may have such a string, written or computed. */
+  static boolean hasString(Set<String> words, String text) {
+    return words.contains("\"" + text + "\"") || (!text.isEmpty() && words.contains("ToString"));
   }
 }

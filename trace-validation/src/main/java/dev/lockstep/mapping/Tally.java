@@ -1,5 +1,6 @@
 package dev.lockstep.mapping;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -16,7 +17,12 @@ final class Tally {
 
   private final SortedMap<String, Long> counts = new TreeMap<>();
 
-  void add(String name) {
+  void add(String written) {
+    // A name without part in the verdict may have bytes that are no text, and is still printed.
+    String name =
+        JsonValues.isUnicode(written)
+            ? written
+            : new String(written.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     String kept = counts.size() < MAX_NAMES || counts.containsKey(name) ? name : OTHERS;
     counts.merge(kept, 1L, Long::sum);
   }

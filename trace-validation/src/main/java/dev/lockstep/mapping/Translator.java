@@ -1,8 +1,10 @@
 package dev.lockstep.mapping;
 
 import dev.lockstep.catalog.Nearest;
+import dev.lockstep.formats.internal.Notes;
 import dev.lockstep.trace.Claim;
 import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TiedSteps;
@@ -10,9 +12,11 @@ import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.ValuePattern;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -28,9 +32,10 @@ final class Translator {
   private final Values values;
   private final Tally unused = new Tally();
   private final Tally notModelled = new Tally();
-  private final SortedSet<String> asked = new TreeSet<>();
-  private final SortedSet<String> found = new TreeSet<>();
-  private final SortedMap<String, String> lacking = new TreeMap<>();
+  private final Set<FieldPath> asked = new HashSet<>();
+  private final Set<FieldPath> found = new HashSet<>();
+  private final SortedMap<FieldPath, String> lacking = new TreeMap<>();
+  private final Notes notes = new Notes();
   private boolean lacksNode;
   private boolean lacksArguments;
 
@@ -39,7 +44,7 @@ final class Translator {
     this.spec = spec;
     this.rules = RuleTree.of(parts.variables);
     this.values = new Values(parts.values, new TreeMap<>(), parts.nil);
-    parts.variables.forEach(rule -> asked.add(rule.field().toString()));
+    parts.variables.forEach(rule -> asked.add(rule.field()));
   }
 
   RuleTree rules() {
@@ -54,6 +59,15 @@ final class Translator {
     return spec.get();
   }
 
+  /** Says whether the spec is known; it is loaded with what the first lines say. */
+  boolean hasSpec() {
+    return !spec().variables().isEmpty();
+  }
+
+  Notes notes() {
+    return notes;
+  }
+
   SortedSet<String> unusedFields() {
     return unused.names();
   }
@@ -64,8 +78,10 @@ final class Translator {
 
   /** The fields that were asked for and never found. */
   SortedSet<String> missingFields() {
-    SortedSet<String> missing = new TreeSet<>(asked);
-    missing.removeAll(found);
+    SortedSet<String> missing = new TreeSet<>();
+    asked.stream()
+        .filter(path -> !found.contains(path))
+        .forEach(path -> missing.add(path.toString()));
     return Collections.unmodifiableSortedSet(missing);
   }
 
@@ -74,19 +90,19 @@ final class Translator {
   }
 
   void asked(FieldPath path) {
-    asked.add(path.toString());
+    asked.add(path);
   }
 
   void found(FieldPath path) {
-    found.add(path.toString());
+    found.add(path);
   }
 
   boolean wasFound(FieldPath path) {
-    return found.contains(path.toString());
+    return found.contains(path);
   }
 
   boolean wasAsked(FieldPath path) {
-    return asked.contains(path.toString());
+    return asked.contains(path);
   }
 
   /** Says whether an argument was to be {@code $node}, and the event had no node. */
@@ -109,6 +125,20 @@ final class Translator {
     return !parts.othersNotModelled
         || parts.actions.containsKey(name)
         || spec().actions().containsKey(name);
+  }
+
+  /** Says whether the mapping or the spec says what an event of this name is. */
+  boolean isAction(String name) {
+    return spec().actions().containsKey(name)
+        || parts.actions.getOrDefault(name, List.of()).stream()
+            .anyMatch(rule -> !(rule.target() instanceof ActionRule.NotModelled));
+  }
+
+  /** Returns the fields from which a first event of any name gives the state before it. */
+  List<FieldPath> startFields() {
+    return parts.start.filter(rule -> rule.events().isEmpty()).isPresent()
+        ? parts.usedByStart
+        : List.of();
   }
 
   /** Returns which field an argument was to be taken from that no event had. */
@@ -169,7 +199,10 @@ final class Translator {
 
   boolean applies(List<Condition> when, LoggedFields fields) throws TraceException {
     for (Condition condition : when) {
-      find(new Reference.Field(condition.path()), fields);
+      asked(condition.path());
+      if (fields.written(new Reference.Field(condition.path())).isPresent()) {
+        found(condition.path());
+      }
     }
     return Condition.all(when, fields);
   }
@@ -177,7 +210,7 @@ final class Translator {
   /** Keeps in mind that an event did not have what the mapping takes {@code what} from. */
   void lacks(Reference reference, String what) {
     if (reference instanceof Reference.Field field) {
-      lacking.putIfAbsent(field.path().toString(), what);
+      lacking.putIfAbsent(field.path(), what);
     } else {
       lacksNode = true;
     }
@@ -189,6 +222,11 @@ final class Translator {
    */
   void lackedArguments() {
     lacksArguments = true;
+  }
+
+  /** Takes note that an argument is unknown, for the reason {@code lack}. */
+  void anyValue(String lack, Origin origin) {
+    notes.add(lack + ", so any value is accepted", origin.line());
   }
 
   Template pattern(String name) {

@@ -1,7 +1,14 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.catalog.Nearest;
+import dev.lockstep.formats.internal.Position;
 import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.Place;
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,21 +24,44 @@ record Values(
     return new Values(texts, field, nil);
   }
 
-  LoggedValue value(LoggedValue value) {
+  /** Translates a value that stands at {@code origin}. */
+  LoggedValue value(LoggedValue value, Origin origin) throws TraceException {
     return switch (value) {
-      case LoggedValue.Text text ->
-          or(ofField.get(text.value()), or(texts.get(text.value()), text));
+      case LoggedValue.Text text -> text(text);
       case LoggedValue.Whole whole -> or(ofField.get(whole.toString()), whole);
       case LoggedValue.Truth truth -> or(ofField.get(truth.toString()), truth);
       case LoggedValue.Nothing nothing -> or(ofField.get(nothing.toString()), nil.orElse(nothing));
-      case LoggedValue.Items items ->
-          new LoggedValue.Items(items.values().stream().map(this::value).toList());
+      case LoggedValue.Items items -> new LoggedValue.Items(all(items.values(), origin));
       case LoggedValue.Fields fields -> {
         SortedMap<String, LoggedValue> mapped = new TreeMap<>();
-        fields.values().forEach((name, field) -> mapped.put(key(name), value(field)));
+        for (Map.Entry<String, LoggedValue> field : fields.values().entrySet()) {
+          String key = key(field.getKey());
+          LoggedValue inner = value(field.getValue(), origin);
+          LoggedValue other = mapped.put(key, inner);
+          if (other != null && !other.equals(inner)) {
+            throw new Position(origin.line(), 0)
+                .fail(
+                    origin.file(),
+                    "two keys of one object are mapped to "
+                        + Nearest.shortened(key)
+                        + ", and their values differ");
+          }
+        }
         yield new LoggedValue.Fields(mapped);
       }
     };
+  }
+
+  List<LoggedValue> all(List<LoggedValue> values, Origin origin) throws TraceException {
+    List<LoggedValue> all = new ArrayList<>();
+    for (LoggedValue value : values) {
+      all.add(value(value, origin));
+    }
+    return all;
+  }
+
+  private LoggedValue text(LoggedValue.Text text) {
+    return or(ofField.get(text.value()), or(texts.get(text.value()), text));
   }
 
   private static LoggedValue or(@Nullable LoggedValue mapped, LoggedValue otherwise) {
@@ -40,7 +70,7 @@ record Values(
 
   /** Translates a key of a function or a record. */
   String key(String text) {
-    return keyText(value(new LoggedValue.Text(text)));
+    return keyText(text(new LoggedValue.Text(text)));
   }
 
   Place.Segment segment(Place.Segment segment) {
@@ -48,8 +78,8 @@ record Values(
   }
 
   /** An argument of an action: there {@code null} means "not logged". */
-  LoggedValue argument(LoggedValue value) {
-    return value instanceof LoggedValue.Nothing ? value : value(value);
+  LoggedValue argument(LoggedValue value, Origin origin) throws TraceException {
+    return value instanceof LoggedValue.Nothing ? value : value(value, origin);
   }
 
   /** Returns the text by which a key is called that is logged as {@code value}. */

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Finds the JSON object in a line of a log that is mixed with other text, and counts the lines that
@@ -11,8 +12,10 @@ import java.util.List;
  */
 final class EventsInText {
 
-  /** A line of text can have many braces; an object starts at one of the first. */
+  /** A line of text can have many braces; behind so many, only names are looked at. */
   private static final int MAX_STARTS = 8;
+
+  private static final Pattern NAME = Pattern.compile("\"[^\"\\\\]*+\"\\s*+:");
 
   private long leftOut;
 
@@ -40,7 +43,8 @@ final class EventsInText {
     for (int tries = 0; start >= 0 && tries < MAX_STARTS; tries++) {
       int end = end(line, start);
       boolean isWhole = end >= 0 && isObject(line.substring(start, end));
-      if (first && (!isWhole || start(line, end) >= 0)) {
+      boolean isOther = end >= 0 && !isWhole && !beginsAsEvent(line.substring(start), test);
+      if (first && !isOther && (!isWhole || start(line, end) >= 0)) {
         return List.of(line);
       }
       if (isWhole) {
@@ -48,7 +52,11 @@ final class EventsInText {
       } else if (beginsAsEvent(line.substring(start), test)) {
         broken.add(" ".repeat(start) + line.substring(start));
       }
+      first = false;
       start = start(line, isWhole ? end : start + 1);
+    }
+    if (start >= 0 && hasNameOfEvent(line.substring(start), test)) {
+      return List.of(line);
     }
     if (whole.size() > 1 || !broken.isEmpty()) {
       whole.removeIf(object -> !isEvent(object, test));
@@ -61,7 +69,7 @@ final class EventsInText {
   }
 
   /** What is wrong with an event is for its reader to say. */
-  private static boolean isEvent(String object, EventTest test) {
+  static boolean isEvent(String object, EventTest test) {
     try {
       return test.isEvent(object);
     } catch (TraceException e) {
@@ -88,7 +96,16 @@ final class EventsInText {
         closed.push(broken.substring(0, at) + open);
       }
     }
-    return closed.stream().anyMatch(object -> isObject(object) && isEvent(object, test));
+    return closed.stream().anyMatch(object -> isObject(object) && isEvent(object, test))
+        || hasNameOfEvent(broken, test);
+  }
+
+  /** Says whether an object would be an event if it had one of the names in {@code text}. */
+  private static boolean hasNameOfEvent(String text, EventTest test) {
+    return NAME.matcher(text)
+        .results()
+        .map(name -> "{" + name.group() + "0}")
+        .anyMatch(object -> isObject(object) && isEvent(object, test));
   }
 
   /** Returns where the object that starts at {@code start} has ended, or -1 if it does not. */

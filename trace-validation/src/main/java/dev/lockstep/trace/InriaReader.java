@@ -160,6 +160,15 @@ public final class InriaReader implements TraceSource {
         lines.leaveOut();
         continue;
       }
+      if (!line.isEvent && !List.of("sender", "desc").containsAll(line.others.keySet())) {
+        throw new TraceException(
+            name(),
+            lines.lineNumber(),
+            0,
+            "this line has no \"event\", no \"clock\" and no changes, so it is no event;"
+                + " --only-events leaves such lines out",
+            null);
+      }
       addUnused(line);
       return Optional.of(line.event(new Origin(name(), lines.lineNumber())));
     }
@@ -212,7 +221,7 @@ public final class InriaReader implements TraceSource {
         line.isEvent = true;
         line.clock = Optional.of(json.integer(field));
       }
-      case "sender", "desc" -> line.others.put(field, json.value(field));
+      case "sender", "desc" -> line.others.put(field, unusedOrConstant(json, field));
       default -> variableOrOther(json, field, line);
     }
   }
@@ -220,7 +229,7 @@ public final class InriaReader implements TraceSource {
   private static void variableOrOther(JsonLine json, String field, Line line)
       throws TraceException {
     if (!json.atArray()) {
-      line.others.put(field, json.value(field));
+      line.others.put(field, unusedOrConstant(json, field));
       return;
     }
     List<Change> changes = new ArrayList<>();
@@ -242,6 +251,19 @@ public final class InriaReader implements TraceSource {
     } else {
       line.isEvent = true;
       line.delta.put(field, changes);
+    }
+  }
+
+  /** Beside an event, a field may hold what TLC has not, such as a time with a fraction. */
+  private static LoggedValue unusedOrConstant(JsonLine json, String field) throws TraceException {
+    if (!json.atNumber()) {
+      return json.value(field);
+    }
+    String number = json.number(field);
+    try {
+      return new LoggedValue.Whole(Integer.parseInt(number));
+    } catch (NumberFormatException e) {
+      return new LoggedValue.Text(number);
     }
   }
 

@@ -37,6 +37,11 @@ public final class JsonLine implements AutoCloseable {
   private static final String ARRAY =
       "each line must be a JSON object, not an array: `jq -c '.[]' FILE` prints its elements so";
 
+  private static final String NOT_JSON = "this is not JSON; one JSON object a line is expected";
+
+  /** Words in brackets with more behind them, as loggers begin a line. */
+  private static final Pattern PREFIX = Pattern.compile("\\s*+\\[[^\\]\\[{\"]*+\\]\\s*+\\S");
+
   /** How the parser names a number that is none. */
   private static final Pattern NOT_A_NUMBER =
       Pattern.compile("(?:Non-standard|Unrecognized) token '([-+]?(?i:nan|inf|infinity))'");
@@ -120,7 +125,7 @@ public final class JsonLine implements AutoCloseable {
   public void object(String what, FieldReader reader) throws TraceException {
     if (token() != JsonToken.START_OBJECT) {
       if (token() == JsonToken.START_ARRAY && parser.getParsingContext().getParent().inRoot()) {
-        throw fail(ARRAY, null);
+        throw fail(PREFIX.matcher(text).lookingAt() ? NOT_JSON : ARRAY, null);
       }
       throw unexpected(what, "a JSON object");
     }
@@ -446,7 +451,7 @@ public final class JsonLine implements AutoCloseable {
           + Nearest.shortened(message.substring("Duplicate field ".length()))
           + "; keep one";
     }
-    return (wholeFile ? "this is not JSON" : "this is not JSON; one JSON object a line is expected")
+    return (wholeFile ? "this is not JSON" : NOT_JSON)
         + (message.isEmpty() ? "" : " (" + firstSentence(message) + ")");
   }
 

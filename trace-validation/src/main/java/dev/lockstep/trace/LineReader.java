@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -17,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The lines of a text, one at a time, however it was saved (see {@link SavedText}). A line longer
@@ -25,8 +24,10 @@ import java.util.Optional;
 public final class LineReader implements Closeable {
 
   private static final int BUFFER_BYTES = 1 << 16;
+  private static final char BAD_BYTE = '\udcff';
 
   private final String name;
+  private final InputStream source;
   private InputStream input;
   private final int maxLineBytes;
   private final byte[] buffer = new byte[BUFFER_BYTES];
@@ -36,10 +37,14 @@ public final class LineReader implements Closeable {
   private int lineBytes;
   private int lineNumber;
   private boolean begun;
+  private boolean lineEnded;
+  private boolean isUtf8;
+  private BooleanSupplier goesOn = () -> false;
   private Optional<EventsInText> events = Optional.empty();
 
   private LineReader(String name, InputStream input, int maxLineBytes) {
     this.name = name;
+    this.source = input;
     this.input = input;
     this.maxLineBytes = maxLineBytes;
   }
@@ -78,6 +83,20 @@ public final class LineReader implements Closeable {
   public LineReader onlyObjects() {
     events = Optional.of(new EventsInText());
     return this;
+  }
+
+  /**
+   * Returns this reader, from now on for a log that is rotated. Whenever its input ends, {@code
+   * nextFile} says whether the input goes on with another file, whose lines are counted from 1.
+   */
+  public LineReader rotated(BooleanSupplier nextFile) {
+    goesOn = nextFile;
+    return this;
+  }
+
+  /** Returns the longest line that is read. */
+  public int maxLineBytes() {
+    return maxLineBytes;
   }
 
   /** Says whether lines without a JSON object are left out. */
@@ -132,11 +151,45 @@ public final class LineReader implements Closeable {
                 + " FILE` prints the elements of an array so",
             null);
       }
-      if (!found.isEmpty()) {
+      if (found.isEmpty()) {
+        continue;
+      }
+      int bad = isUtf8 ? -1 : firstBadByte(found.getFirst());
+      if (bad < 0) {
         return Optional.of(found.getFirst());
       }
+      if (events.isEmpty() || EventsInText.isEvent(found.getFirst(), test)) {
+        throw new TraceException(
+            name,
+            lineNumber,
+            bad + 1,
+            "the bytes here are not UTF-8; a log must be UTF-8 text, one JSON object a line",
+            null);
+      }
+      leaveOut();
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the next line whatever it holds, with its end if it has one. A byte that is not UTF-8
+   * becomes an unpaired surrogate, which no text has.
+   */
+  public Optional<String> nextAsWritten() throws TraceException {
+    if (!readLine()) {
+      return Optional.empty();
+    }
+    lineNumber++;
+    return Optional.of(lineEnded ? decode() + "\n" : decode());
+  }
+
+  private static int firstBadByte(String text) {
+    for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
+      if (text.codePointAt(at) == BAD_BYTE) {
+        return at;
+      }
+    }
+    return -1;
   }
 
   /**
@@ -169,10 +222,16 @@ public final class LineReader implements Closeable {
 
   private boolean readLine() throws TraceException {
     lineBytes = 0;
+    lineEnded = false;
     boolean any = false;
     while (true) {
-      if (position == limit && !fill()) {
-        return any;
+      while (position == limit && !fill()) {
+        if (!goesOn.getAsBoolean()) {
+          return any;
+        }
+        input = source;
+        begun = false;
+        lineNumber = 0;
       }
       any = true;
       int end = position;
@@ -183,6 +242,7 @@ public final class LineReader implements Closeable {
       position = end;
       if (end < limit) {
         position++;
+        lineEnded = true;
         return true;
       }
     }
@@ -257,32 +317,23 @@ public final class LineReader implements Closeable {
     return first != '{' && first != '[' && !Character.isWhitespace(first);
   }
 
-  private String decode() throws TraceException {
+  private String decode() {
     int start = 0;
     // Logs that were put together have the marks of all of them, each in front of a line.
     while (isMarked(start)) {
       start += 3;
     }
-    CharsetDecoder decoder =
-        StandardCharsets.UTF_8
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPORT)
-            .onUnmappableCharacter(CodingErrorAction.REPORT);
-    ByteBuffer bytes = ByteBuffer.wrap(line, start, lineBytes - start);
-    CharBuffer characters = CharBuffer.allocate(lineBytes - start);
-    try {
-      var result = decoder.decode(bytes, characters, true);
-      if (result.isError()) {
-        result.throwException();
-      }
-    } catch (CharacterCodingException e) {
-      throw new TraceException(
-          name,
-          lineNumber,
-          characters.position() + 1,
-          "the bytes here are not UTF-8; a log must be UTF-8 text, one JSON object a line",
-          e);
+    String text = new String(line, start, lineBytes - start, StandardCharsets.UTF_8);
+    isUtf8 = text.indexOf('\ufffd') < 0;
+    if (isUtf8) {
+      return text;
     }
+    CharBuffer characters = CharBuffer.allocate(lineBytes - start);
+    StandardCharsets.UTF_8
+        .newDecoder()
+        .onMalformedInput(CodingErrorAction.REPLACE)
+        .replaceWith(String.valueOf(BAD_BYTE))
+        .decode(ByteBuffer.wrap(line, start, lineBytes - start), characters, true);
     return characters.flip().toString();
   }
 

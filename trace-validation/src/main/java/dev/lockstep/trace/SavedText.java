@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.GZIPInputStream;
 
 /**
  * Text as programs and people save it: in UTF-8, with or without a byte-order mark, in UTF-16, or
@@ -79,7 +78,7 @@ public final class SavedText {
    */
   static Optional<InputStream> plain(byte[] head, int length, InputStream rest) throws IOException {
     if (length >= 2 && (head[0] & 0xff) == 0x1f && (head[1] & 0xff) == 0x8b) {
-      return Optional.of(new GZIPInputStream(new Joined(head, length, rest), 1 << 16));
+      return Optional.of(new Gzip(new Joined(head, length, rest)));
     }
     String start = HexFormat.of().formatHex(head, 0, Math.min(length, TELLING));
     for (Map.Entry<String, String> way : NOT_READ.entrySet()) {

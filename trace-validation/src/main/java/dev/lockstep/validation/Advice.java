@@ -1,9 +1,16 @@
 package dev.lockstep.validation;
 
 import dev.lockstep.observation.Difference;
+import java.util.regex.Pattern;
 
 /** What somebody can do about a run that is none of the spec. */
 public final class Advice {
+
+  private static final String TYPES =
+      "For a number in quotes, write \"types\": {\"FIELD\": \"integer\"} in the mapping's layout;"
+          + " \"string\" and \"boolean\" are types, too.";
+
+  private static final Pattern QUOTED = Pattern.compile("\"(?:-?\\d+|true|false)\"");
 
   private Advice() {}
 
@@ -12,6 +19,8 @@ public final class Advice {
     return switch (reason) {
       case Reason.UnknownAction ignored ->
           "log the spec's name of the action, or translate it with --mapping.";
+      case Reason.UnknownArgument unknown when QUOTED.matcher(unknown.call()).find() ->
+          "log the values of the spec's constants, or translate them with --mapping. " + TYPES;
       case Reason.UnknownArgument ignored ->
           "log the values of the spec's constants, or translate them with --mapping, or add the"
               + " value to the constant in the configuration.";
@@ -22,7 +31,8 @@ public final class Advice {
           when values.differences().stream().anyMatch(Difference::isOtherKind) ->
           "log these values as the kind that the spec has. A file for --mapping can translate"
               + " texts, numbers and booleans, and its \"nil\" says what null stands for: [] if it"
-              + " is an empty list.";
+              + " is an empty list. "
+              + TYPES;
       case Reason.ValuesDiffer values
           when values.differences().stream().anyMatch(Difference::isBefore) ->
           "compare how the implementation and the spec computed these values in earlier steps, and"

@@ -45,6 +45,17 @@ class LogFilesTest {
   }
 
   @Test
+  void tables_are_logs_where_there_are_no_others_and_links_are_named() throws Exception {
+    Path tables = Files.createDirectory(directory.resolve("tables"));
+    Path table = Files.writeString(tables.resolve("run.csv"), "");
+    Path link = Files.createSymbolicLink(tables.resolve("more"), directory.resolve("b"));
+
+    assertThat(LogFiles.of(List.of(tables.toString())))
+        .isEqualTo(new LogFiles(List.of(table), List.of(link)));
+    assertThat(LogFiles.of(List.of(directory.toString())).leftOut()).contains(table);
+  }
+
+  @Test
   void a_pattern_means_the_files_that_match() throws Exception {
     assertThat(LogFiles.of(List.of(directory + "/**/*.ndjson*")).logs())
         .containsExactly(

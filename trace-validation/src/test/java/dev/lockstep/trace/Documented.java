@@ -12,7 +12,12 @@ public final class Documented {
 
   /** Returns the block behind {@code <!-- example: name -->}, without its indent. */
   public static String example(String name) throws IOException {
-    String docs = Files.readString(Path.of("..", "docs", "trace-format.md"));
+    return example("trace-format.md", name);
+  }
+
+  /** Returns such a block of another page. */
+  public static String example(String page, String name) throws IOException {
+    String docs = Files.readString(Path.of("..", "docs", page));
     String start = "<!-- example: " + name + " -->";
     int at = docs.indexOf(start);
     if (at < 0) {

@@ -89,6 +89,50 @@ class SavedTextTest {
   }
 
   @Test
+  void nothing_behind_a_compressed_log_is_dropped() throws Exception {
+    ByteArrayOutputStream both = new ByteArrayOutputStream();
+    both.writeBytes(saved("UTF-8 gzip"));
+    both.writeBytes(saved("UTF-8 gzip"));
+    assertThat(lines(new ByteByByte(both.toByteArray()))).isEqualTo((TEXT + TEXT).lines().toList());
+
+    both.writeBytes(HEADER.getBytes(StandardCharsets.UTF_8));
+    assertThatThrownBy(() -> lines(new ByteArrayInputStream(both.toByteArray())))
+        .hasMessageContaining("not compressed with gzip follows");
+    assertThatThrownBy(
+            () ->
+                lines(
+                    new ByteArrayInputStream(
+                        both.toByteArray(), 0, both.size() - HEADER.length() - 1)))
+        .hasMessageContaining("ends here too early");
+  }
+
+  @Test
+  void a_line_that_is_left_out_may_be_anything() throws Exception {
+    String others = "caf\u00e9\n{\"msg\":\"caf\u00e9\"}\n{\"ms\":NaN}\n{\"a\":1,\"a\":2}\n";
+    byte[] log =
+        (HEADER + others + "{\"action\":\"caf\u00e9\"}").getBytes(StandardCharsets.ISO_8859_1);
+
+    try (TraceReader reader =
+        TraceReader.of(LineReader.of("log", new ByteArrayInputStream(log), 1000).onlyObjects())) {
+      reader.nextRun();
+      assertThatThrownBy(reader::nextEvent).hasMessageStartingWith("log:6:15: the bytes here");
+      assertThat(reader.linesOfText()).isEqualTo(4);
+    }
+  }
+
+  @Test
+  void a_line_of_another_logger_is_no_step_in_the_format_of_inria() throws Exception {
+    String log = "{\"event\":\"A\",\"ms\":0.5}\n{\"sender\":\"a\"}\n{\"msg\":\"alive\"}";
+
+    try (InriaReader reader = InriaReader.of(reader(log))) {
+      reader.nextRun();
+      assertThat(reader.nextEvent()).isPresent();
+      assertThat(reader.nextEvent()).isPresent();
+      assertThatThrownBy(reader::nextEvent).hasMessageStartingWith("log:3: this line has no");
+    }
+  }
+
+  @Test
   void logs_that_were_put_together_keep_their_marks() throws Exception {
     byte[] text = "\uFEFF{\"a\":1}\n\uFEFF\uFEFF{\"b\":1}\n\uFEFF".getBytes(StandardCharsets.UTF_8);
 
@@ -152,6 +196,7 @@ class SavedTextTest {
       value = {
         "[{\"action\":\"A\"},{\"action\":\"B\"}] | several events stand on this line",
         "INFO {\"action\":\"A\"} {\"action\":\"B\"} | several events stand on this line",
+        "INFO {\"action\":\"A | the line ends inside a JSON object",
         "INFO {\"action\":\"A\",\"args\":[1 | the line ends inside a JSON object",
         "INFO {\"action\":\"A\",\"aINFO {\"action\":\"B\"} | several events stand on this line"
       })

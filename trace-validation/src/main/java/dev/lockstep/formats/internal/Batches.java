@@ -1,0 +1,117 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Takes apart a record that is a batch of several. A path with {@code *} goes through each element
+ * of an array: each gives a record in which it stands alone in the place of the array, so that all
+ * around it can be reached as well.
+ */
+final class Batches {
+
+  private final Reading reading;
+  private final List<String> each;
+  private final List<String> name;
+
+  /** A value with one element of each array on the way, and the line of the innermost. */
+  private record Part(Json value, int line) {}
+
+  /**
+   * Creates it.
+   *
+   * @param name the path that has to reach every record; empty for none
+   */
+  Batches(Reading reading, List<String> name) {
+    this.reading = reading;
+    this.each =
+        reading.shape().paths().stream()
+            .map(path -> path.subList(0, path.lastIndexOf(Shape.EACH) + 1))
+            .max(Comparator.comparingInt(List::size))
+            .orElse(List.of());
+    this.name = name;
+  }
+
+  /** Adds the records of {@code batch} to {@code records}; without elements, the batch is one. */
+  void split(LogRecord batch, Collection<LogRecord> records) throws TraceException {
+    if (each.isEmpty()) {
+      checkAllReached(batch.fields());
+      records.add(batch);
+      return;
+    }
+    for (Part part : parts(batch.fields(), 0, batch.line())) {
+      Json.Fields fields = (Json.Fields) part.value();
+      checkAllReached(fields);
+      records.add(new LogRecord(part.line(), fields, batch.json()));
+    }
+  }
+
+  private List<Part> parts(Json value, int depth, int line) {
+    List<Part> parts = new ArrayList<>();
+    String key = depth < each.size() ? each.get(depth) : "";
+    Optional<Json> inner = depth < each.size() ? value.at(List.of(key)) : Optional.empty();
+    if (inner.isPresent() && value instanceof Json.Fields fields) {
+      for (Part part : parts(inner.get(), depth + 1, line)) {
+        parts.add(new Part(fields.with(key, part.value()), part.line()));
+      }
+    } else if (!(value instanceof Json.Unreadable)
+        && (inner.isPresent() || key.equals(Shape.EACH))) {
+      // A batch of one is often written without an array.
+      List<Json> elements =
+          inner.isEmpty() && value instanceof Json.Items items
+              ? items.values()
+              : List.of(inner.orElse(value));
+      for (Json element : elements) {
+        for (Part part : parts(element, depth + 1, element.position().line())) {
+          parts.add(
+              new Part(Json.Fields.empty(value.position()).with(key, part.value()), part.line()));
+        }
+      }
+    }
+    return parts.isEmpty() ? List.of(new Part(value, line)) : parts;
+  }
+
+  /** Refuses a record whose name is taken from one element of an array while others have one. */
+  private void checkAllReached(Json.Fields record) throws TraceException {
+    for (int depth = 1; depth < name.size() - 1; depth++) {
+      List<String> array = name.subList(0, depth);
+      if (!(record.at(array).orElse(record) instanceof Json.Items items) || isPositional(depth)) {
+        continue;
+      }
+      for (int index = 0; index < items.values().size(); index++) {
+        Json element = items.values().get(index);
+        if (!name.get(depth).equals(Integer.toString(index))
+            && element.at(name.subList(depth + 1, name.size())).isPresent()
+            && !isAttribute(element)) {
+          String path = String.join(".", array);
+          throw reading.fail(
+              element.position(),
+              ("%s has several records, and the layout reaches only %s.%s; write %s.* in its"
+                      + " place to read each, or add \"oneOfBatch\": true to the layout if the"
+                      + " others are no events")
+                  .formatted(path, path, name.get(depth), path));
+        }
+      }
+    }
+  }
+
+  private static boolean isAttribute(Json element) {
+    return element instanceof Json.Fields fields
+        && fields.values().keySet().equals(Set.of("key", "value"));
+  }
+
+  /** Says whether the mapping also reads another element of that array, which then is no batch. */
+  private boolean isPositional(int depth) {
+    return reading.shape().paths().stream()
+        .anyMatch(
+            path ->
+                path.size() > depth
+                    && path.subList(0, depth).equals(name.subList(0, depth))
+                    && !path.get(depth).equals(name.get(depth)));
+  }
+}

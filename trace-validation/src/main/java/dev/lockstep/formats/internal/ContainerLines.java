@@ -1,0 +1,144 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.TraceException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The lines that a program in a container wrote, from the file that its runtime keeps: Docker's
+ * json-file, or the CRI format of Kubernetes. Both split long lines, and may put lines of the other
+ * stream between the parts.
+ */
+final class ContainerLines implements Source<Line> {
+
+  /** The field in which Docker has the line. */
+  static final String LOG = "log";
+
+  private static final Set<String> DOCKER_FIELDS = Set.of(LOG, "stream", "time", "attrs");
+
+  private static final Pattern CRI =
+      Pattern.compile(
+          "(?<time>\\d{4}-\\S++) (?<stream>stdout|stderr) (?<tag>[PF])(?::\\S*+)?(?: |$)");
+
+  /** The parts so far of a line. */
+  private record Begun(Line first, StringBuilder text) {}
+
+  private final Source<Line> lines;
+  private final Format.Named runtime;
+  private final Reading reading;
+  private final SequencedMap<Boolean, Begun> begunByIsError = new LinkedHashMap<>();
+
+  ContainerLines(Source<Line> lines, Format.Named runtime, Reading reading) {
+    this.lines = lines;
+    this.runtime = runtime;
+    this.reading = reading;
+  }
+
+  /** Returns the runtime that wrote {@code line}, if it is plain that one did. */
+  static Optional<Format.Named> runtimeOf(Line line) {
+    if (cri(line).isPresent()) {
+      return Optional.of(Format.Named.CRI);
+    }
+    return docker(line)
+        .filter(part -> part.around().containsKey("stream"))
+        .filter(part -> DOCKER_FIELDS.containsAll(part.around().keySet()))
+        .map(part -> Format.Named.DOCKER);
+  }
+
+  @Override
+  public Optional<Line> next() throws TraceException {
+    for (Optional<Line> line = lines.next(); line.isPresent(); line = lines.next()) {
+      Optional<Line> part = part(line.get());
+      Optional<Line> whole = part.isPresent() ? join(part.get()) : part;
+      if (whole.isPresent()) {
+        return whole;
+      }
+    }
+    return Optional.ofNullable(begunByIsError.pollFirstEntry())
+        .map(begun -> begun.getValue().first().with(begun.getValue().text().toString(), -1));
+  }
+
+  private Optional<Line> part(Line line) throws TraceException {
+    boolean isDocker = runtime == Format.Named.DOCKER;
+    Optional<Line> part = isDocker ? docker(line) : cri(line);
+    if (part.isEmpty() && !line.text().isBlank()) {
+      String problem =
+          isDocker
+              ? "this is no whole line of Docker's json-file, an object with a text in \"log\""
+              : "this is no line of the CRI format: a time, stdout or stderr, P or F, and a text";
+      if (line.text().contains("{\"log\"")) {
+        throw reading.fail(line.position(0), problem + "; if it was cut off, remove it");
+      }
+      reading.text(line.position(0), problem + "; " + Reading.ONLY_EVENTS);
+    }
+    return part;
+  }
+
+  private Optional<Line> join(Line part) throws TraceException {
+    Json stream = part.around().get("stream");
+    boolean isError = stream != null && stream.written().equals(Optional.of("stderr"));
+    Begun begun = begunByIsError.get(isError);
+    if (begun == null) {
+      // Some collectors write Docker's fields, but take the line end away.
+      if (part.ended() || (runtime == Format.Named.DOCKER && isObject(part))) {
+        return Optional.of(part);
+      }
+      begunByIsError.put(isError, new Begun(part, new StringBuilder(part.text())));
+      return Optional.empty();
+    }
+    reading.checkLength(begun.first(), begun.text().append(part.text()).length());
+    if (!part.ended()) {
+      return Optional.empty();
+    }
+    begunByIsError.remove(isError);
+    return Optional.of(
+        new Line(begun.first().number(), begun.text().toString(), -1, part.around(), true));
+  }
+
+  private static boolean isObject(Line line) {
+    return line.text().endsWith("}") && object(line).isPresent();
+  }
+
+  private static Optional<Json.Fields> object(Line line) {
+    try {
+      return new JsonParser(line, 0).whole() instanceof Json.Fields fields
+          ? Optional.of(fields)
+          : Optional.empty();
+    } catch (JsonParser.Broken e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<Line> docker(Line line) {
+    return object(line)
+        .flatMap(
+            fields -> {
+              Json log = fields.values().remove(LOG);
+              line.around().forEach(fields.values()::putIfAbsent);
+              return log instanceof Json.Atom(LoggedValue.Text text, Position ignored)
+                  ? Optional.of(Line.of(line.number(), text.value(), -1, fields.values()))
+                  : Optional.empty();
+            });
+  }
+
+  private static Optional<Line> cri(Line line) {
+    Matcher head = CRI.matcher(line.text());
+    if (!head.lookingAt()) {
+      return Optional.empty();
+    }
+    Map<String, Json> fields = new LinkedHashMap<>();
+    for (String name : List.of("time", "stream")) {
+      fields.put(name, Json.string(head.group(name), line.position(head.start(name))));
+    }
+    Line part = line.part(head.end(), line.text().length(), fields);
+    boolean ended = line.ended() && head.group("tag").equals("F");
+    return Optional.of(new Line(part.number(), part.text(), part.offset(), part.around(), ended));
+  }
+}

@@ -1,0 +1,210 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The rows of a table as RFC 4180 has them, with any of the usual separators. Spaces around a cell
+ * are no part of it unless they are in quotes. A row that is a header again, as where files were
+ * put together, gives the columns from there on.
+ */
+final class CsvRecords implements Source<LogRecord> {
+
+  private static final String SEPARATORS = ",;\t|";
+
+  private final PushbackLines lines;
+  private final Reading reading;
+  private final boolean hasHeader;
+  private char separator;
+  private List<String> columns;
+
+  /** Creates the reader; without a separator or columns, it takes them from the header. */
+  CsvRecords(PushbackLines lines, Format.Csv format, Reading reading) {
+    this.lines = lines;
+    this.reading = reading;
+    this.separator = format.separator().orElse('\0');
+    this.columns = format.columns();
+    this.hasHeader = columns.isEmpty();
+  }
+
+  /** Returns the separator with which {@code line} names a column that every event has. */
+  static Optional<Character> separatorOfHeader(Line line, Shape shape) {
+    return SEPARATORS
+        .chars()
+        .mapToObj(c -> (char) c)
+        .filter(c -> isHeader(line, c, shape))
+        .findFirst();
+  }
+
+  private static boolean isHeader(Line line, char separator, Shape shape) {
+    return Arrays.stream(line.text().split(Pattern.quote(String.valueOf(separator)), -1))
+        .anyMatch(cell -> shape.isAnchor(cell.replace("\"", "").strip()));
+  }
+
+  @Override
+  public Optional<LogRecord> next() throws TraceException {
+    for (Optional<Line> line = lines.nextNotBlank();
+        line.isPresent();
+        line = lines.nextNotBlank()) {
+      Optional<LogRecord> record = read(line.get());
+      if (record.isPresent()) {
+        return record;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<LogRecord> read(Line line) throws TraceException {
+    reading.checkLineEnds(line);
+    if (columns.isEmpty() && !beginsTable(line)) {
+      return Optional.empty();
+    }
+    if (separator == '\0') {
+      separator = mostFrequentSeparator(line);
+    }
+    List<Json.Untyped> cells = new Row(line).cells();
+    List<String> texts = cells.stream().map(Json.Untyped::text).toList();
+    if (texts.stream().allMatch(String::isEmpty)) {
+      return Optional.empty();
+    }
+    if (columns.isEmpty() || isHeaderAgain(texts)) {
+      columns = texts;
+      return Optional.empty();
+    }
+    if (cells.size() != columns.size()) {
+      if (cells.size() > 1) {
+        throw reading.fail(
+            new Position(line.number(), 0),
+            "this row has "
+                + cells.size()
+                + " cells, but the table has "
+                + columns.size()
+                + " columns; put a value that has the separator in double quotes, and remove a row"
+                + " that was cut off");
+      }
+      reading.text(
+          new Position(line.number(), 0), "this is no row of the table; " + Reading.ONLY_EVENTS);
+      return Optional.empty();
+    }
+    Json.Fields fields = Json.Fields.empty(line.position(0));
+    for (int column = 0; column < cells.size(); column++) {
+      if (!columns.get(column).isEmpty() || !texts.get(column).isEmpty()) {
+        fields.add(columns.get(column), cells.get(column));
+      }
+    }
+    return Optional.of(line.record(fields, ""));
+  }
+
+  /** Says whether {@code line} is the header; a title may stand above it. */
+  private boolean beginsTable(Line line) throws TraceException {
+    Optional<Character> found =
+        separator == '\0'
+            ? separatorOfHeader(line, reading.shape())
+            : Optional.of(separator).filter(c -> isHeader(line, c, reading.shape()));
+    if (found.isPresent()) {
+      separator = found.get();
+    } else if (!isHint(line)) {
+      reading.text(
+          new Position(line.number(), 0),
+          "this is no header of a table with the column "
+              + reading.shape().anchor()
+              + "; name the \"columns\" of a table without a header in the mapping; "
+              + Reading.ONLY_EVENTS);
+    }
+    return found.isPresent();
+  }
+
+  /** Says whether it is the line that tells Excel the separator. */
+  static boolean isHint(Line line) {
+    return line.text().length() == "sep=;".length() && line.text().startsWith("sep=");
+  }
+
+  private boolean isHeaderAgain(List<String> texts) {
+    return texts.equals(columns)
+        || (hasHeader
+            && texts.stream().anyMatch(reading.shape()::isAnchor)
+            && 2 * texts.stream().filter(columns::contains).count() > columns.size());
+  }
+
+  private static char mostFrequentSeparator(Line line) {
+    return SEPARATORS
+        .chars()
+        .mapToObj(c -> (char) c)
+        .max(Comparator.comparingLong(c -> line.text().chars().filter(d -> d == c).count()))
+        .orElseThrow();
+  }
+
+  /** One row, which goes on in the next line while a quote is open. */
+  private final class Row {
+
+    private final Line first;
+    private Line line;
+    private int at;
+    private int length;
+
+    Row(Line first) {
+      this.first = first;
+      this.line = first;
+    }
+
+    List<Json.Untyped> cells() throws TraceException {
+      List<Json.Untyped> cells = new ArrayList<>();
+      do {
+        skipSpaces();
+        Position position = line.position(at);
+        cells.add(
+            new Json.Untyped(line.text().startsWith("\"", at) ? quoted() : plain(), position));
+      } while (at++ < line.text().length());
+      reading.checkEnded(line);
+      return cells;
+    }
+
+    private String plain() {
+      int start = at;
+      int end = line.text().indexOf(separator, start);
+      at = end < 0 ? line.text().length() : end;
+      return line.text().substring(start, at).strip();
+    }
+
+    private String quoted() throws TraceException {
+      StringBuilder content = new StringBuilder();
+      Position start = line.position(at++);
+      while (true) {
+        int quote = line.text().indexOf('"', at);
+        if (quote < 0) {
+          content.append(line.text(), at, line.text().length()).append('\n');
+          length += line.text().length() + 1;
+          reading.checkLength(first, length);
+          line = lines.next().orElseThrow(() -> reading.fail(start, "this quote is never closed"));
+          at = 0;
+          continue;
+        }
+        content.append(line.text(), at, quote);
+        at = quote + 1;
+        if (!line.text().startsWith("\"", at)) {
+          break;
+        }
+        content.append('"');
+        at++;
+      }
+      skipSpaces();
+      if (at < line.text().length() && line.text().charAt(at) != separator) {
+        throw reading.fail(
+            start,
+            "this cell goes on behind its quotes; inside of quotes, a quote is written twice");
+      }
+      return content.toString();
+    }
+
+    private void skipSpaces() {
+      while (separator != ' ' && line.text().startsWith(" ", at)) {
+        at++;
+      }
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package dev.lockstep.formats.internal;
+
+import java.util.Set;
+
+/** Reads the text of a field as a record: a line that was put into another one. */
+public final class Embedded {
+
+  private Embedded() {}
+
+  /**
+   * Returns the record in {@code value} if it is JSON or logfmt, and otherwise {@code value}.
+   *
+   * @param wanted the fields that are looked for: a broken record with one of them is unreadable
+   */
+  public static Json open(Json value, Set<String> wanted) {
+    Line whole = Line.inside(value.written().orElse(""), value.position());
+    Line rest = Prefix.remove(whole);
+    // An array of numbers looks like a prefix in brackets.
+    Line line = rest.text().isEmpty() ? whole : rest;
+    String text = line.text();
+    if (text.startsWith("{") || text.startsWith("[")) {
+      try {
+        return new JsonParser(line, 0).whole();
+      } catch (JsonParser.Broken e) {
+        return unlessWanted(value, wanted, e.problem());
+      }
+    }
+    Logfmt logfmt = Logfmt.of(line);
+    if (!logfmt.isPlain()) {
+      return unlessWanted(value, wanted, "other text stands before the JSON object");
+    }
+    return logfmt.broken().isPresent()
+            && wanted.stream().anyMatch(name -> text.contains(name + "="))
+        ? new Json.Unreadable(Logfmt.BROKEN, value.position())
+        : logfmt.fields();
+  }
+
+  private static Json unlessWanted(Json value, Set<String> wanted, String problem) {
+    String text = value.written().orElse("");
+    return wanted.stream().anyMatch(name -> Shape.mentions(text, name))
+        ? new Json.Unreadable("in the text of this field: " + problem, value.position())
+        : value;
+  }
+}

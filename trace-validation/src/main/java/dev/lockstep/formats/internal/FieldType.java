@@ -1,0 +1,63 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.catalog.Nearest;
+import dev.lockstep.trace.LoggedValue;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a mapping says that a field is, however the log writes it. */
+public enum FieldType {
+  INTEGER,
+  STRING,
+  BOOLEAN,
+  /** A text that holds JSON, such as an array in a cell of a table. */
+  JSON;
+
+  private static final Set<String> TRUE = Set.of("true", "t", "yes", "1");
+  private static final Set<String> FALSE = Set.of("false", "f", "no", "0");
+
+  /** Says whether {@code value} is an empty cell, which only as a string is a value. */
+  boolean isAbsent(Json value) {
+    return this != STRING && value instanceof Json.Untyped untyped && untyped.text().isEmpty();
+  }
+
+  /** Returns {@code value}, which is no array and no object, as this type. */
+  Json of(Json value) {
+    Position position = value.position();
+    if (value instanceof Json.Atom(LoggedValue.Truth truth, Position ignored)) {
+      return this == JSON ? value : of(new Json.Untyped(truth.toString(), position));
+    }
+    String text = value.written().orElse(null);
+    if (text == null) {
+      return value;
+    }
+    Optional<? extends Json> typed =
+        switch (this) {
+          case STRING -> Optional.of(Json.string(text, position));
+          case INTEGER ->
+              value.integer().map(number -> new Json.Numeral(number.toString(), position));
+          case BOOLEAN ->
+              Optional.of(text.strip().toLowerCase(Locale.ROOT))
+                  .filter(word -> TRUE.contains(word) || FALSE.contains(word))
+                  .map(word -> new Json.Atom(new LoggedValue.Truth(TRUE.contains(word)), position));
+          case JSON -> json(text, position);
+        };
+    return typed.isPresent()
+        ? typed.get()
+        : new Json.Unreadable(
+            "\"types\" in the mapping says that this is of the type "
+                + name().toLowerCase(Locale.ROOT)
+                + ", but it is "
+                + new LoggedValue.Text(Nearest.shortened(text)),
+            position);
+  }
+
+  private static Optional<Json> json(String text, Position position) {
+    try {
+      return Optional.of(new JsonParser(Line.inside(text, position), 0).whole());
+    } catch (JsonParser.Broken e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the JSON objects that begin on a line. One may take several lines, and they may be the
+ * elements of an array. In a log that is mixed with other text, they may stand anywhere in a line.
+ */
+final class JsonObjects {
+
+  private static final Pattern OBJECT = Pattern.compile("\\{\\s*+(?:\"|$)");
+  private static final Pattern ARRAY = Pattern.compile("\\[\\s*+\\{");
+
+  /** Loggers write a record on one line. In what is printed for people, nothing begins so. */
+  private static final Pattern NEXT_RECORD = Pattern.compile("[^\\s\"}\\]]");
+
+  /**
+   * The objects of a line.
+   *
+   * @param inText whether they stand in other text, where they may be anything
+   */
+  record Found(List<LogRecord> records, boolean inText) {
+    static final Found NONE = new Found(List.of(), true);
+  }
+
+  private final PushbackLines lines;
+  private final Reading reading;
+  private Optional<Position> openArray = Optional.empty();
+
+  JsonObjects(PushbackLines lines, Reading reading) {
+    this.lines = lines;
+    this.reading = reading;
+  }
+
+  /** Takes a line that only opens or closes an array of records, and says whether it is one. */
+  boolean takesBracket(Line line) {
+    String text = line.text().strip();
+    if (!text.equals(openArray.isEmpty() ? "[" : "]")) {
+      return false;
+    }
+    openArray = openArray.isEmpty() ? Optional.of(line.position(0)) : Optional.empty();
+    return true;
+  }
+
+  /** Checks that the log may end here. */
+  void end() throws TraceException {
+    if (openArray.isPresent() && !reading.isMixed()) {
+      throw reading.fail(openArray.get(), "this array is never closed; the log was cut off");
+    }
+  }
+
+  /** Returns the objects that begin on {@code line}, which is not blank. */
+  Found in(Line line) throws TraceException {
+    String text = line.text().stripLeading();
+    boolean isArray = text.startsWith("[") && ARRAY.matcher(text).lookingAt();
+    if (!isArray && !text.startsWith("{")) {
+      return reading.isMixed() ? inText(line) : Found.NONE;
+    }
+    Line whole = withItsLines(line);
+    try {
+      String json = whole.text().stripTrailing();
+      boolean isElement = openArray.isPresent() && json.endsWith(",");
+      Line value =
+          isElement ? whole.with(json.substring(0, json.length() - 1), whole.offset()) : whole;
+      return new Found(records(value, new JsonParser(value, 0).whole()), false);
+    } catch (JsonParser.Broken e) {
+      if (!reading.isMixed()) {
+        throw reading.fail(e.position, e.problem());
+      }
+      return inText(whole);
+    }
+  }
+
+  private List<LogRecord> records(Line line, Json value) throws TraceException {
+    if (value instanceof Json.Fields fields) {
+      return List.of(line.record(fields, line.text()));
+    }
+    List<LogRecord> records = new ArrayList<>();
+    for (Json element : value instanceof Json.Items items ? items.values() : List.of(value)) {
+      if (!(element instanceof Json.Fields fields)) {
+        throw reading.fail(
+            element.position(),
+            element instanceof Json.Unreadable unreadable
+                ? unreadable.problem()
+                : "each record must be a JSON object");
+      }
+      records.add(new LogRecord(fields.position().line(), line.record(fields, "").fields(), ""));
+    }
+    return records;
+  }
+
+  /** Returns {@code first} with the lines in which its brackets close. */
+  private Line withItsLines(Line first) throws TraceException {
+    String start = first.text().stripTrailing();
+    int open = "{[,".indexOf(start.charAt(start.length() - 1)) < 0 ? 0 : Quoted.openBrackets(start);
+    if (open <= 0) {
+      return first;
+    }
+    StringBuilder text = new StringBuilder(start);
+    while (open > 0) {
+      Optional<Line> next = lines.next();
+      if (next.isEmpty()) {
+        break;
+      }
+      String more = next.get().text();
+      if (NEXT_RECORD.matcher(more).lookingAt() && !start.startsWith("[")) {
+        lines.unread(next.get());
+        break;
+      }
+      open += Quoted.openBrackets(more);
+      reading.checkLength(first, text.append('\n').append(more).length());
+    }
+    return first.with(text.toString(), first.offset());
+  }
+
+  /** Returns the whole objects in a line; what is broken there must not look like an event. */
+  private Found inText(Line line) throws TraceException {
+    List<LogRecord> records = new ArrayList<>();
+    String text = line.text();
+    Matcher start = OBJECT.matcher(text);
+    Optional<JsonParser.Broken> broken = Optional.empty();
+    int rest = 0;
+    for (int from = 0; start.find(from); ) {
+      JsonParser parser = new JsonParser(line, start.start());
+      try {
+        Json value = parser.value();
+        checkNoEvent(line, text.substring(rest, start.start()), broken);
+        from = parser.index();
+        rest = from;
+        records.addAll(records(line.with(text.substring(start.start(), from), -1), value));
+      } catch (JsonParser.Broken e) {
+        broken = broken.or(() -> Optional.of(e));
+        // The quote that seemed to close a text may be the first of another object.
+        from = Math.max(start.start() + 1, Math.min(e.index, text.length()) - 2);
+      }
+    }
+    checkNoEvent(line, text.substring(rest), broken);
+    return new Found(records, true);
+  }
+
+  private void checkNoEvent(Line line, String text, Optional<JsonParser.Broken> broken)
+      throws TraceException {
+    if (reading.shape().mentionsAnchor(text)) {
+      throw broken
+          .map(e -> reading.fail(e.position, e.problem()))
+          .orElseGet(
+              () ->
+                  reading.fail(
+                      line.position(0),
+                      "this line has a field of an event outside of any JSON object; if the"
+                          + " event was cut off or broken up, mend or remove it"));
+    }
+  }
+}

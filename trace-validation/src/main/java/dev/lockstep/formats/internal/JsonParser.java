@@ -1,0 +1,258 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.trace.LoggedValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Reads JSON as loggers write it. Only broken structure is an error. Numbers such as {@code NaN},
+ * names that occur twice, unknown escapes and values beyond the limits stay in the result, which
+ * Jackson cannot do: it either refuses the whole text or guesses what was meant.
+ */
+final class JsonParser {
+
+  private static final int MAX_DEPTH = 200;
+  private static final int MAX_VALUES = 1_500_000;
+
+  private static final Pattern NUMBER =
+      Pattern.compile(
+          "[-+]?(?:(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][-+]?\\d++)?|(?i:nan|inf|infinity))");
+
+  /** Says where a text stops being JSON. */
+  static final class Broken extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    final int index;
+    final transient Position position;
+
+    Broken(String problem, int index, Position position) {
+      super(problem, null, false, false);
+      this.index = index;
+      this.position = position;
+    }
+
+    String problem() {
+      return String.valueOf(getMessage());
+    }
+  }
+
+  private final Line line;
+  private final String text;
+  private int at;
+  private int lineBreaks;
+  private int lineStart;
+  private int values;
+
+  /** Starts at the index {@code from} of {@code line}, whose text may have line breaks. */
+  JsonParser(Line line, int from) {
+    this.line = line;
+    this.text = line.text();
+    this.at = from;
+  }
+
+  /** Returns the index behind what was read. */
+  int index() {
+    return at;
+  }
+
+  /** Reads the next value. */
+  Json value() throws Broken {
+    return value(0);
+  }
+
+  /** Reads a value behind which nothing stands. */
+  Json whole() throws Broken {
+    Json value = value();
+    skipSpace();
+    if (at < text.length()) {
+      throw text.charAt(at) == '{'
+          ? broken("there is more on this line after the first JSON object; one object a line")
+          : expected("the end of the line");
+    }
+    return value;
+  }
+
+  private Json value(int depth) throws Broken {
+    char first = peek();
+    Position position = position();
+    values++;
+    if (first == '"') {
+      Optional<String> string = string();
+      return string.isPresent()
+          ? Json.string(string.get(), position)
+          : new Json.Unreadable("this text has an escape that JSON does not have", position);
+    }
+    if (first != '{' && first != '[') {
+      return word(position);
+    }
+    int start = at;
+    int valuesBefore = values;
+    int breaksBefore = lineBreaks;
+    Optional<Json> value =
+        depth >= MAX_DEPTH
+            ? Optional.empty()
+            : first == '{' ? object(depth, position) : array(depth, position);
+    if (value.isPresent()) {
+      return value.get();
+    }
+    at = start;
+    values = valuesBefore;
+    lineBreaks = breaksBefore;
+    skipBrackets();
+    return new Json.Unreadable(
+        "values are nested deeper than "
+            + MAX_DEPTH
+            + " levels, or a record has more than "
+            + MAX_VALUES
+            + " values; log less",
+        position);
+  }
+
+  /** Returns nothing if it has too many values. */
+  private Optional<Json> object(int depth, Position position) throws Broken {
+    Json.Fields fields = Json.Fields.empty(position);
+    for (boolean more = opens('}'); more; more = goesOn('}')) {
+      if (values > MAX_VALUES) {
+        return Optional.empty();
+      }
+      if (peek() != '"') {
+        throw expected("a name in double quotes");
+      }
+      int start = at;
+      Optional<String> name = string();
+      String key = name.isPresent() ? name.get() : text.substring(start + 1, at - 1);
+      if (peek() != ':') {
+        throw expected("a colon");
+      }
+      at++;
+      fields.add(key, value(depth + 1));
+    }
+    return Optional.of(fields);
+  }
+
+  private Optional<Json> array(int depth, Position position) throws Broken {
+    List<Json> items = new ArrayList<>();
+    for (boolean more = opens(']'); more; more = goesOn(']')) {
+      if (values > MAX_VALUES) {
+        return Optional.empty();
+      }
+      items.add(value(depth + 1));
+    }
+    return Optional.of(new Json.Items(items, position));
+  }
+
+  /**
+   * Reads an opening bracket, and the closing one if it follows; says whether anything is in it.
+   */
+  private boolean opens(char closing) throws Broken {
+    at++;
+    boolean empty = peek() == closing;
+    at += empty ? 1 : 0;
+    return !empty;
+  }
+
+  private boolean goesOn(char closing) throws Broken {
+    char next = peek();
+    if (next != ',' && next != closing) {
+      throw expected("a comma or " + closing);
+    }
+    at++;
+    return next == ',';
+  }
+
+  private void skipBrackets() throws Broken {
+    int depth = 0;
+    do {
+      char next = peek();
+      if (next == '"') {
+        string();
+      } else {
+        depth += next == '{' || next == '[' ? 1 : next == '}' || next == ']' ? -1 : 0;
+        at++;
+      }
+    } while (depth > 0);
+  }
+
+  private Json word(Position position) throws Broken {
+    int start = at;
+    int digits = 0;
+    for (; at < text.length() && !endsWord(text.charAt(at)); at++) {
+      digits += text.charAt(at) >= '0' && text.charAt(at) <= '9' ? 1 : 0;
+    }
+    String word = text.substring(start, at);
+    // Most numbers are plain, and the pattern is slow.
+    if (digits > 0 && word.length() == digits + (word.indexOf('.') < 0 ? 0 : 1)) {
+      return new Json.Numeral(word, position);
+    }
+    if (word.equals("true") || word.equals("false")) {
+      return new Json.Atom(new LoggedValue.Truth(word.equals("true")), position);
+    }
+    if (word.equals("null")) {
+      return new Json.Atom(new LoggedValue.Nothing(), position);
+    }
+    if (NUMBER.matcher(word).matches()) {
+      return new Json.Numeral(word, position);
+    }
+    if (at == text.length()) {
+      throw cutOff();
+    }
+    at = start;
+    throw expected("a value");
+  }
+
+  private static boolean endsWord(char c) {
+    return c <= ' ' || c == ',' || c == ']' || c == '}';
+  }
+
+  /** Returns nothing if it has an unknown escape. */
+  private Optional<String> string() throws Broken {
+    int end = Quoted.end(text, at);
+    if (end < 0) {
+      at = text.length();
+      throw cutOff();
+    }
+    Optional<String> content = Quoted.content(text, at, end);
+    at = end;
+    return content;
+  }
+
+  private char peek() throws Broken {
+    skipSpace();
+    if (at == text.length()) {
+      throw cutOff();
+    }
+    return text.charAt(at);
+  }
+
+  private void skipSpace() {
+    for (; at < text.length() && text.charAt(at) <= ' '; at++) {
+      if (text.charAt(at) == '\n') {
+        lineBreaks++;
+        lineStart = at + 1;
+      }
+    }
+  }
+
+  private Position position() {
+    return lineBreaks == 0
+        ? line.position(at)
+        : new Position(line.number() + lineBreaks, line.offset() == 0 ? at - lineStart + 1 : 0);
+  }
+
+  private Broken cutOff() {
+    return broken(
+        "the line ends inside a JSON object; if the log was cut off while it was written, remove"
+            + " this line");
+  }
+
+  private Broken expected(String what) {
+    return broken("this is not JSON: " + what + " is expected here");
+  }
+
+  private Broken broken(String problem) {
+    return new Broken(problem, at, position());
+  }
+}

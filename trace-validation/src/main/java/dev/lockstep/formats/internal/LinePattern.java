@@ -1,0 +1,118 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A regular expression whose named groups are fields. A name may have underscores and dots, may be
+ * used in several alternatives, and may be written as in Python and Go: {@code (?P<name>…)}.
+ */
+public final class LinePattern {
+
+  /** What can hide the start of a group, a reference to a group, and the start of a group. */
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "(?s)\\\\Q.*?\\\\E|\\\\k<(?<reference>[\\w.]++)>|\\\\.|\\[(?:\\\\.|[^\\]\\\\])*+\\]"
+              + "|\\(\\?P?<(?<group>[A-Za-z_][\\w.]*+)>");
+
+  /** How often a pattern may look at characters of one line: about a second. */
+  private static final long MAX_STEPS = 200_000_000;
+
+  private final Pattern pattern;
+  private final List<String> names = new ArrayList<>();
+
+  /**
+   * Reads a regular expression.
+   *
+   * @throws java.util.regex.PatternSyntaxException if it is none
+   */
+  public LinePattern(String expression) {
+    pattern =
+        Pattern.compile(TOKEN.matcher(expression).replaceAll(this::rename), Pattern.UNIX_LINES);
+  }
+
+  private String rename(MatchResult token) {
+    if (token.group("group") != null) {
+      names.add(token.group("group"));
+      return "(?<g" + (names.size() - 1) + ">";
+    }
+    String reference = token.group("reference");
+    return Matcher.quoteReplacement(
+        names.contains(reference) ? "\\k<g" + names.lastIndexOf(reference) + ">" : token.group());
+  }
+
+  /** Says whether it has any named group. */
+  public boolean hasGroups() {
+    return !names.isEmpty();
+  }
+
+  /** Returns the first match in {@code line} that begins at {@code from} or later. */
+  Optional<MatchResult> find(Line line, int from, Reading reading) throws TraceException {
+    try {
+      Matcher matcher = pattern.matcher(new Counted(line.text()));
+      return matcher.find(from) ? Optional.of(matcher) : Optional.empty();
+    } catch (TooSlow | StackOverflowError e) {
+      throw reading.fail(
+          new Position(line.number(), 0),
+          "the mapping's pattern takes too long for this line; begin it with ^, and repeat"
+              + " classes of characters such as [^,]* instead of groups");
+    }
+  }
+
+  /** Returns the fields of a match; a group that had no part in it gives none. */
+  Json.Fields fields(Line line, MatchResult match) {
+    Json.Fields fields = Json.Fields.empty(line.position(0));
+    for (int index = 0; index < names.size(); index++) {
+      int group = match.namedGroups().getOrDefault("g" + index, 0);
+      if (group > 0 && match.start(group) >= 0) {
+        fields.add(
+            names.get(index),
+            new Json.Untyped(match.group(group), line.position(match.start(group))));
+      }
+    }
+    return fields;
+  }
+
+  private static final class TooSlow extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** A pattern can take exponential time, and cannot be interrupted in another way. */
+  private static final class Counted implements CharSequence {
+
+    private final String text;
+    private long steps;
+
+    Counted(String text) {
+      this.text = text;
+    }
+
+    @Override
+    public char charAt(int index) {
+      if (++steps > MAX_STEPS) {
+        throw new TooSlow();
+      }
+      return text.charAt(index);
+    }
+
+    @Override
+    public int length() {
+      return text.length();
+    }
+
+    @Override
+    public CharSequence subSequence(int start, int end) {
+      return text.substring(start, end);
+    }
+
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.trace.LoggedValue;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A line read as logfmt: {@code level=info msg="two words" flag}. A key without a value is true.
+ *
+ * @param pairs how many keys have a value
+ * @param leading how many words stand before the first of them
+ * @param broken where a quote is not closed, or more follows it
+ */
+record Logfmt(Json.Fields fields, int pairs, int leading, Optional<Position> broken) {
+
+  static final String BROKEN =
+      "the quotes of this value are not closed where it ends; if the log was cut off while it was"
+          + " written, remove this line";
+
+  static Logfmt of(Line line) {
+    return new Parser(line).read();
+  }
+
+  /** Says whether it is logfmt by its looks, and no sentence that has an equals sign. */
+  boolean isPlain() {
+    return pairs > leading;
+  }
+
+  private static final class Parser {
+
+    private final Line line;
+    private final String text;
+    private final Json.Fields fields;
+    private final Map<String, Json> bare = new LinkedHashMap<>();
+    private Optional<Position> broken = Optional.empty();
+    private boolean bracketsClose = true;
+    private int at;
+
+    Parser(Line line) {
+      this.line = line;
+      this.text = line.text();
+      this.fields = Json.Fields.empty(line.position(0));
+    }
+
+    Logfmt read() {
+      int pairs = 0;
+      int leading = 0;
+      while (at < text.length()) {
+        if (text.charAt(at) <= ' ') {
+          at++;
+          continue;
+        }
+        int start = at;
+        String key = key();
+        if (at < text.length() && text.charAt(at) == '=') {
+          at++;
+          fields.add(key, value());
+          pairs++;
+        } else {
+          bare.put(key, new Json.Atom(new LoggedValue.Truth(true), line.position(start)));
+          leading += pairs == 0 ? 1 : 0;
+        }
+      }
+      // A word of a message without quotes is no second value of a key.
+      bare.forEach(fields.values()::putIfAbsent);
+      return new Logfmt(fields, pairs, leading, broken);
+    }
+
+    private String key() {
+      int start = at;
+      if (text.charAt(at) == '"' && Quoted.end(text, at) >= 0) {
+        at = Quoted.end(text, at);
+        return Quoted.content(text, start, at).orElse(text.substring(start, at));
+      }
+      while (at < text.length() && text.charAt(at) > ' ' && text.charAt(at) != '=') {
+        at++;
+      }
+      return text.substring(start, at);
+    }
+
+    private Json value() {
+      int start = at;
+      Position position = line.position(start);
+      if (text.startsWith("\"", at)) {
+        int end = Quoted.end(text, at);
+        if (end < 0 || (end < text.length() && text.charAt(end) > ' ')) {
+          broken = broken.or(() -> Optional.of(position));
+          at = end < 0 ? text.length() : end;
+          return new Json.Unreadable(BROKEN, position);
+        }
+        at = end;
+        return Quoted.content(text, start, end)
+            .<Json>map(content -> new Json.Untyped(content, position))
+            .orElse(new Json.Unreadable("this text has an escape that is not known", position));
+      }
+      if (text.startsWith("[", at) || text.startsWith("{", at)) {
+        skipBrackets();
+      }
+      while (at < text.length() && text.charAt(at) > ' ') {
+        at++;
+      }
+      return new Json.Untyped(text.substring(start, at), position);
+    }
+
+    /** Go writes a list without quotes, as {@code [a b]}. */
+    private void skipBrackets() {
+      int depth = 0;
+      for (int end = at; bracketsClose && end < text.length(); end++) {
+        char c = text.charAt(end);
+        depth += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
+        if (depth == 0) {
+          at = end;
+          return;
+        }
+      }
+      // Looking again for each value would take quadratic time.
+      bracketsClose = false;
+    }
+  }
+}

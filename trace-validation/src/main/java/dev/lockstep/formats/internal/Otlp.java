@@ -1,0 +1,214 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The log records in a batch of OpenTelemetry's protocol, in its JSON encoding. A batch groups them
+ * by resource and scope, so these groups are merged by time, each in its own order.
+ *
+ * <p>A record has its own fields, {@code resource} and {@code scope}, with lists of attributes as
+ * objects and with plain values. If the layout spells out the way through the batch instead, each
+ * record is the batch with that record alone, as it is written.
+ */
+final class Otlp {
+
+  private static final List<String> LEVELS = List.of("resourceLogs", "scopeLogs", "logRecords");
+  private static final Set<String> BESIDES = Set.of("resource", "scope", "schemaUrl");
+  private static final String ATTRIBUTES = "attributes";
+
+  /** A record with what is around it: the batch, the logs of a resource, those of a scope. */
+  private record Entry(List<Json.Fields> way, Optional<Long> time) {}
+
+  /** What is left of the records of one scope. */
+  private record Group(int number, Deque<Entry> entries) {
+    long time() {
+      return entries.element().time().orElse(Long.MIN_VALUE);
+    }
+  }
+
+  private final Reading reading;
+  private final List<String> spelledOut;
+  private long latest = Long.MIN_VALUE;
+
+  Otlp(Reading reading) {
+    this.reading = reading;
+    List<String> anchor = reading.shape().anchors().getFirst();
+    this.spelledOut = anchor.getFirst().equals(LEVELS.getFirst()) ? anchor : List.of();
+  }
+
+  /** Says whether {@code record} is a batch of which the layout means all records. */
+  boolean isBatch(LogRecord record) {
+    return record.fields().values().containsKey(LEVELS.getFirst())
+        && (spelledOut.isEmpty() || leadsToRecords(spelledOut));
+  }
+
+  private static boolean leadsToRecords(List<String> path) {
+    return path.size() > 2 * LEVELS.size()
+        && IntStream.range(0, LEVELS.size())
+            .allMatch(
+                level ->
+                    path.get(2 * level).equals(LEVELS.get(level))
+                        && Set.of("0", Shape.EACH).contains(path.get(2 * level + 1)));
+  }
+
+  List<LogRecord> records(LogRecord batch) throws TraceException {
+    List<Group> groups = new ArrayList<>();
+    for (Json.Fields resource : inner(batch.fields(), 0)) {
+      for (Json.Fields scope : inner(resource, 1)) {
+        Deque<Entry> entries = new ArrayDeque<>();
+        for (Json.Fields record : inner(scope, 2)) {
+          entries.add(new Entry(List.of(batch.fields(), resource, scope, record), time(record)));
+        }
+        if (!entries.isEmpty()) {
+          groups.add(new Group(groups.size(), entries));
+        }
+      }
+    }
+    Queue<Group> next =
+        new PriorityQueue<>(Comparator.comparingLong(Group::time).thenComparingInt(Group::number));
+    next.addAll(groups);
+    List<LogRecord> records = new ArrayList<>();
+    while (!next.isEmpty()) {
+      Group group = next.remove();
+      Entry entry = group.entries().remove();
+      int line = entry.way().getLast().position().line();
+      checkOrder(entry, line, groups.size());
+      records.add(new LogRecord(line, spelledOut.isEmpty() ? plain(entry) : alone(entry), ""));
+      if (!group.entries().isEmpty()) {
+        next.add(group);
+      }
+    }
+    return records;
+  }
+
+  private void checkOrder(Entry entry, int line, int groups) {
+    if (entry.time().isEmpty() && groups > 1) {
+      reading
+          .notes()
+          .add(
+              "a record has no time, so its order among those of other resources and scopes is"
+                  + " taken from the file",
+              line);
+    } else if (entry.time().filter(time -> time < latest).isPresent()) {
+      reading
+          .notes()
+          .add("a record is older than one before it, and is taken where the file has it", line);
+    }
+    latest = Math.max(latest, entry.time().orElse(latest));
+  }
+
+  private List<Json.Fields> inner(Json.Fields outer, int level) throws TraceException {
+    Json array = outer.values().get(LEVELS.get(level));
+    // What is empty is not written. Under another name, records would be lost.
+    if (array == null ? BESIDES.containsAll(outer.values().keySet()) : array.isNull()) {
+      return List.of();
+    }
+    if (array instanceof Json.Items items
+        && items.values().stream().allMatch(Json.Fields.class::isInstance)) {
+      return items.values().stream().map(Json.Fields.class::cast).toList();
+    }
+    throw reading.fail(
+        outer.position(),
+        array instanceof Json.Unreadable unreadable
+            ? unreadable.problem()
+            : "OTLP has an array of objects called \"" + LEVELS.get(level) + "\" in this object");
+  }
+
+  private static Optional<Long> time(Json.Fields record) {
+    return Stream.of("timeUnixNano", "observedTimeUnixNano")
+        .flatMap(name -> record.at(List.of(name)).flatMap(Json::integer).stream())
+        .filter(time -> time != 0)
+        .findFirst();
+  }
+
+  private Json.Fields alone(Entry entry) {
+    Json.Fields inner = entry.way().getLast();
+    for (int level = LEVELS.size() - 1; level >= 0; level--) {
+      Json only = Json.Fields.empty(inner.position()).with(spelledOut.get(2 * level + 1), inner);
+      inner = entry.way().get(level).with(LEVELS.get(level), only);
+    }
+    return inner;
+  }
+
+  private Json.Fields plain(Entry entry) {
+    Json.Fields record = withAttributes(entry.way().getLast());
+    record.values().computeIfPresent("body", (name, body) -> value(body));
+    for (String inner : List.of(ATTRIBUTES, "body")) {
+      if (record.values().get(inner) instanceof Json.Fields fields) {
+        for (String name : List.copyOf(fields.values().keySet())) {
+          if (reading.shape().asksFor(name) && !record.values().containsKey(name)) {
+            record.add(name, Objects.requireNonNull(fields.values().remove(name)));
+          }
+        }
+      }
+    }
+    for (int level = 1; level <= 2; level++) {
+      String name = level == 1 ? "resource" : "scope";
+      if (entry.way().get(level).values().get(name) instanceof Json.Fields fields) {
+        record.values().putIfAbsent(name, withAttributes(fields));
+      }
+    }
+    return record;
+  }
+
+  private static Json.Fields withAttributes(Json.Fields fields) {
+    Json.Fields copy = new Json.Fields(new LinkedHashMap<>(fields.values()), fields.position());
+    copy.values().computeIfPresent(ATTRIBUTES, (name, list) -> object(list));
+    return copy;
+  }
+
+  /** Reads a list of keys and values. */
+  private static Json object(Json list) {
+    if (!(list instanceof Json.Items items)) {
+      return list;
+    }
+    Json.Fields fields = Json.Fields.empty(list.position());
+    for (Json pair : items.values()) {
+      fields.add(
+          pair.at(List.of("key")).flatMap(Json::written).orElse(""),
+          value(pair.at(List.of("value")).orElse(Json.Fields.empty(pair.position()))));
+    }
+    return fields;
+  }
+
+  /** Reads an {@code AnyValue}. */
+  private static Json value(Json any) {
+    if (!(any instanceof Json.Fields fields) || fields.values().size() > 1) {
+      return any;
+    }
+    if (fields.values().isEmpty()) {
+      return new Json.Atom(new LoggedValue.Nothing(), any.position());
+    }
+    Map.Entry<String, Json> only = fields.values().entrySet().iterator().next();
+    Json value = only.getValue();
+    Json values = value.at(List.of("values")).orElse(new Json.Items(List.of(), value.position()));
+    return switch (only.getKey()) {
+      case "stringValue", "boolValue", "bytesValue" -> value;
+      case "intValue", "doubleValue" ->
+          value.written().<Json>map(text -> new Json.Numeral(text, value.position())).orElse(value);
+      case "kvlistValue" -> object(values);
+      case "arrayValue" ->
+          values instanceof Json.Items items
+              ? new Json.Items(
+                  new ArrayList<>(items.values().stream().map(Otlp::value).toList()),
+                  value.position())
+              : values;
+      default -> any;
+    };
+  }
+}

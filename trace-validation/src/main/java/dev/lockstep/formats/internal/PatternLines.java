@@ -1,0 +1,96 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.trace.TraceException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * The lines that match a pattern, with its groups as the fields around them. What is left for a
+ * further stage is the group {@code message}, or else what follows the match. Continuation lines
+ * are counted and belong to no record, so that a record is complete without waiting for the next.
+ */
+final class PatternLines implements Source<Line> {
+
+  private static final String MESSAGE = "message";
+
+  private static final Pattern STACK_TRACE =
+      Pattern.compile(
+          "\\s++(?:at |\\.\\.\\. \\d|Suppressed: |File \")|Caused by: |Traceback \\("
+              + "|(?:Exception in thread .*|[\\w.$]*(?:Exception|Error|Throwable)(?:: |$))");
+
+  private final Source<Line> lines;
+  private final Format.Text format;
+  private final boolean isLast;
+  private final Reading reading;
+
+  PatternLines(Source<Line> lines, Format.Text format, boolean isLast, Reading reading) {
+    this.lines = lines;
+    this.format = format;
+    this.isLast = isLast;
+    this.reading = reading;
+  }
+
+  @Override
+  public Optional<Line> next() throws TraceException {
+    for (Optional<Line> line = lines.next(); line.isPresent(); line = lines.next()) {
+      Optional<Line> matched =
+          line.get().text().isBlank() ? Optional.empty() : read(Prefix.withoutColours(line.get()));
+      if (matched.isPresent()) {
+        return matched;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Line> read(Line line) throws TraceException {
+    reading.checkLineEnds(line);
+    Optional<LinePattern> continuation = format.continuation();
+    boolean continues =
+        continuation.isPresent() && continuation.get().find(line, 0, reading).isPresent();
+    if (!continues) {
+      // A pattern may also be found in the message of an exception, which reports no event.
+      boolean looksSo = continuation.isEmpty() && STACK_TRACE.matcher(line.text()).lookingAt();
+      for (LinePattern pattern : format.patterns()) {
+        Optional<MatchResult> match = pattern.find(line, 0, reading);
+        if (match.isPresent() && !(looksSo && match.get().start() > 0)) {
+          return Optional.of(matched(line, pattern, match.get()));
+        }
+      }
+      continues = looksSo || (continuation.isEmpty() && line.text().charAt(0) <= ' ');
+    }
+    if (continues) {
+      reading.notes().add("left out as the continuation of the line before", line.number());
+    } else {
+      reading.text(
+          new Position(line.number(), 0),
+          "this line does not match the mapping's \"pattern\"; add a pattern for it, or say in"
+              + " \"continuation\" that it goes on from the line before; "
+              + Reading.ONLY_EVENTS);
+    }
+    return Optional.empty();
+  }
+
+  private Line matched(Line line, LinePattern pattern, MatchResult match) throws TraceException {
+    Map<String, Json> fields = pattern.fields(line, match).values();
+    int length = line.text().length();
+    if (isLast) {
+      reading.checkEnded(line);
+      if (match.end() < length
+          && pattern
+              .find(line, match.end(), reading)
+              .filter(m -> m.end() > m.start())
+              .isPresent()) {
+        throw reading.fail(
+            line.position(match.end()),
+            "the mapping's pattern matches this line twice; each event must be on a line of its"
+                + " own. If the first match is meant, begin the pattern with ^.*?");
+      }
+    } else if (fields.get(MESSAGE) instanceof Json.Untyped message) {
+      fields.remove(MESSAGE);
+      return line.part(0, length, fields).with(message.text(), message.position().column() - 1);
+    }
+    return line.part(match.end(), length, fields);
+  }
+}

@@ -1,0 +1,57 @@
+package dev.lockstep.formats.internal;
+
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Removes what collectors and loggers put in front of a record: words in brackets, the name of a
+ * service of Docker Compose, times, a level, and colours. Other text stays, since it may say that
+ * what follows is only quoted.
+ */
+final class Prefix {
+
+  private static final Pattern PART =
+      Pattern.compile(
+          """
+          \\s*+(?:
+            \\[(?<bracket>[^\\]\\[{"]*+)\\]:?
+          | (?<service>[\\w.-]++)\\s++\\|(?=\\s|$)
+          | \\d{4}[-/]\\d\\d[-/]\\d\\d[T\\s]\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d++)?(?:Z|[-+]\\d\\d:?\\d\\d)?(?=\\s)
+          | (?:TRACE|DEBUG|INFO|WARNING|WARN|ERROR|FATAL):?(?=\\s)
+          | -(?=\\s)
+          )\\s*+
+          """,
+          Pattern.COMMENTS);
+
+  private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*+[mK]");
+
+  private Prefix() {}
+
+  /**
+   * Returns the rest of the line, with the first name in the prefix as the field {@code prefix}.
+   */
+  static Line remove(Line coloured) {
+    if (coloured.text().startsWith("{")) {
+      return coloured;
+    }
+    Line line = withoutColours(coloured);
+    Matcher part = PART.matcher(line.text());
+    Map<String, Json> fields = Map.of();
+    int end = 0;
+    while (part.region(end, line.text().length()).lookingAt()) {
+      String name = part.group(part.start("bracket") >= 0 ? "bracket" : "service");
+      if (name != null && fields.isEmpty()) {
+        fields = Map.of("prefix", new Json.Untyped(name, line.position(end)));
+      }
+      end = part.end();
+    }
+    return end == 0 ? line : line.part(end, line.text().length(), fields);
+  }
+
+  static Line withoutColours(Line line) {
+    return line.text().indexOf('\033') < 0
+        ? line
+        : line.with(COLOUR.matcher(line.text()).replaceAll(""), -1);
+  }
+}

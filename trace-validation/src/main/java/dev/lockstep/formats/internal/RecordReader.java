@@ -1,0 +1,157 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.trace.LineReader;
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The records of a log in any {@link Format}, as a stream. Not safe for use by several threads. */
+public final class RecordReader {
+
+  /** What to do about a log of sentences. */
+  public static final String PATTERN_ADVICE =
+      "For lines of text, give the mapping's layout a pattern with a named group for each field,"
+          + " such as \"format\": {\"pattern\": \"(?<event>\\\\w+) by (?<node>\\\\S+)\"}"
+          + " (docs/logs/formats.md)";
+
+  /** Says whether a record is an event, or starts a run. */
+  public interface EventTest {
+    /** Says so of {@code record}. */
+    boolean isEvent(LogRecord record) throws TraceException;
+  }
+
+  private final Format format;
+  private final Reading reading;
+  private final EventTest events;
+  private final Batches batches;
+  private final Optional<Otlp> otlp;
+  private final Deque<LogRecord> ready = new ArrayDeque<>();
+  private @Nullable Source<LogRecord> records;
+
+  /**
+   * Creates the reader, which reads nothing yet.
+   *
+   * @param name the path that has to reach every record of a batch; empty for none
+   * @param events tells which of several objects in a line of text is meant
+   * @param notes takes what was left out or assumed
+   */
+  public RecordReader(
+      LineReader lines,
+      Format format,
+      Shape shape,
+      List<String> name,
+      EventTest events,
+      Notes notes) {
+    this.format = format;
+    this.reading = new Reading(lines, shape, notes);
+    this.events = events;
+    this.batches = new Batches(reading, name);
+    this.otlp =
+        format.stages().contains(Format.Named.JSON)
+            ? Optional.empty()
+            : Optional.of(new Otlp(reading));
+  }
+
+  /** Returns the next record, if there is one. */
+  public Optional<LogRecord> next() throws TraceException {
+    if (records == null) {
+      records = open();
+    }
+    while (ready.isEmpty()) {
+      Optional<LogRecord> record = records.next();
+      if (record.isEmpty()) {
+        return record;
+      }
+      split(record.get(), ready);
+    }
+    return Optional.of(ready.remove());
+  }
+
+  private void split(LogRecord batch, Collection<LogRecord> into) throws TraceException {
+    boolean isOtlp = otlp.isPresent() && otlp.get().isBatch(batch);
+    for (LogRecord record : isOtlp ? otlp.get().records(batch) : List.of(batch)) {
+      reading.shape().apply(record.fields());
+      batches.split(record, into);
+    }
+  }
+
+  private boolean hasEvent(LogRecord batch) throws TraceException {
+    List<LogRecord> parts = new ArrayList<>();
+    split(batch, parts);
+    for (LogRecord part : parts) {
+      if (events.isEvent(part)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Source<LogRecord> open() throws TraceException {
+    PushbackLines lines = new PushbackLines(reading.lines());
+    List<Format.Stage> stages = format.stages().isEmpty() ? wrapper(lines) : format.stages();
+    for (int index = 0; index < stages.size(); index++) {
+      boolean isLast = index == stages.size() - 1;
+      switch (stages.get(index)) {
+        case Format.Csv csv -> {
+          return new CsvRecords(lines, csv, reading);
+        }
+        case Format.Text text -> {
+          lines = new PushbackLines(new PatternLines(lines, text, isLast, reading));
+          if (isLast) {
+            return each(lines, line -> Json.Fields.empty(line.position(0)));
+          }
+        }
+        case Format.Named runtime when runtime.wraps() -> {
+          lines = new PushbackLines(new ContainerLines(lines, runtime, reading));
+          if (isLast && anchorsAreInLog()) {
+            return each(lines, RecordReader::asLog);
+          }
+        }
+        case Format.Named syntax -> {
+          Format.Named named = syntax == Format.Named.OTLP ? Format.Named.JSON : syntax;
+          return new LineRecords(lines, Optional.of(named), this::hasEvent, reading);
+        }
+      }
+    }
+    return new LineRecords(lines, Optional.empty(), this::hasEvent, reading);
+  }
+
+  /** Returns what wraps the lines, by the first one. A layout may also be about the wrapper. */
+  private List<Format.Stage> wrapper(PushbackLines lines) throws TraceException {
+    Optional<Line> first = lines.nextNotBlank();
+    first.ifPresent(lines::unread);
+    boolean isAboutWrapper =
+        reading.shape().anchors().stream()
+            .anyMatch(
+                anchor ->
+                    anchor.equals(List.of(ContainerLines.LOG))
+                        || Set.of("stream", "attrs").contains(anchor.getFirst()));
+    return isAboutWrapper
+        ? List.of()
+        : first
+            .flatMap(ContainerLines::runtimeOf)
+            .<List<Format.Stage>>map(List::of)
+            .orElse(List.of());
+  }
+
+  private boolean anchorsAreInLog() {
+    return reading.shape().anchors().stream()
+        .allMatch(anchor -> anchor.size() > 1 && anchor.getFirst().equals(ContainerLines.LOG));
+  }
+
+  private static Json.Fields asLog(Line line) {
+    Position position = line.position(0);
+    return Json.Fields.empty(position).with(ContainerLines.LOG, Json.string(line.text(), position));
+  }
+
+  private static Source<LogRecord> each(PushbackLines lines, Function<Line, Json.Fields> fields) {
+    return () -> lines.next().map(line -> line.record(fields.apply(line), ""));
+  }
+}

@@ -1,0 +1,197 @@
+package dev.lockstep.formats.internal;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields that a mapping asks for, which say how a record is to be read: a path that leads into
+ * a text reads the text as a record, a path {@code a.b} also finds a field whose name is {@code
+ * "a.b"}, and a field may have a type.
+ */
+public final class Shape {
+
+  /** The key that stands for each element of an array. */
+  public static final String EACH = "*";
+
+  private static final class Node {
+    final Map<String, Node> inner = new LinkedHashMap<>();
+    boolean isAskedFor;
+    @Nullable FieldType type;
+  }
+
+  private static final Node NOTHING = new Node();
+
+  /** A name with more dots keeps them, so that no value is nested without bounds. */
+  private static final int MAX_KEYS = 32;
+
+  private final Node root = new Node();
+  private final List<List<String>> anchors;
+  private final Set<String> anchorNames = new LinkedHashSet<>();
+  private final List<List<String>> paths;
+
+  /**
+   * Creates the shape.
+   *
+   * @param anchors fields of which an event has at least one, such as its name; not none
+   * @param paths all fields that are asked for
+   */
+  public Shape(
+      List<List<String>> anchors, List<List<String>> paths, Map<List<String>, FieldType> types) {
+    this.anchors = List.copyOf(anchors);
+    this.paths = List.copyOf(paths);
+    for (List<String> anchor : anchors) {
+      anchorNames.add(String.join(".", anchor));
+      anchorNames.add(anchor.getFirst());
+    }
+    paths.forEach(path -> node(path).isAskedFor = true);
+    types.forEach((path, type) -> node(path).type = type);
+  }
+
+  private Node node(List<String> path) {
+    Node node = root;
+    for (String key : path) {
+      node = node.inner.computeIfAbsent(key, ignored -> new Node());
+    }
+    return node;
+  }
+
+  List<List<String>> anchors() {
+    return anchors;
+  }
+
+  List<List<String>> paths() {
+    return paths;
+  }
+
+  /** Returns the first anchor, for messages. */
+  String anchor() {
+    return "\"" + anchorNames.iterator().next() + "\"";
+  }
+
+  /** Says whether a field of this name at the top of a record is an anchor, or leads to one. */
+  boolean isAnchor(String name) {
+    int dot = name.indexOf('.');
+    return anchorNames.contains(name) || (dot > 0 && anchorNames.contains(name.substring(0, dot)));
+  }
+
+  boolean hasAnchor(Json.Fields fields) {
+    for (String name : fields.values().keySet()) {
+      if (isAnchor(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Says whether {@code text}, which is broken JSON, has the names of an anchor. */
+  boolean mentionsAnchor(String text) {
+    return anchors.stream()
+        .anyMatch(
+            anchor ->
+                mentions(text, String.join(".", anchor))
+                    || (mentions(text, anchor.getFirst()) && mentions(text, anchor.getLast())));
+  }
+
+  static boolean mentions(String text, String name) {
+    return text.contains("\"" + name + "\":") || text.contains("\"" + name + "\" :");
+  }
+
+  /** Says whether a field of this name at the top of a record is asked for, or leads to one. */
+  boolean asksFor(String name) {
+    return root.inner.containsKey(name) || !way(root, name).isEmpty();
+  }
+
+  /** Changes {@code record} so that the paths find what they mean. */
+  void apply(Json.Fields record) {
+    apply(record, root, null);
+  }
+
+  private static Json apply(Json value, Node node, @Nullable FieldType outer) {
+    FieldType type = node.type == null ? outer : node.type;
+    if (node.inner.isEmpty() && type == null) {
+      return value;
+    }
+    Json opened = value;
+    if (value.written().isPresent() && type == FieldType.JSON) {
+      opened = type.of(value);
+    } else if (value.written().isPresent() && !node.inner.isEmpty()) {
+      opened = Embedded.open(value, node.inner.keySet());
+    }
+    FieldType inside = type == FieldType.JSON ? null : type;
+    switch (opened) {
+      case Json.Fields fields -> applyToFields(fields, node, inside);
+      case Json.Items items -> {
+        for (int index = 0; index < items.values().size(); index++) {
+          Node inner = inner(node, Integer.toString(index));
+          items.values().set(index, apply(items.values().get(index), inner, inside));
+        }
+      }
+      default -> opened = inside == null ? opened : inside.of(opened);
+    }
+    return opened;
+  }
+
+  private static void applyToFields(Json.Fields fields, Node node, @Nullable FieldType outer) {
+    nest(fields, node);
+    for (var all = fields.values().entrySet().iterator(); all.hasNext(); ) {
+      Map.Entry<String, Json> field = all.next();
+      Node inner = inner(node, field.getKey());
+      FieldType type = inner.type == null ? outer : inner.type;
+      if (type != null && type.isAbsent(field.getValue())) {
+        all.remove();
+      } else {
+        field.setValue(apply(field.getValue(), inner, outer));
+      }
+    }
+  }
+
+  private static Node inner(Node node, String key) {
+    Node inner = node.inner.get(key);
+    return inner == null ? node.inner.getOrDefault(EACH, NOTHING) : inner;
+  }
+
+  /** Moves fields such as {@code "msg.to"} to where the path {@code msg.to} finds them. */
+  private static void nest(Json.Fields fields, Node node) {
+    List<String> dotted = List.of();
+    for (String name : fields.values().keySet()) {
+      if (name.indexOf('.') >= 0 && !node.inner.containsKey(name)) {
+        dotted = dotted.isEmpty() ? new ArrayList<>() : dotted;
+        dotted.add(name);
+      }
+    }
+    for (String name : dotted) {
+      List<String> way = way(node, name);
+      Json.Fields here = fields;
+      for (int at = 0; at < way.size() - 1 && here != null; at++) {
+        Json inner =
+            here.values().computeIfAbsent(way.get(at), key -> Json.Fields.empty(fields.position()));
+        here = inner instanceof Json.Fields object ? object : null;
+      }
+      if (!way.isEmpty() && here != null) {
+        here.add(way.getLast(), Objects.requireNonNull(fields.values().remove(name)));
+      }
+    }
+  }
+
+  /** Returns the parts of a name with dots if they are a path that is asked for, or in one. */
+  private static List<String> way(Node from, String name) {
+    List<String> keys = List.of(name.split("\\.", MAX_KEYS));
+    Node node = from;
+    for (String key : keys) {
+      node = node.inner.get(key);
+      if (node == null) {
+        return List.of();
+      }
+      if (node.isAskedFor) {
+        break;
+      }
+    }
+    return keys;
+  }
+}

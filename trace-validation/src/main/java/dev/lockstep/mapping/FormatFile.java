@@ -1,0 +1,114 @@
+package dev.lockstep.mapping;
+
+import dev.lockstep.formats.internal.Format;
+import dev.lockstep.formats.internal.LinePattern;
+import dev.lockstep.trace.JsonLine;
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
+
+/** Reads the format in the layout of a mapping file. */
+final class FormatFile {
+
+  private static final List<String> NAMES =
+      List.of("json", "logfmt", "csv", "otlp", "docker", "cri");
+
+  private final JsonLine json;
+
+  FormatFile(JsonLine json) {
+    this.json = json;
+  }
+
+  Format format() throws TraceException {
+    List<Format.Stage> stages = new ArrayList<>();
+    oneOrMore(
+        "format",
+        index -> {
+          if (!stages.isEmpty() && !stages.getLast().wraps()) {
+            throw json.fail(
+                "only \"docker\", \"cri\" and a pattern can be followed by a format", null);
+          }
+          stages.add(json.atObject() ? withOptions() : named());
+        });
+    if (!stages.isEmpty()
+        && stages.getLast() instanceof Format.Text text
+        && text.patterns().stream().noneMatch(LinePattern::hasGroups)) {
+      throw json.failAtLast(
+          "the pattern has no named group, so it gives no field; write one as (?<event>\\\\w+)",
+          null);
+    }
+    return new Format(stages);
+  }
+
+  private Format.Stage named() throws TraceException {
+    String name = MappingFile.oneOf(json, "format", NAMES);
+    return name.equals("csv")
+        ? new Format.Csv(Optional.empty(), List.of())
+        : Format.Named.valueOf(name.toUpperCase(Locale.ROOT));
+  }
+
+  private Format.Stage withOptions() throws TraceException {
+    List<LinePattern> patterns = new ArrayList<>();
+    List<LinePattern> continuation = new ArrayList<>();
+    List<Format.Csv> table = new ArrayList<>();
+    json.object(
+        "format",
+        field -> {
+          switch (field) {
+            case "pattern" -> oneOrMore(field, index -> patterns.add(pattern(field)));
+            case "continuation" -> continuation.add(pattern(field));
+            case "csv" -> table.add(csv());
+            default ->
+                throw MappingFile.unknown(json, field, List.of("pattern", "continuation", "csv"));
+          }
+        });
+    if (table.isEmpty() == patterns.isEmpty() || (patterns.isEmpty() && !continuation.isEmpty())) {
+      throw json.failAtLast(
+          "a format has either \"csv\", or \"pattern\" and perhaps \"continuation\"", null);
+    }
+    return table.isEmpty()
+        ? new Format.Text(patterns, continuation.stream().findFirst())
+        : table.getFirst();
+  }
+
+  private Format.Csv csv() throws TraceException {
+    List<Character> separator = new ArrayList<>();
+    List<String> columns = new ArrayList<>();
+    json.object(
+        "csv",
+        field -> {
+          switch (field) {
+            case "separator" -> {
+              String text = json.string(field);
+              if (text.length() != 1 || "\"\r\n\0".contains(text)) {
+                throw json.failAtLast(
+                    "\"separator\" is one character, such as \";\" or \"\\t\"", null);
+              }
+              separator.add(text.charAt(0));
+            }
+            case "columns" -> json.array(field, index -> columns.add(json.string(field)));
+            default -> throw MappingFile.unknown(json, field, List.of("separator", "columns"));
+          }
+        });
+    return new Format.Csv(separator.stream().findFirst(), List.copyOf(columns));
+  }
+
+  private LinePattern pattern(String what) throws TraceException {
+    try {
+      return new LinePattern(json.string(what));
+    } catch (PatternSyntaxException e) {
+      throw json.failAtLast("this is no regular expression: " + e.getDescription(), e);
+    }
+  }
+
+  private void oneOrMore(String what, JsonLine.FieldReader reader) throws TraceException {
+    if (json.atArray()) {
+      json.array(what, reader);
+    } else {
+      reader.read(what);
+    }
+  }
+}

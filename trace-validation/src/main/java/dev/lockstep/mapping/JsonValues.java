@@ -1,0 +1,229 @@
+package dev.lockstep.mapping;
+
+import dev.lockstep.catalog.Nearest;
+import dev.lockstep.formats.internal.Json;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Turns the values of one foreign log into those of trace format v1, when they are used.
+ *
+ * <p>In a format without types, {@code 1} is an integer and {@code true} a boolean only if they
+ * cannot be meant as strings: if neither the spec nor the mapping's {@code values} has them as
+ * such. Otherwise the mapping has to give the type, for a wrong guess would give a wrong verdict.
+ */
+final class JsonValues {
+
+  private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,9}");
+
+  private static final Pattern NUMBER =
+      Pattern.compile(
+          "\\s*+[-+]?(?:\\.?\\d[\\d.,_' \u00a0\u202f]*+(?:[eE][-+]?\\d++)?|(?i:nan|inf|infinity))");
+
+  private record Guess(Json.Untyped value, String what) {}
+
+  private final String file;
+  private final Translator translator;
+
+  /** What was read before the spec was known, by its text. */
+  private final Map<String, Guess> unchecked = new LinkedHashMap<>();
+
+  JsonValues(String file, Translator translator) {
+    this.file = file;
+    this.translator = translator;
+  }
+
+  /** Says whether a format without types may write {@code text} for something that is no string. */
+  static boolean mayBeOther(String text) {
+    return text.isEmpty()
+        || text.equalsIgnoreCase("true")
+        || text.equalsIgnoreCase("false")
+        || text.equals("null")
+        || text.startsWith("[")
+        || text.startsWith("{")
+        || NUMBER.matcher(text).matches();
+  }
+
+  /** Says whether {@code value} is an empty cell that stands for no value. */
+  boolean isAbsent(Json value) {
+    return value instanceof Json.Untyped untyped && untyped.text().isEmpty() && !mayBeString("");
+  }
+
+  /** Says whether {@code value} is null or an empty cell: no name, no node and no clock. */
+  static boolean isNothing(Json value) {
+    return value.isNull() || (value instanceof Json.Untyped untyped && untyped.text().isEmpty());
+  }
+
+  /**
+   * Returns {@code value} as a value of trace format v1.
+   *
+   * @param what the path of the field, for messages
+   */
+  LoggedValue logged(Json value, String what) throws TraceException {
+    return switch (value) {
+      case Json.Atom atom -> {
+        if (atom.value() instanceof LoggedValue.Text text) {
+          checked(text.value(), value);
+        }
+        yield atom.value();
+      }
+      case Json.Numeral number -> whole(number, what);
+      case Json.Untyped untyped -> untyped(untyped, what);
+      case Json.Unreadable unreadable -> throw fail(value, unreadable.problem());
+      case Json.Items items -> {
+        List<LoggedValue> values = new ArrayList<>();
+        for (Json item : items.values()) {
+          values.add(logged(item, what));
+        }
+        yield new LoggedValue.Items(values);
+      }
+      case Json.Fields fields -> {
+        SortedMap<String, LoggedValue> values = new TreeMap<>();
+        for (Map.Entry<String, Json> field : fields.values().entrySet()) {
+          String key = checked(field.getKey(), field.getValue());
+          if (!isAbsent(field.getValue())) {
+            values.put(key, logged(field.getValue(), what + "." + Nearest.shortened(key)));
+          }
+        }
+        yield new LoggedValue.Fields(values);
+      }
+    };
+  }
+
+  private LoggedValue whole(Json number, String what) throws TraceException {
+    String text = number.written().orElseThrow();
+    try {
+      return new LoggedValue.Whole(Integer.parseInt(text));
+    } catch (NumberFormatException e) {
+      throw noInteger(number, what);
+    }
+  }
+
+  private TraceException noInteger(Json number, String what) {
+    boolean isInteger = number.integer().filter(value -> value == value.intValue()).isPresent();
+    return fail(
+        number,
+        "\"%s\" is %s, which is %s; %s"
+            .formatted(
+                Nearest.shortened(what),
+                Nearest.shortened(number.written().orElseThrow()),
+                isInteger ? "not written as an integer" : "no integer of TLC's 32 bits",
+                isInteger
+                    ? "if it is one, add " + type(what, "integer") + ", or else say \"string\""
+                    : "map it to null, or add " + type(what, "string")));
+  }
+
+  private static String type(String what, String type) {
+    return "\"types\": {\"" + Nearest.shortened(what) + "\": \"" + type + "\"} to the layout";
+  }
+
+  private LoggedValue untyped(Json.Untyped value, String what) throws TraceException {
+    String text = checked(value.text(), value);
+    if (!mayBeOther(text)) {
+      return new LoggedValue.Text(text);
+    }
+    if (!translator.hasSpec()) {
+      unchecked.putIfAbsent(text, new Guess(value, what));
+    }
+    checkNoString(value, what);
+    if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
+      return new LoggedValue.Truth(text.equalsIgnoreCase("true"));
+    }
+    if (text.equals("null")) {
+      return new LoggedValue.Nothing();
+    }
+    if (INTEGER.matcher(text).matches()) {
+      return whole(value, what);
+    }
+    if (text.startsWith("[") || text.startsWith("{")) {
+      throw fail(
+          value,
+          "\"%s\" is a text that looks like an array or an object; if it is JSON, add %s, or else"
+                  .formatted(Nearest.shortened(what), type(what, "json"))
+              + " say \"string\"");
+    }
+    throw noInteger(value, what);
+  }
+
+  private boolean mayBeString(String text) {
+    return translator.values().texts().containsKey(text)
+        || translator.spec().words().filter(words -> SpecWords.hasString(words, text)).isPresent();
+  }
+
+  private void checkNoString(Json.Untyped value, String what) throws TraceException {
+    if (mayBeString(value.text())) {
+      throw fail(
+          value,
+          ("the log does not say whether \"%s\" is the string %s, which the spec or the mapping"
+                  + " may have; if so, add %s, or else say \"integer\", \"boolean\" or \"json\"")
+              .formatted(
+                  Nearest.shortened(what),
+                  new LoggedValue.Text(Nearest.shortened(value.text())),
+                  type(what, "string")));
+    }
+  }
+
+  /** Checks the values that were needed to load the spec against its strings. */
+  void checkEarlier() throws TraceException {
+    for (Guess guess : unchecked.values()) {
+      checkNoString(guess.value(), guess.what());
+    }
+    unchecked.clear();
+  }
+
+  /** Returns the text of a string or a number, such as the name of a node. */
+  String text(Json value, String what) throws TraceException {
+    Optional<String> text = value.written();
+    if (text.isEmpty()) {
+      throw mustBe(value, "\"" + what + "\" must be a string or a number");
+    }
+    return checked(text.get(), value);
+  }
+
+  /** Returns the value of a clock, which is a number however it is written. */
+  long counter(Json value, String what) throws TraceException {
+    return value
+        .integer()
+        .orElseThrow(
+            () ->
+                mustBe(value, "\"" + Nearest.shortened(what) + "\" must be an integer of 64 bits"));
+  }
+
+  /** Returns {@code text}, which stands at {@code place}, if it is Unicode. */
+  String checked(String text, Json place) throws TraceException {
+    if (!isUnicode(text)) {
+      throw fail(
+          place,
+          "the bytes of this text are not UTF-8, or it has one half of a surrogate pair (\\ud800 to"
+              + " \\udfff) without the other; a log must be UTF-8 text");
+    }
+    return text;
+  }
+
+  static boolean isUnicode(String text) {
+    for (int at = 0; at < text.length(); at++) {
+      if (Character.isSurrogate(text.charAt(at))
+          && Character.isBmpCodePoint(text.codePointAt(at++))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the error that {@code value} is not what {@code wanted} says, or cannot be read. */
+  TraceException mustBe(Json value, String wanted) {
+    return fail(value, value instanceof Json.Unreadable unreadable ? unreadable.problem() : wanted);
+  }
+
+  private TraceException fail(Json value, String problem) {
+    return value.position().fail(file, problem);
+  }
+}

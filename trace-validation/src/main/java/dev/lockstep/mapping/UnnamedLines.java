@@ -1,0 +1,99 @@
+package dev.lockstep.mapping;
+
+import dev.lockstep.trace.Steps;
+import dev.lockstep.trace.TraceException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what a line is that has no name. If it counted as any step, a heartbeat would stand in
+ * for a step that the system never took. So it is an event only if it observes something, or if the
+ * mapping says so.
+ */
+final class UnnamedLines {
+
+  /** What {@code unnamed} in a layout may say. */
+  enum Rule {
+    STEP,
+    OBSERVE,
+    SKIP
+  }
+
+  /** The parts that only an event has. */
+  private static final List<String> OF_EVENTS = List.of("args", "sent", "received");
+
+  private final Layout layout;
+  private final Translator translator;
+  private final UsedFields used;
+  private final boolean isMixed;
+
+  /**
+   * Creates it.
+   *
+   * @param isMixed whether the user has said that not all lines are events
+   */
+  UnnamedLines(Layout layout, Translator translator, UsedFields used, boolean isMixed) {
+    this.layout = layout;
+    this.translator = translator;
+    this.used = used;
+    this.isMixed = isMixed;
+  }
+
+  /** Returns the steps that {@code line} amounts to, or nothing if it is no event. */
+  Optional<Steps> steps(LineFields line) throws TraceException {
+    Rule rule = layout.unnamed().orElse(null);
+    if (rule == Rule.STEP) {
+      return Optional.of(Steps.ANY);
+    }
+    if (rule == Rule.SKIP) {
+      return Optional.empty();
+    }
+    if (observes(line)) {
+      return Optional.of(rule == Rule.OBSERVE ? Steps.NONE : Steps.ANY);
+    }
+    if (rule == Rule.OBSERVE) {
+      return Optional.empty();
+    }
+    FieldPath name = layout.at().get("name");
+    if (name != null) {
+      if (hasAny(line, OF_EVENTS) || hasKnownName(line)) {
+        throw unclear(line, "looks like an event, but lacks its name, \"" + name + "\"");
+      }
+      return Optional.empty();
+    }
+    // In a log without names, a step may show nothing. It then has nothing foreign to say either.
+    if (hasAny(line, OF_EVENTS)
+        || hasAny(line, List.of("clock", "vector", "state"))
+        || used.hasAll(line.line())
+        || (!layout.hasState() && hasAny(line, List.of("node")))) {
+      return Optional.of(Steps.ANY);
+    }
+    if (isMixed) {
+      return Optional.empty();
+    }
+    throw unclear(line, "has no name and observes nothing");
+  }
+
+  private static TraceException unclear(LineFields line, String problem) {
+    return line.fail(
+        "this line "
+            + problem
+            + ". If it is no event, leave it out with \"where\" or \"unnamed\": \"skip\" in the"
+            + " layout, or with --only-events; if it is some step of the spec, write \"unnamed\":"
+            + " \"step\"");
+  }
+
+  private boolean observes(LineFields line) {
+    return line.observes() || translator.startFields().stream().anyMatch(line::has);
+  }
+
+  private boolean hasAny(LineFields line, List<String> parts) {
+    return parts.stream().anyMatch(line::hasPart);
+  }
+
+  /** Says whether another field has the name of an event, as after a change of the logger. */
+  private boolean hasKnownName(LineFields line) {
+    return line.line().values().values().stream()
+        .anyMatch(value -> value.written().filter(translator::isAction).isPresent());
+  }
+}
