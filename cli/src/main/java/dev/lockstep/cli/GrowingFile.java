@@ -1,45 +1,55 @@
 package dev.lockstep.cli;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * A file that is still being written, as a stream: at its present end, reading waits for more. Ends
- * when nothing came for as long as it was told to wait. A file that becomes shorter, or that was
- * replaced by another of the same name, is an error: what was read from it no longer counts.
+ * A log that is still being written, as a stream: at its present end, reading waits for more. It
+ * ends when nothing came for as long as it was told to wait.
+ *
+ * <p>The log may be rotated. The stream then ends with each file, and {@link #nextFile} lets it go
+ * on. A renamed file is read until its successor has something, because its writer may still have
+ * it open. Where lines may be lost, doubled or out of order, reading goes on and {@link #doubt}
+ * says why.
  */
 final class GrowingFile extends InputStream {
 
   private static final long POLL_MILLIS = 50;
+  private static final byte GZIP = 0x1f;
+
+  /** A file that is gone without a trace can have had successors, unless it was seen just now. */
+  private static final Duration JUST_NOW = Duration.ofSeconds(1);
 
   private final Path file;
-  private final FileChannel channel;
-  private final Object identity;
   private final Duration patience;
   private final Runnable idle;
   private final BooleanSupplier enough;
-  private long position;
-
-  /**
-   * Opens the file.
-   *
-   * @param patience for how long nothing may come before the stream ends; negative for ever
-   * @param idle is called now and then while nothing comes
-   */
-  GrowingFile(Path file, Duration patience, Runnable idle) throws IOException {
-    this(file, patience, idle, () -> false);
-  }
+  private final RotatedFiles rotated;
+  private OpenLog current;
+  private final Deque<OpenLog> following = new ArrayDeque<>();
+  private Optional<OpenLog> previous = Optional.empty();
+  private long lookedNanos = System.nanoTime();
+  private boolean mayHaveMissed;
+  private boolean isPacked;
+  private boolean inLine;
+  private boolean fileEnded;
+  private boolean ended;
+  private int rotations;
+  private Optional<String> doubt = Optional.empty();
 
   /**
    * Opens the file.
@@ -51,17 +61,32 @@ final class GrowingFile extends InputStream {
   GrowingFile(Path file, Duration patience, Runnable idle, BooleanSupplier enough)
       throws IOException {
     this.file = file;
-    this.channel = FileChannel.open(file, StandardOpenOption.READ);
-    this.identity = identity(file);
     this.patience = patience;
     this.idle = idle;
     this.enough = enough;
+    this.current = OpenLog.open(file);
+    this.rotated = new RotatedFiles(current);
   }
 
-  /** Where there are no file keys, any file of the name is the same. */
-  private static Object identity(Path file) throws IOException {
-    Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-    return key == null ? file : key;
+  /** Returns how often the stream went on with another file. */
+  int rotations() {
+    return rotations;
+  }
+
+  /** Returns the first reason why what was read may not be what was logged. */
+  Optional<String> doubt() {
+    return doubt;
+  }
+
+  private void doubt(String reason) {
+    doubt = doubt.or(() -> Optional.of(reason));
+  }
+
+  /** Says whether the stream, which has ended, goes on with another file, and lets it. */
+  boolean nextFile() {
+    boolean goesOn = fileEnded;
+    fileEnded = false;
+    return goesOn;
   }
 
   @Override
@@ -77,43 +102,204 @@ final class GrowingFile extends InputStream {
       return 0;
     }
     long since = System.nanoTime();
-    while (true) {
-      int count = channel.read(ByteBuffer.wrap(bytes, offset, length), position);
+    while (!fileEnded && !ended) {
+      boolean interrupted = enough.getAsBoolean();
+      boolean isLast =
+          interrupted
+              || (!patience.isNegative() && System.nanoTime() - since >= patience.toNanos());
+      // Looked at first, so that all that the old file had by then is read before the new one.
+      Optional<BasicFileAttributes> successor = successor();
+      int count = current.read(bytes, offset, length);
+      checkOrder(count > 0 ? successor : Optional.empty());
       if (count > 0) {
-        position += count;
+        isPacked |= current.mark().position() == count && bytes[offset] == GZIP;
+        // In UTF-16, a line may end with a zero.
+        inLine = !isPacked && "\n\0".indexOf(bytes[offset + count - 1]) < 0;
         return count;
+      } else if (count == OpenLog.TRUNCATED) {
+        afterTruncation();
+      } else if (!following.isEmpty() && inLine && endsWithBrace()) {
+        bytes[offset] = '\n';
+        inLine = false;
+        return 1;
+      } else if (!following.isEmpty()) {
+        takeNext();
+      } else if (successor.filter(next -> isLast || next.size() > 0).isPresent()) {
+        afterReplacement();
+      } else if (isLast) {
+        end(interrupted);
+      } else {
+        pause();
       }
-      checkSame();
-      if (enough.getAsBoolean()) {
-        return -1;
-      }
-      if (!patience.isNegative() && System.nanoTime() - since > patience.toNanos()) {
-        return -1;
-      }
-      idle.run();
-      try {
-        Thread.sleep(POLL_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new InterruptedIOException("interrupted while waiting for " + file);
-      }
+    }
+    return -1;
+  }
+
+  /** Returns the file that has taken over the name. */
+  private Optional<BasicFileAttributes> successor() throws IOException {
+    Optional<BasicFileAttributes> named = OpenLog.attributes(file);
+    long now = System.nanoTime();
+    boolean wasAway = now - lookedNanos > JUST_NOW.toNanos();
+    lookedNanos = now;
+    mayHaveMissed = named.filter(current::is).isEmpty() && (mayHaveMissed || wasAway);
+    return named.filter(found -> !current.is(found) && following.isEmpty());
+  }
+
+  private void checkOrder(Optional<BasicFileAttributes> successor) throws IOException {
+    boolean late = previous.isPresent() && previous.get().hasMore();
+    if (successor.isPresent() && successor.get().size() > 0) {
+      FileTime begun = successor.get().lastModifiedTime();
+      late |=
+          RotatedFiles.renamed(current)
+              .filter(old -> old.modified().compareTo(begun) > 0)
+              .isPresent();
+    }
+    if (late) {
+      doubt(
+          "the old file was still written to when the new one had lines, so their order is not"
+              + " known");
     }
   }
 
-  private void checkSame() throws IOException {
-    if (channel.size() < position) {
-      throw new EOFException(
-          "the file has become shorter; start again to watch it from its beginning");
+  /** A line of JSON is whole without its end. */
+  private boolean endsWithBrace() {
+    ByteBuffer tail = current.mark().tail();
+    return tail.capacity() > 0 && tail.get(tail.capacity() - 1) == '}';
+  }
+
+  private void afterTruncation() throws IOException {
+    doubt(
+        "the file was truncated, and lines written just before may be lost; rotate it by renaming"
+            + " instead of copytruncate");
+    OpenLog.Mark mark = current.mark();
+    current.rewind();
+    for (RotatedFiles.Sibling sibling : rotated.unread(current).reversed()) {
+      OpenLog copy = OpenLog.open(sibling.path());
+      if (copy.resume(mark)) {
+        following.addFirst(current);
+        current = copy;
+        return;
+      }
+      copy.close();
     }
-    if (!Files.exists(file) || !identity(file).equals(identity)) {
-      throw new EOFException(
-          "the file was removed or replaced by another of the same name; start again to watch that"
-              + " one");
+    beginFile();
+  }
+
+  private void afterReplacement() throws IOException {
+    Optional<RotatedFiles.Sibling> old = RotatedFiles.renamed(current);
+    rotated.finish(current);
+    List<OpenLog> files = new ArrayList<>();
+    try {
+      OpenLog newest = OpenLog.open(file);
+      files.add(newest);
+      List<RotatedFiles.Sibling> between = rotated.unread(current);
+      if (areInOrder(old, between)) {
+        for (RotatedFiles.Sibling sibling : between) {
+          files.add(files.size() - 1, open(sibling));
+        }
+      } else {
+        doubt(notRead(between));
+      }
+      if (OpenLog.attributes(file).filter(newest::is).isEmpty() && !between.isEmpty()) {
+        throw new NoSuchFileException(file.toString());
+      }
+    } catch (NoSuchFileException e) {
+      // It is being rotated again; the next look sees the outcome.
+      for (OpenLog opened : files) {
+        opened.close();
+      }
+      return;
+    }
+    following.addAll(files);
+    if (old.isEmpty()) {
+      afterRemoval();
+    }
+  }
+
+  private static OpenLog open(RotatedFiles.Sibling sibling) throws IOException {
+    OpenLog log = OpenLog.open(sibling.path());
+    if (!log.is(sibling.attributes())) {
+      log.close();
+      throw new NoSuchFileException(sibling.name());
+    }
+    return log;
+  }
+
+  /** Says whether the files are plainly those that came after {@code old}, one after the other. */
+  private static boolean areInOrder(
+      Optional<RotatedFiles.Sibling> old, List<RotatedFiles.Sibling> between) {
+    return between.isEmpty()
+        || (old.isPresent()
+            && between.stream().noneMatch(RotatedFiles.Sibling::isPacked)
+            && between.getFirst().modified().compareTo(old.get().modified()) >= 0
+            && between.stream().map(RotatedFiles.Sibling::modified).distinct().count()
+                == between.size());
+  }
+
+  private static String notRead(List<RotatedFiles.Sibling> files) {
+    return "the log was rotated between two looks at it, and "
+        + files.getFirst().name()
+        + " may have lines that were not read";
+  }
+
+  private void afterRemoval() throws IOException {
+    if (mayHaveMissed && !rotated.hasPacked(current)) {
+      doubt("the file was replaced while it was not looked at, perhaps more than once");
+    }
+    if (current.mark().position() > 0 && following.element().resume(current.mark())) {
+      doubt(
+          "the file was replaced by one that begins with the same lines, which were not read"
+              + " again");
+      current.close();
+      current = following.remove();
+    }
+  }
+
+  private void takeNext() throws IOException {
+    if (inLine) {
+      doubt("a file of the log ends inside a line");
+    }
+    rotated.finish(current);
+    if (previous.isPresent()) {
+      previous.get().close();
+    }
+    previous = Optional.of(current);
+    current = following.remove();
+    beginFile();
+  }
+
+  private void beginFile() {
+    rotations++;
+    fileEnded = true;
+  }
+
+  private void end(boolean interrupted) throws IOException {
+    ended = true;
+    List<RotatedFiles.Sibling> unread = rotated.unread(current);
+    if (!unread.isEmpty()) {
+      doubt(notRead(unread));
+    }
+    if (interrupted && inLine && !endsWithBrace()) {
+      doubt("the last line was not yet written to its end");
+    }
+  }
+
+  private void pause() throws InterruptedIOException {
+    idle.run();
+    try {
+      Thread.sleep(POLL_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while waiting for " + file);
     }
   }
 
   @Override
   public void close() throws IOException {
-    channel.close();
+    previous.ifPresent(following::add);
+    following.add(current);
+    for (OpenLog log : following) {
+      log.close();
+    }
   }
 }

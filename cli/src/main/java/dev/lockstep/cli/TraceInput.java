@@ -38,7 +38,7 @@ final class TraceInput {
     INRIA,
     /** The traces of etcd's raft library. */
     ETCD,
-    /** Any JSON lines, by the layout in a mapping file. */
+    /** Any other log, by the layout in a mapping file, which also says if it is no JSON. */
     JSON
   }
 
@@ -58,7 +58,9 @@ final class TraceInput {
       paramLabel = "lockstep|inria|etcd|json",
       description =
           "The format of the logs (default: json if the mapping has a layout, otherwise lockstep)."
-              + " --format inria is a short form of --input-format inria.")
+              + " A layout also reads logfmt, CSV, lines of text, and the logs of Docker,"
+              + " Kubernetes and OpenTelemetry. --format inria is a short form of --input-format"
+              + " inria.")
   InputFormat inputFormat = InputFormat.LOCKSTEP;
 
   @Option(
@@ -201,6 +203,11 @@ final class TraceInput {
   /** Reads a log from a stream, which messages call {@code name}. */
   TraceSource read(String name, InputStream input, Mapping names) throws TraceException {
     return read(LineReader.of(name, input, maxLineBytes), names);
+  }
+
+  /** Reads a log that is still being written, through all its rotations. */
+  TraceSource follow(String name, GrowingFile file, Mapping names) throws TraceException {
+    return read(LineReader.of(name, file, maxLineBytes).rotated(file::nextFile), names);
   }
 
   private TraceSource read(LineReader all, Mapping names) throws TraceException {

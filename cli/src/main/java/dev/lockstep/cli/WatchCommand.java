@@ -3,17 +3,19 @@ package dev.lockstep.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.corpus.RunReport;
 import dev.lockstep.mapping.Mapping;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.Validation;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -36,7 +38,8 @@ import picocli.CommandLine.Parameters;
       "This reads LOG as it grows, or standard input if LOG is -. It stops with exit code 1 at the"
           + " first event that the spec does not allow. It gives its verdict when standard input"
           + " ends, or when LOG has not grown for --patience seconds. The memory that it needs does"
-          + " not grow with the log.",
+          + " not grow with the log. It follows LOG when it is rotated; if lines may have been"
+          + " lost, the verdict is inconclusive.",
       ""
     },
     sortOptions = false,
@@ -65,6 +68,8 @@ final class WatchCommand implements Callable<Integer> {
   Optional<Long> patience = Optional.empty();
 
   @Mixin Output output;
+
+  private Optional<GrowingFile> growing = Optional.empty();
 
   @Override
   public Integer call() throws Exception {
@@ -106,11 +111,14 @@ final class WatchCommand implements Callable<Integer> {
                   });
       LogValidator validator = new LogValidator(specs, names, options);
       ValidationText text = new ValidationText(output, specs.stepNames());
-      LogReport report =
+      List<RunReport> runs = new ArrayList<>();
+      LogReport read =
           validator.validate(
               name,
               () -> open(log, name, names, show, interruption),
-              run -> {
+              found -> {
+                RunReport run = growing.map(file -> afterRotations(found, file)).orElse(found);
+                runs.add(run);
                 if (!output.isJson()) {
                   progress.clear();
                   text.print(run.number() == 1 ? name : name + ", run " + run.number(), run);
@@ -118,8 +126,12 @@ final class WatchCommand implements Callable<Integer> {
                 return run.validation().verdict() == Verdict.HOLDS;
               });
       progress.clear();
+      LogReport report = new LogReport(name, runs, read.error());
       if (report.error().isPresent() && !output.isJson()) {
         text.printError(report, report.error().get());
+        growing
+            .flatMap(GrowingFile::doubt)
+            .ifPresent(doubt -> output.note("  Before that, " + doubt + "."));
       }
       if (output.isJson()) {
         output.print(document(report));
@@ -138,7 +150,7 @@ final class WatchCommand implements Callable<Integer> {
     if (!Files.isRegularFile(file)) {
       return input.open(file, names);
     }
-    InputStream stream;
+    GrowingFile stream;
     try {
       stream =
           new GrowingFile(
@@ -149,7 +161,36 @@ final class WatchCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new TraceException(name, 0, 0, "cannot be opened: " + e.getMessage(), e);
     }
-    return input.read(name, stream, names);
+    growing = Optional.of(stream);
+    return input.follow(name, stream, names);
+  }
+
+  /** A line that was lost may have been the wrong one, or the one that makes a later one right. */
+  private static RunReport afterRotations(RunReport run, GrowingFile file) {
+    List<String> warnings = new ArrayList<>(run.warnings());
+    if (file.rotations() > 0) {
+      warnings.add(
+          "the log was rotated "
+              + (file.rotations() == 1 ? "once" : file.rotations() + " times")
+              + "; lines are counted from 1 in each file");
+    }
+    Validation found = run.validation();
+    Validation validation =
+        file.doubt().isEmpty() || found.verdict() == Verdict.INCONCLUSIVE
+            ? found
+            : new Validation(
+                Verdict.INCONCLUSIVE,
+                found.matched(),
+                Optional.empty(),
+                found.stopped(),
+                file.doubt(),
+                found.nodes(),
+                found.stateCount(),
+                found.peakStates(),
+                found.examined(),
+                found.warnings(),
+                found.elapsed());
+    return new RunReport(run.number(), run.header(), validation, warnings, run.order());
   }
 
   private ObjectNode document(LogReport report) {

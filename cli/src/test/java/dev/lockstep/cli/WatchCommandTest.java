@@ -1,19 +1,21 @@
 package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -139,25 +141,38 @@ class WatchCommandTest {
   }
 
   @Test
-  void a_file_that_becomes_shorter_is_bad_input() throws Exception {
-    Path log = Files.writeString(directory.resolve("short.ndjson"), HEADER + PREPARE);
-    GrowingFile file =
-        new GrowingFile(
-            log,
-            Duration.ofSeconds(-1),
-            () -> {
+  void where_lines_may_be_lost_no_log_holds_and_none_is_violated() throws Exception {
+    for (String after : new String[] {"", EARLY}) {
+      Path log =
+          Files.writeString(directory.resolve("cut.ndjson"), HEADER + PREPARE + HEADER + PREPARE);
+      // The verdict of the first run is printed when the whole file has been read.
+      StringWriter out =
+          new StringWriter() {
+            @Override
+            public void flush() {
               try {
-                Files.writeString(log, HEADER);
+                if (Files.size(log) > after.length() && toString().contains("holds")) {
+                  Files.writeString(log, after);
+                }
               } catch (IOException e) {
                 throw new UncheckedIOException(e);
               }
-            });
+            }
+          };
+      List<String> words = List.of("watch", "two-phase-commit", "--patience", "0", log.toString());
 
-    try (file) {
-      assertThat(file.readNBytes((HEADER + PREPARE).length())).isNotEmpty();
-      assertThatExceptionOfType(IOException.class)
-          .isThrownBy(file::read)
-          .withMessageContaining("has become shorter");
+      int exitCode =
+          Main.run(
+              Main.verbs(Terminal.NONE, words),
+              Terminal.NONE,
+              new PrintWriter(out, true),
+              new PrintWriter(out),
+              words);
+
+      assertThat(exitCode).as(out.toString()).isEqualTo(3);
+      assertThat(out.toString())
+          .contains("run 2: inconclusive", "the file was truncated", "rotated once");
+      assertThat(out.toString().contains("(line 1) is impossible")).isEqualTo(!after.isEmpty());
     }
   }
 
