@@ -50,8 +50,8 @@ final class LayoutSource implements TraceSource {
     this.translator = translator;
     this.values = new JsonValues(lines.name(), translator);
     this.used = new UsedFields(layout.paths(translator));
-    this.unnamed = new UnnamedLines(layout, translator, used, lines.leavesOutText());
     this.names = new EventNames(layout);
+    this.unnamed = new UnnamedLines(layout, translator, used, names, lines.leavesOutText());
     FieldPath name = layout.oneOfBatch() ? null : layout.at().get("name");
     this.records =
         new RecordReader(

@@ -25,6 +25,7 @@ final class UnnamedLines {
   private final Layout layout;
   private final Translator translator;
   private final UsedFields used;
+  private final EventNames names;
   private final boolean isMixed;
 
   /**
@@ -32,7 +33,9 @@ final class UnnamedLines {
    *
    * @param isMixed whether the user has said that not all lines are events
    */
-  UnnamedLines(Layout layout, Translator translator, UsedFields used, boolean isMixed) {
+  UnnamedLines(
+      Layout layout, Translator translator, UsedFields used, EventNames names, boolean isMixed) {
+    this.names = names;
     this.layout = layout;
     this.translator = translator;
     this.used = used;
@@ -74,13 +77,16 @@ final class UnnamedLines {
     throw unclear(line, "has no name and observes nothing");
   }
 
-  private static TraceException unclear(LineFields line, String problem) {
+  /** As long as no line had a name, the slip is more likely in the mapping. */
+  private TraceException unclear(LineFields line, String problem) {
     return line.fail(
-        "this line "
-            + problem
-            + ". If it is no event, leave it out with \"where\" or \"unnamed\": \"skip\" in the"
-            + " layout, or with --only-events; if it is some step of the spec, write \"unnamed\":"
-            + " \"step\"");
+        names
+                .problem(translator.hasActions())
+                .map(why -> "up to this line, " + why)
+                .orElse("this line " + problem)
+            + ". If the line is no event, leave it out with \"where\" or \"unnamed\": \"skip\" in"
+            + " the layout, or with --only-events; if it is some step of the spec, write"
+            + " \"unnamed\": \"step\"");
   }
 
   private boolean observes(LineFields line) {

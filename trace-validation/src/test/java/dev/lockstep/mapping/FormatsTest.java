@@ -161,7 +161,8 @@ class FormatsTest {
   @Test
   void a_line_that_may_be_a_step_or_not_is_refused() throws Exception {
     assertRefused("log:2:", "lacks its name", PARTS, TAKE_JSON, "{'Op':'Finish'}");
-    assertRefused("log:1:", "lacks its name", "'name':'op','sent':'out'", "{'out':'m1'}");
+    assertRefused(
+        "log:2:", "lacks its name", "'name':'op','sent':'out'", TAKE_JSON, "{'out':'m1'}");
     String values = "'state':{'job':'job'},'clock':'t'";
     assertThat(read(values, "{'job':1}", "{}", "{'t':3,'level':'info'}")).hasSize(3);
     assertRefused("log:2:", "observes nothing", values, "{'job':1}", "{'msg':'alive'}");
