@@ -269,7 +269,7 @@ class ValidateCommandTest {
       quoteCharacter = '`',
       value = {
         "\"name\":\"what\" | \"name\":\"waht\" | no event has the field \"waht\", which \"name\" in"
-            + " the mapping's layout asks for; the events have: by, of, time, what",
+            + " the mapping's layout asks for; the events have: time, what. If",
         "\"name\":\"what\", | `` | its layout lacks \"name\"",
         "\"node\":\"by\" | \"node\":\"yb\" | no event has the field \"yb\", which \"node\"",
         "\"r\":\"of\" | \"r\":\"fo\" | no event has the field \"fo\", from which the mapping takes"

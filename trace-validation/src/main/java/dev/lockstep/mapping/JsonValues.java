@@ -98,6 +98,13 @@ final class JsonValues {
     };
   }
 
+  /** Returns what was {@code found} at {@code path} in the same way, unless it is no value. */
+  Optional<LoggedValue> logged(Optional<Json> found, FieldPath path) throws TraceException {
+    return (found.isEmpty() || isAbsent(found.get()))
+        ? Optional.empty()
+        : Optional.of(logged(found.get(), path.toString()));
+  }
+
   private LoggedValue whole(Json number, String what) throws TraceException {
     String text = number.written().orElseThrow();
     try {

@@ -53,10 +53,7 @@ final class LineFields implements LoggedFields {
 
   @Override
   public Optional<LoggedValue> find(FieldPath path) throws TraceException {
-    Optional<Json> value = written(path).filter(found -> !values.isAbsent(found));
-    return value.isEmpty()
-        ? Optional.empty()
-        : Optional.of(values.logged(value.get(), path.toString()));
+    return values.logged(written(path), path);
   }
 
   @Override
@@ -123,10 +120,7 @@ final class LineFields implements LoggedFields {
   }
 
   private Optional<LoggedValue> find(FieldPath path, FieldPath asked) throws TraceException {
-    Optional<Json> value = at(path, asked);
-    return value.isEmpty()
-        ? Optional.empty()
-        : Optional.of(values.logged(value.get(), path.toString()));
+    return values.logged(at(path, asked), path);
   }
 
   /** Returns what is at {@code path}, and keeps in mind whether the log ever had it. */

@@ -19,10 +19,7 @@ record RawFields(Origin origin, Json.Fields line, Optional<FieldPath> nodePath, 
 
   @Override
   public Optional<LoggedValue> find(FieldPath path) throws TraceException {
-    Optional<Json> value = line.at(path.keys()).filter(found -> !values.isAbsent(found));
-    return value.isEmpty()
-        ? Optional.empty()
-        : Optional.of(values.logged(value.get(), path.toString()));
+    return values.logged(line.at(path.keys()), path);
   }
 
   @Override
