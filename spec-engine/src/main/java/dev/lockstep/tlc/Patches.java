@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -27,17 +28,18 @@ final class Patches {
           "AppliedFunction",
           "ArgumentCache",
           "BagCounts",
-          "ClosureMode",
           "CopiedFunction",
           "Division",
           "EmptyFunction",
           "EmptyPowerSet",
           "EmptyStateCopy",
           "FunctionAsSequence",
+          "FunctionMode",
           "FunctionOrder",
           "FunctionParameters",
           "IntervalFunction",
           "KeySearch",
+          "LambdaMode",
           "LargestInteger",
           "MixedSuccessors",
           "NestedSpec",
@@ -116,6 +118,14 @@ final class Patches {
       super(Opcodes.ASM9, next);
       this.hooks = hooks;
       this.applied = applied;
+    }
+
+    /** Patches read fields that are public in one release and private in the next. */
+    @Override
+    public FieldVisitor visitField(
+        int access, String name, String descriptor, String signature, Object value) {
+      int opened = (access & ~(Opcodes.ACC_PRIVATE | Opcodes.ACC_PROTECTED)) | Opcodes.ACC_PUBLIC;
+      return super.visitField(opened, name, descriptor, signature, value);
     }
 
     @Override

@@ -16,8 +16,8 @@ final class PatchesTest {
 
   private static final Path SOURCES = Path.of("src/main/java/dev/lockstep/tlc/engine/patch");
 
-  /** Only TLC 1.8 has this class. */
-  private static final String LATER = "tlc2.value.impl.KSubsetValue";
+  /** Only TLC 1.8 has this class and this method. */
+  private static final String LATER = ".*(KSubsetValue|evalBody).*";
 
   @Test
   void lists_every_class_with_hooks() throws IOException {
@@ -38,7 +38,7 @@ final class PatchesTest {
   void every_hook_finds_its_place_in_the_bundled_tlc() throws Exception {
     TlcClassLoader loader = new TlcClassLoader(Tlc.bundled());
     for (Hook hook : Patches.HOOKS) {
-      if (!hook.type().equals(LATER)) {
+      if (!(hook.type() + hook.method()).matches(LATER)) {
         List<Hook> applied = new ArrayList<>();
         Patches.apply(hook.type(), bytes(hook.type()), Tlc.bundled(), applied::add);
 

@@ -187,7 +187,7 @@ final class RandomExpressions {
           random.nextBoolean()
               ? "[%1$s \\in %2$s |-> %3$s]"
               : "LET %4$sd == %2$s IN LET %4$s[%1$s \\in %4$sd] == IF TRUE THEN %3$s ELSE"
-                    + " %4$s[%1$s] IN %4$s";
+                  + " %4$s[%1$s] IN %4$s";
       return with(constant, form, name(), keys.text(), image.text(), name());
     }
     Expression old = of(type, lower);
@@ -286,6 +286,7 @@ final class RandomExpressions {
     return "v" + names++;
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // A form is chosen at random, and may leave parts out.
   private static Expression with(Object value, String form, Object... parts) {
     return new Expression("(" + form.formatted(parts) + ")", value);
   }

@@ -329,32 +329,32 @@ final class TlcFaultsTest extends SmallModels {
   }
 
   @Test
-  @Patch("ClosureMode")
-  void a_lambda_and_a_function_under_enabled_read_the_variables_of_their_instance()
-      throws Exception {
-    module(
-        "Inner",
-        """
-        VARIABLES a, b
-        Plus == [i \\in Nat |-> a + i]
-        ByLambda == ENABLED (a' = 0 /\\ b' = 9 /\\ SelectSeq(<<5>>, LAMBDA n : n > a') = <<5>>)
-        ByFunction == ENABLED (a' = 0 /\\ b' = 9 /\\ Plus'[1] = 1)
-        """);
+  @Patch("LambdaMode")
+  void a_lambda_under_enabled_reads_the_variables_of_its_instance() throws Exception {
+    isEnabledInAnInstance("SelectSeq(<<5>>, LAMBDA n : n > a') = <<5>>");
+  }
 
+  @Test
+  @Patch("FunctionMode")
+  void a_function_under_enabled_reads_the_variables_of_its_instance() throws Exception {
+    isEnabledInAnInstance("[i \\in Nat |-> a + i]'[1] = 1");
+  }
+
+  private void isEnabledInAnInstance(String guard) throws Exception {
+    module("Inner", "VARIABLES a, b\nCan == ENABLED (a' = 0 /\\ b' = 9 /\\ %s)".formatted(guard));
     holds(
         """
         VARIABLES a, b
         I == INSTANCE Inner WITH a <- b, b <- a
         Init == a = 0 /\\ b = 0
         Next == UNCHANGED <<a, b>>
-        ByLambda == I!ByLambda
-        ByFunction == I!ByFunction
+        Can == I!Can
         """,
-        STEPS + "INVARIANTS ByLambda ByFunction");
+        STEPS + "INVARIANT Can");
   }
 
   @Test
-  @Patch("ClosureMode")
+  @Patch("LambdaMode")
   void a_lambda_in_the_initial_predicate_sees_each_choice() throws Exception {
     holds(
         """
@@ -477,7 +477,7 @@ final class TlcFaultsTest extends SmallModels {
         VARIABLE x
         Limit == 2
         Init == x = 0
-        Next == \\E n \\in 0 .. Limit : x' = n /\\ UNCHANGED <<Limit, n>>
+        Next == \\E n \\in 0 .. Limit : UNCHANGED <<Limit, n>> /\\ x' = n
         """;
 
     assertThat(holds(model, STEPS)).isEqualTo(3);
@@ -622,6 +622,7 @@ final class TlcFaultsTest extends SmallModels {
                ∨ ∧ ⟨x⟩ = ⟨3⟩
                  ∧ UNCHANGED ⟨x,s⟩
         Spec ≜ Init ∧ □[Next]_⟨x, s⟩ ∧ WF_⟨x, s⟩(Next)
+        ℤ ≜ Int
         Typed ≜ x ∈ ℕ ∧ Len(s) = 4 ∧ [i ∈ {1}×{2} ↦ i] ∈ [{⟨1, 2⟩} → ℤ×ℤ] ∧ ¬(x ≥ 4)
         Ends ≜ (x = 0 ↝ x = 3) ∧ ◇□(x = 3) ∧ ¬□◇⟨Next⟩_x
         """;
@@ -645,5 +646,13 @@ final class TlcFaultsTest extends SmallModels {
 
     assertThatThrownBy(() -> check(model, STEPS + "INVARIANT Zero PROPERTY Broken"))
         .isInstanceOf(SpecException.class);
+  }
+
+  @Test
+  void an_initial_state_that_is_too_large_to_list_is_an_error_of_the_spec() {
+    assertThatThrownBy(
+            () -> check("VARIABLE x\nInit == x = SUBSET (1 .. 40)\nNext == x' = x", STEPS))
+        .isInstanceOf(SpecException.class)
+        .hasMessageContaining("Overflow");
   }
 }

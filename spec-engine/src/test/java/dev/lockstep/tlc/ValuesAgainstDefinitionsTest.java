@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.RandomExpressions.Expression;
-import dev.lockstep.tlc.RandomExpressions.Type;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +25,7 @@ final class ValuesAgainstDefinitionsTest extends SmallModels {
       StringBuilder model = new StringBuilder("VARIABLES i, x\nNext == UNCHANGED <<i, x>>\n");
       StringBuilder init = new StringBuilder("Init ==\n");
       for (int i = 0; i < EXPRESSIONS; i++) {
-        Type type = random.type(3);
+        RandomExpressions.Type type = random.type(3);
         Expression one = random.of(type, 3);
         Expression other = random.of(type, 2);
         String same = random.literal(one.value());

@@ -412,7 +412,7 @@ public final class CheckRun implements ModelChecker.Run {
         if (!initial.isInitial()) {
           spec.diagnosis().warn(CheckFailure.ONLY_THE_END);
         }
-        run.add(new TLCStateInfo(initial));
+        shown(initial).ifPresent(run::add);
       }
     }
     // The last may lack what could not be evaluated.
@@ -426,7 +426,7 @@ public final class CheckRun implements ModelChecker.Run {
           CheckFailure.places(spec.diagnosis(), CheckFailure.callStack(tool, states, reasons::add));
       evaluating = again.isEmpty() ? evaluating : again;
       if (run.isEmpty() && !states.isEmpty()) {
-        run.add(new TLCStateInfo(states.getFirst()));
+        shown(states.getFirst()).ifPresent(run::add);
       }
     }
     return new CheckException(
@@ -440,5 +440,14 @@ public final class CheckRun implements ModelChecker.Run {
         evaluating,
         warnings(),
         printed());
+  }
+
+  /** Returns a state as a step of a run, unless what fails is to list one of its values. */
+  private static Optional<TLCStateInfo> shown(TLCState state) {
+    try {
+      return Optional.of(new TLCStateInfo(state));
+    } catch (RuntimeException cannotBeListed) {
+      return Optional.empty();
+    }
   }
 }

@@ -8,7 +8,8 @@ import util.Assert;
  */
 final class StrongFairness {
 
-  private static final int MOST_CONDITIONS = 20;
+  /** So many take some 40 GB. */
+  private static final int MOST_CONDITIONS = 26;
 
   private StrongFairness() {}
 

@@ -7,6 +7,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.regex.Pattern;
 import tla2sany.parser.SimpleCharStream;
 import tla2sany.parser.TLAplusParser;
 import tla2sany.parser.TLAplusParserTokenManager;
@@ -30,6 +31,10 @@ final class UnicodeSymbols {
       ⪯\\preceq ≻\\succ ⪰\\succeq ∼\\sim ≃\\simeq ≈\\approx ≍\\asymp ≅\\cong ≐\\doteq ∝\\propto
       ◯\\bigcirc ●\\bullet ⋆\\star ≀\\wr ≔:= ⩴::= ⊢|- ⊣-| ⊨|= ⫤=| ‖|| ‼!! ⁇?? ⁺^+ ℕNat ℤInt ℝReal
       """;
+
+  private static final Pattern NUMBER_SET =
+      Pattern.compile(
+          "(?m)^\\h*(LOCAL\\s+)?(ℕ\\s*(≜|==)\\s*Nat|ℤ\\s*(≜|==)\\s*Int|ℝ\\s*(≜|==)\\s*Real)\\b");
 
   /** The characters of a module, of which some take no room. */
   private static final class Columns extends SimpleCharStream {
@@ -60,6 +65,10 @@ final class UnicodeSymbols {
     String text;
     try (module) {
       text = new String(module.readAllBytes(), StandardCharsets.UTF_8);
+    }
+    // For TLC 1.8, a module has to say what these three symbols mean.
+    if (text.chars().anyMatch(character -> "ℕℤℝ".indexOf(character) >= 0)) {
+      text = NUMBER_SET.matcher(text).replaceAll(found -> found.group().replaceAll("\\S", " "));
     }
     BitSet added = new BitSet();
     Columns characters = new Columns(ascii(text, added), added);

@@ -10,17 +10,16 @@ import tlc2.tool.coverage.CostModel;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
-import tlc2.value.impl.FcnLambdaValue;
 import tlc2.value.impl.OpLambdaValue;
 import tlc2.value.impl.Value;
 
 /**
- * A {@code LAMBDA} or a function is evaluated as the place where it is written: under {@code
- * ENABLED}, under a prime, or in the initial predicate. TLC takes that from whoever applies it,
- * such as {@code SelectSeq}, and then reads other variables or old values (tlaplus#725).
+ * A {@code LAMBDA} is evaluated as at the place where it is written: under {@code ENABLED}, under a
+ * prime, or in the initial predicate. TLC takes that from whoever applies it, such as {@code
+ * SelectSeq}, and then reads other variables or old values (tlaplus#725).
  */
 @Only17
-final class ClosureMode {
+final class LambdaMode {
 
   /** An operator with the flags of {@link EvalControl} that were set where it was named. */
   private static final class Operator extends OpLambdaValue {
@@ -39,7 +38,7 @@ final class ClosureMode {
     }
   }
 
-  private ClosureMode() {}
+  private LambdaMode() {}
 
   /** The parameters from {@code evaluating} on are those of the method around the call. */
   @Redirect(instruction = "evalImplOpArgKind", in = "tlc2.tool.impl.Tool.evalImpl")
@@ -62,12 +61,7 @@ final class ClosureMode {
         : (Value) named;
   }
 
-  @Redirect(
-      instruction = "eval",
-      in = {
-        "tlc2.value.impl.OpLambdaValue.apply(Value[], int)",
-        "tlc2.value.impl.FcnLambdaValue.apply(Value, int)"
-      })
+  @Redirect(instruction = "eval", in = "tlc2.value.impl.OpLambdaValue.apply(Value[], int)")
   static IValue body(
       ITool tool,
       SemanticNode body,
@@ -76,13 +70,7 @@ final class ClosureMode {
       TLCState next,
       int control,
       Value applied) {
-    int written =
-        switch (applied) {
-          case Operator operator -> operator.control;
-          case FcnLambdaValue function -> function.control;
-          default -> control;
-        };
-    int mode = (written & ~EvalControl.KeepLazy) | (control & EvalControl.KeepLazy);
-    return tool.eval(body, context, state, next, mode);
+    int written = applied instanceof Operator operator ? operator.control : control;
+    return tool.eval(body, context, state, next, FunctionMode.mode(written, control));
   }
 }
