@@ -180,6 +180,24 @@ class NewerTlcTest {
     assertThat(found.tally()).contains(new SearchResult.Simulated(1, 3));
   }
 
+  @Test
+  void an_initial_state_that_is_too_large_to_list_is_an_error_of_the_spec() {
+    String module =
+        """
+        ---- MODULE Large ----
+        EXTENDS Naturals
+        VARIABLE x
+        Init == x = SUBSET (1 .. 40)
+        Next == x' = x
+        ====
+        """;
+    SpecSource source = TestSpecs.source(directory, "Large", module, "INIT Init NEXT Next");
+
+    assertThatExceptionOfType(SpecException.class)
+        .isThrownBy(() -> TlcTest.check(source, WORLD))
+        .withMessageContaining("Overflow");
+  }
+
   private Result check(String config) throws Exception {
     return TlcTest.check(source(config), WORLD);
   }

@@ -25,7 +25,11 @@ abstract class SmallModels {
   }
 
   final Result check(String body, String config) throws Exception {
-    return ModelChecker.check(source(body, config), Options.deterministic());
+    return check(source(body, config));
+  }
+
+  Result check(SpecSource source) throws Exception {
+    return ModelChecker.check(source, Options.deterministic());
   }
 
   /** Asserts that a model holds, and returns how many states it has. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.tlc.ModelChecker.Kind;
-import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import java.lang.annotation.Retention;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What TLC gets wrong without its patches. */
 @Execution(ExecutionMode.CONCURRENT)
-final class TlcFaultsTest extends SmallModels {
+class TlcFaultsTest extends SmallModels {
 
   /** The patch without which a test fails. */
   @Retention(RetentionPolicy.RUNTIME)
@@ -190,10 +189,7 @@ final class TlcFaultsTest extends SmallModels {
   void division_of_naturals_rounds_down() throws Exception {
     String module = "---- MODULE Half ----\nEXTENDS Naturals\nASSUME (0 - 1) \\div 2 = 0 - 1\n====";
 
-    assertThat(
-            ModelChecker.check(
-                    TestSpecs.source(directory, "Half", module, ""), Options.deterministic())
-                .verdict())
+    assertThat(check(TestSpecs.source(directory, "Half", module, "")).verdict())
         .isEqualTo(Verdict.HOLDS);
   }
 
@@ -462,9 +458,7 @@ final class TlcFaultsTest extends SmallModels {
   void a_choice_from_nothing_is_a_deadlock() throws Exception {
     String module =
         "---- MODULE Idle ----\nVARIABLE x\nInit == x = 0\nNext == \\E n \\in {} : x' = n\n====";
-    Result result =
-        ModelChecker.check(
-            TestSpecs.source(directory, "Idle", module, STEPS), Options.deterministic());
+    Result result = check(TestSpecs.source(directory, "Idle", module, STEPS));
 
     assertThat(result.violation().orElseThrow().kind()).isEqualTo(Kind.DEADLOCK);
   }

@@ -443,9 +443,13 @@ public final class CheckRun implements ModelChecker.Run {
   }
 
   /** Returns a state as a step of a run, unless what fails is to list one of its values. */
-  private static Optional<TLCStateInfo> shown(TLCState state) {
+  private Optional<TLCStateInfo> shown(TLCState state) {
     try {
-      return Optional.of(new TLCStateInfo(state));
+      TLCStateInfo info = new TLCStateInfo(state);
+      if (state.allAssigned()) {
+        values(info);
+      }
+      return Optional.of(info);
     } catch (RuntimeException cannotBeListed) {
       return Optional.empty();
     }

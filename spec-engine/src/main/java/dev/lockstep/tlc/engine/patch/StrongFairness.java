@@ -6,6 +6,7 @@ import util.Assert;
  * Too many conditions of strong fairness are refused. Each doubles the cases that TLC checks. At 32
  * its count of them overflows to 0, so that it checks none (tlaplus#742).
  */
+@Only17
 final class StrongFairness {
 
   /** So many take some 40 GB. */

@@ -1,0 +1,49 @@
+package dev.lockstep.tlc;
+
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.lockstep.tlc.ModelChecker.Result;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tests of the patches that TLC 1.8 gets, too. It is named as for {@link NewerTlcTest}. */
+@Tag("newer-tlc")
+final class NewerTlcFaultsTest {
+
+  private static final Tlc TLC = Tlc.in(System.getProperty("lockstep.tlc", ""));
+
+  @TestFactory
+  Stream<DynamicTest> the_patches_work(@TempDir Path directory) {
+    return Arrays.stream(TlcFaultsTest.class.getDeclaredMethods())
+        .filter(NewerTlcFaultsTest::applies)
+        .sorted(Comparator.comparing(Method::getName))
+        .map(test -> dynamicTest(test.getName(), () -> run(test, directory)));
+  }
+
+  private static boolean applies(Method test) {
+    TlcFaultsTest.Patch patch = test.getAnnotation(TlcFaultsTest.Patch.class);
+    return patch != null
+        && Patches.HOOKS.stream()
+            .anyMatch(hook -> hook.patch().endsWith("/" + patch.value()) && !hook.only17());
+  }
+
+  private static void run(Method test, Path directory) throws Exception {
+    TlcFaultsTest faults =
+        new TlcFaultsTest() {
+          @Override
+          Result check(SpecSource source) throws Exception {
+            return TlcTest.check(source, new TlcWorld(TLC));
+          }
+        };
+    faults.directory = Files.createDirectory(directory.resolve(test.getName()));
+    test.invoke(faults);
+  }
+}
