@@ -313,7 +313,10 @@ final class ValidationText {
 
   private void printAllowed(Validation.Stop stop) {
     if (stop.allowed().isEmpty()) {
-      lines.accept("  The spec allows no step there.");
+      lines.accept(
+          stop.moreAllowed()
+              ? "  The spec has too many steps to try which it allows there."
+              : "  The spec allows no step there.");
       return;
     }
     String start = "  The spec allows there: ";

@@ -25,17 +25,7 @@ public interface ActionFilter {
 
   /** Returns the filter that wants one instance: this name with these arguments. */
   static ActionFilter only(ActionCall call) {
-    return new ActionFilter() {
-      @Override
-      public boolean wantsName(String name) {
-        return name.equals(call.name());
-      }
-
-      @Override
-      public boolean wants(String name, List<TlaValue> arguments) {
-        return wantsName(name) && arguments.equals(call.arguments());
-      }
-    };
+    return new OnlyCall(call);
   }
 
   /** Says whether any instance of the operator {@code name} may be wanted. */

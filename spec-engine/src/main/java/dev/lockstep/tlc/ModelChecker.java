@@ -1,8 +1,10 @@
 package dev.lockstep.tlc;
 
+import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.value.TlaValue;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +33,9 @@ public final class ModelChecker {
 
   /** How long a run that was asked to end may still take before nobody waits for it any more. */
   private static final Duration GRACE = Duration.ofSeconds(5);
+
+  /** However small the budget, a spec that loads as fast as most gets to its first states. */
+  private static final Duration LOADING_GRACE = Duration.ofSeconds(3);
 
   private static final String INTERRUPTED = "it was interrupted";
 
@@ -398,25 +403,34 @@ public final class ModelChecker {
       throws SpecException, InterruptedException {
     long start = System.nanoTime();
     if (options.stop().getAsBoolean()) {
-      Result none = unfinished(INTERRUPTED, new Progress(0, 0, 0, 0, false, Duration.ZERO));
-      return new SearchResult(none, List.of(), Optional.empty());
+      return notBegun(INTERRUPTED, Duration.ZERO);
     }
     try (TemporaryDirectory states = TemporaryDirectory.create("lockstep-check-")) {
-      Run run;
+      Optional<Run> loaded;
       try {
-        run =
-            (Run)
-                world.load(
-                    bridge(search),
-                    List.of(SpecSource.class, Path.class, int.class, long.class, Search.class),
-                    source,
-                    states.path(),
-                    options.workers(),
-                    options.fingerprintBytes(),
-                    search);
+        loaded =
+            TimeLimit.within(
+                options.budget().orElse(ChronoUnit.FOREVER.getDuration()),
+                LOADING_GRACE,
+                () ->
+                    (Run)
+                        world.load(
+                            bridge(search),
+                            List.of(
+                                SpecSource.class, Path.class, int.class, long.class, Search.class),
+                            source,
+                            states.path(),
+                            options.workers(),
+                            options.fingerprintBytes(),
+                            search));
       } catch (SpecException e) {
         throw TlcWorld.refused(e, () -> reusable.accept(world));
       }
+      if (loaded.isEmpty()) {
+        return notBegun(
+            ranOut(options.budget().orElseThrow()) + " while the spec was loaded", since(start));
+      }
+      Run run = loaded.get();
       Attempt attempt = new Attempt(run, options, start);
       Result result = attempt.await();
       SearchResult found = run.with(result.after(since(start), run.warnings(), run.printed()));
@@ -426,6 +440,15 @@ public final class ModelChecker {
       }
       return found;
     }
+  }
+
+  private static SearchResult notBegun(String reason, Duration elapsed) {
+    Result none = unfinished(reason, new Progress(0, 0, 0, 0, false, elapsed));
+    return new SearchResult(none, List.of(), Optional.empty());
+  }
+
+  private static String ranOut(Duration time) {
+    return "the time of %d s ran out".formatted(time.toSeconds());
   }
 
   private static String bridge(Search search) {
@@ -570,7 +593,7 @@ public final class ModelChecker {
       }
       Optional<Duration> time = options.budget();
       if (time.isPresent() && since(start).compareTo(time.get()) > 0) {
-        return Optional.of("the time of %d s ran out".formatted(time.get().toSeconds()));
+        return Optional.of(ranOut(time.get()));
       }
       OptionalLong most = options.mostStates();
       return most.isPresent() && progress().generated() > most.getAsLong()

@@ -33,6 +33,7 @@ final class Patches {
           "EmptyFunction",
           "EmptyPowerSet",
           "EmptyStateCopy",
+          "EndlessEvaluation",
           "FunctionAsSequence",
           "FunctionMode",
           "FunctionOrder",
@@ -60,6 +61,7 @@ final class Patches {
           "UnicodeSymbols",
           "UnlikeFields",
           "UnlistedValue",
+          "WholeRelation",
           "WrappedVariable");
 
   /** The hooks of all patches. */

@@ -28,7 +28,10 @@ public sealed interface Sketch {
   /** This truth value. */
   record Truth(boolean value) implements Sketch {}
 
-  /** If the value is a sequence, it has this many elements, and they fit these. */
+  /**
+   * A sequence with this many elements, which fit these; or a set that consists of one element for
+   * each of these, not necessarily another one.
+   */
   record Items(List<Sketch> items) implements Sketch {
     /** Copies the items. */
     public Items {
@@ -36,7 +39,10 @@ public sealed interface Sketch {
     }
   }
 
-  /** If the value is a record, those of these fields that it has fit. */
+  /**
+   * A record, function or sequence that has these fields and maybe others. A key that is no string
+   * is written as in TLA+.
+   */
   record Fields(SortedMap<String, Sketch> fields) implements Sketch {
     /** Copies the fields. */
     public Fields {

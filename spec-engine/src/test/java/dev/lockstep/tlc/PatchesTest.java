@@ -66,7 +66,7 @@ final class PatchesTest {
   void a_class_without_hooks_stays_as_it_is() {
     byte[] bytes = {1, 2, 3};
 
-    assertThat(Patches.apply("tlc2.tool.StateVec", bytes, Tlc.bundled())).isSameAs(bytes);
+    assertThat(Patches.apply("tlc2.util.BitVector", bytes, Tlc.bundled())).isSameAs(bytes);
   }
 
   private static byte[] bytes(String type) throws IOException {

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -625,6 +627,26 @@ class TlcFaultsTest extends SmallModels {
     assertThatThrownBy(() -> holds("It ≜ ∀ n ∈ {1} : n ⊆ unknown", ""))
         .isInstanceOfSatisfying(
             SpecException.class, failure -> assertThat(failure.column()).isEqualTo(22));
+  }
+
+  @Test
+  @Patch("WholeRelation")
+  void a_spec_is_loaded_without_a_look_at_each_binding() throws Exception {
+    String model = "VARIABLE x\nInit == x = 0\nNext == \\E a, b, c \\in 0 .. 9999 : x' = a + b + c";
+
+    try (Spec spec = Spec.load(source(model, STEPS))) {
+      assertThat(spec.initialStates()).hasSize(1);
+    }
+  }
+
+  @Test
+  @Patch("EndlessEvaluation")
+  void a_budget_ends_the_evaluation_of_a_constant() throws Exception {
+    String model = "All == \\A a, b, c \\in 0 .. 99999 : a + b + c >= 0\nASSUME All";
+    Options options = Options.deterministic().withBudget(Duration.ofSeconds(1));
+
+    assertThat(ModelChecker.check(source(model, ""), options).verdict())
+        .isEqualTo(Verdict.INCONCLUSIVE);
   }
 
   @Test

@@ -69,10 +69,19 @@ final class Meter {
 
   void checkTime(TraceEvent event, long number) throws OutOfBudgetException {
     if (!hasTime()) {
-      throw new OutOfBudgetException(
-          "the time of %d s was up at %s; log more, or raise --budget-seconds"
-              .formatted(maxTime.toSeconds(), place(event, number)));
+      throw timeIsUp(place(event, number));
     }
+  }
+
+  /** Returns why a search ends that was stopped in the middle of event {@code number}. */
+  OutOfBudgetException timeIsUp(long number) {
+    return timeIsUp("event " + number);
+  }
+
+  private OutOfBudgetException timeIsUp(String place) {
+    return new OutOfBudgetException(
+        "the time of %d s was up at %s; log more, or raise --budget-seconds"
+            .formatted(maxTime.toSeconds(), place));
   }
 
   private static String place(TraceEvent event, long number) {

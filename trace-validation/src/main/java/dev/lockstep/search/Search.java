@@ -5,8 +5,10 @@ import dev.lockstep.symmetry.Symmetry;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -47,6 +49,8 @@ public final class Search {
 
   /** How many steps the drafts may compare for each that sweeps and dives have. */
   private static final int DRAFT_SHARE = 3;
+
+  private static final Duration METER_FIRST = Duration.ofMillis(500);
 
   private static final long DIVE_PER_EVENT = 20;
   private static final long DIVE_PER_STATE = 10;
@@ -209,6 +213,15 @@ public final class Search {
     }
 
     Outcome run(Collection<SpecState> initialStates, long stopAt)
+        throws TraceException, SpecException {
+      // The meter looks at the time between steps, and knows the line; this is for within one.
+      return TimeLimit.<Outcome, TraceException>within(
+              options.maxTime(), METER_FIRST, () -> search(initialStates, stopAt))
+          .orElseGet(
+              () -> exhausted(meter.timeIsUp(Math.max(furthest.number(), level.number()) + 1)));
+    }
+
+    private Outcome search(Collection<SpecState> initialStates, long stopAt)
         throws TraceException, SpecException {
       boolean dives = options.lookAhead() && stopAt == Long.MAX_VALUE;
       try {

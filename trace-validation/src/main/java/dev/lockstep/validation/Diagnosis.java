@@ -5,6 +5,7 @@ import dev.lockstep.observation.EventFilter;
 import dev.lockstep.observation.Observations;
 import dev.lockstep.search.Node;
 import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
@@ -178,22 +179,34 @@ final class Diagnosis {
   }
 
   /**
+   * Steps that the spec allows.
+   *
+   * @param isSample whether there may be others, in the states that were asked
+   */
+  record Allowed(List<ActionCall> calls, boolean isSample) {}
+
+  /**
    * Returns what the spec allows instead of {@code event}: the steps from the states, those of the
    * first state first. Where they are too many to be shown, those nearest to the event come first.
    */
-  List<ActionCall> allowed(TraceEvent event, Optional<Node> first, List<Node> nodes)
-      throws SpecException {
+  Allowed allowed(TraceEvent event, Optional<Node> first, List<Node> nodes) throws SpecException {
+    List<LoggedCall> calls = event.steps().calls();
+    Samples samples = new Samples(spec);
     Set<ActionCall> allowed = new LinkedHashSet<>();
+    boolean isSample = false;
     for (Node node : Stream.concat(first.stream(), nodes.stream()).distinct().toList()) {
-      if (allowed.size() > MAX_ALLOWED) {
+      if (allowed.size() > MAX_ALLOWED || isSample) {
         break;
       }
-      spec.successors(node.state()).forEach(step -> allowed.add(step.action()));
+      isSample = samples.areTooMany(node.state(), ActionFilter.ALL);
+      (isSample ? samples.steps(node.state(), calls) : spec.successors(node.state()))
+          .forEach(step -> allowed.add(step.action()));
     }
-    List<LoggedCall> calls = event.steps().calls();
-    return allowed.size() <= MAX_ALLOWED || calls.isEmpty()
-        ? List.copyOf(allowed)
-        : allowed.stream().sorted(new Nearness(calls.getLast())).toList();
+    return new Allowed(
+        allowed.size() <= MAX_ALLOWED || calls.isEmpty()
+            ? List.copyOf(allowed)
+            : allowed.stream().sorted(new Nearness(calls.getLast())).toList(),
+        isSample);
   }
 
   /** A state in the middle of an event, and the node before the event. */

@@ -1,5 +1,6 @@
 package dev.lockstep.validation;
 
+import dev.lockstep.observation.EventFilter;
 import dev.lockstep.observation.Observations;
 import dev.lockstep.search.Node;
 import dev.lockstep.search.Outcome;
@@ -7,6 +8,7 @@ import dev.lockstep.search.Schedule;
 import dev.lockstep.search.Search;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
@@ -29,9 +31,11 @@ final class Explainer {
   private final Search search;
   private final Diagnosis diagnosis;
   private final FalseGuards guards;
+  private final Samples samples;
 
   Explainer(Spec spec, Observations observations, SearchOptions options) {
     this.spec = spec;
+    this.samples = new Samples(spec);
     this.search = new Search(spec, observations, options.withPaths());
     this.diagnosis = new Diagnosis(spec, observations);
     this.guards = new FalseGuards(spec, new UnknownNames(spec));
@@ -76,7 +80,10 @@ final class Explainer {
     List<Explanation.Fit> fits = targets.stream().limit(MAX_FITS).map(Explainer::fit).toList();
     Set<ActionCall> others = new LinkedHashSet<>();
     Set<String> possible = new LinkedHashSet<>();
-    for (SpecStep step : spec.successors(shown.state())) {
+    for (SpecStep step :
+        samples.areTooMany(shown.state(), ActionFilter.ALL)
+            ? samples.steps(shown.state(), event.steps().calls())
+            : spec.successors(shown.state())) {
       others.add(step.action());
       step.calls().forEach(call -> possible.add(call.name()));
     }
@@ -113,7 +120,8 @@ final class Explainer {
   private List<Explanation.Refused> refused(Set<String> possible, Node shown) throws SpecException {
     List<Explanation.Refused> refused = new ArrayList<>();
     for (String action : spec.actionLabels()) {
-      if (!possible.contains(action)) {
+      if (!possible.contains(action)
+          && !samples.areTooMany(shown.state(), new EventFilter(LoggedCall.of(action)))) {
         Reason reason = guards.explain(LoggedCall.of(action), List.of(shown), "").reason();
         refused.add(
             new Explanation.Refused(

@@ -97,6 +97,12 @@ final class FalseGuards {
   }
 
   private Stream<ActionCall> instances(List<Node> nodes, LoggedCall call) throws SpecException {
+    Samples samples = new Samples(spec);
+    for (Node node : nodes) {
+      if (samples.areTooMany(node.state(), new EventFilter(LoggedCall.of(call.action())))) {
+        return samples.near(node.state(), call).stream().map(ActionExplanation::call);
+      }
+    }
     if (call.like().isEmpty()) {
       return candidates(nodes, LoggedCall.of(call.action())).stream()
           .map(candidate -> candidate.explanation().call());
@@ -154,7 +160,7 @@ final class FalseGuards {
   private List<Candidate> candidates(List<Node> nodes, LoggedCall call) throws SpecException {
     List<Candidate> candidates = new ArrayList<>();
     for (Node node : nodes) {
-      for (ActionExplanation explanation : spec.explain(node.state(), new EventFilter(call))) {
+      for (ActionExplanation explanation : new Samples(spec).fitting(node.state(), call)) {
         candidates.add(new Candidate(node, explanation));
       }
     }

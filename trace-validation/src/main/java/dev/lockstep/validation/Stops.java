@@ -6,22 +6,24 @@ import dev.lockstep.search.Node;
 import dev.lockstep.search.Outcome;
 import dev.lockstep.search.Schedule;
 import dev.lockstep.search.Search;
-import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Says where and why a run stopped. */
+/** Says where and why a run stopped. For one run. */
 final class Stops {
 
   private static final int MAX_ALLOWED = 12;
@@ -29,12 +31,32 @@ final class Stops {
   /** Of more states than this, nobody asks why each of them does not go on. */
   private static final int MAX_FURTHEST = 64;
 
+  /** What explaining gets when the search has used up the budget. */
+  private static final Duration LEAST_TIME = Duration.ofSeconds(2);
+
+  /** The steps that are allowed instead are not worth waiting for. */
+  private static final Duration TIME_FOR_ALLOWED = Duration.ofSeconds(5);
+
   private final Search search;
   private final Diagnosis diagnosis;
+  private final long start = System.nanoTime();
+  private Duration budget;
+  private boolean hasBegun;
 
-  Stops(Spec spec, Observations observations, Search search) {
+  /** Creates what explains a run that begins now, and may take {@code budget} in all. */
+  Stops(Spec spec, Observations observations, Search search, Duration budget) {
     this.search = search;
     this.diagnosis = new Diagnosis(spec, observations);
+    this.budget = budget;
+  }
+
+  private Duration timeLeft() {
+    Duration used = Duration.ofNanos(System.nanoTime() - start);
+    if (!hasBegun) {
+      hasBegun = true;
+      budget = Collections.max(List.of(budget, used.plus(LEAST_TIME)));
+    }
+    return budget.minus(used);
   }
 
   /** The header gives values that no initial state has. */
@@ -53,20 +75,28 @@ final class Stops {
   /** A budget ran out: where one attempt could not go on, if that is so. */
   Optional<Validation.Stop> furthest(Outcome outcome, Schedule schedule, List<String> logs)
       throws TraceException, SpecException {
-    if (outcome.reached().size() > MAX_FURTHEST || outcome.nodes().size() > MAX_FURTHEST) {
-      return Optional.empty();
-    }
+    boolean isBlocked =
+        outcome.reached().size() <= MAX_FURTHEST
+            && outcome.nodes().size() <= MAX_FURTHEST
+            && TimeLimit.<Boolean, TraceException>within(
+                    timeLeft(), () -> isBlocked(outcome, schedule))
+                .orElse(false);
+    return isBlocked ? Optional.of(blocked(outcome, schedule, logs)) : Optional.empty();
+  }
+
+  private boolean isBlocked(Outcome outcome, Schedule schedule)
+      throws TraceException, SpecException {
     for (Outcome.Reached reached : outcome.reached()) {
       for (Schedule.Next next : schedule.next(reached.cut())) {
         long number = outcome.matched() + 1;
         Optional<List<Node>> targets =
             search.allTargets(reached.nodes(), next.event(), number, Diagnosis.MAX_STATES);
         if (targets.isEmpty() || !targets.get().isEmpty()) {
-          return Optional.empty();
+          return false;
         }
       }
     }
-    return Optional.of(blocked(outcome, schedule, logs));
+    return true;
   }
 
   /** No event can follow. */
@@ -119,22 +149,48 @@ final class Stops {
       List<String> exchangeable,
       Validation.Prefix prefix)
       throws SpecException {
+    Explained explained =
+        TimeLimit.within(timeLeft(), () -> explain(event, number, nodes, exchangeable))
+            .orElseGet(() -> unexplained(event));
+    Diagnosis.Allowed allowed =
+        TimeLimit.within(
+                Collections.min(List.of(timeLeft(), TIME_FOR_ALLOWED)),
+                () -> diagnosis.allowed(event, explained.led(), nodes))
+            .orElse(new Diagnosis.Allowed(List.of(), true));
+    Node shown = explained.led().orElse(nodes.getFirst());
+    return new Validation.Stop(
+        event,
+        number,
+        explained.reason(),
+        Optional.of(shown.state()),
+        Optional.of(shown),
+        allowed.calls().stream().limit(MAX_ALLOWED).toList(),
+        allowed.isSample() || allowed.calls().size() > MAX_ALLOWED,
+        prefix);
+  }
+
+  /** A reason, and the node that it is about, if the log led there. */
+  private record Explained(Reason reason, Optional<Node> led) {}
+
+  private Explained explain(
+      TraceEvent event, long number, List<Node> nodes, List<String> exchangeable)
+      throws SpecException {
     List<Node> sources = search.beforeEvent(nodes, event, number, Diagnosis.MAX_STATES);
     int matched = Math.min(nodes.size(), sources.size());
     Found found = diagnosis.explain(event, sources, matched, note(sources, exchangeable));
     // What hidden steps would have led to did not happen: the state is one that the log led to.
-    Optional<Node> led = found.node().filter(sources.subList(0, matched)::contains);
-    List<ActionCall> allowed = diagnosis.allowed(event, led, nodes);
-    Node shown = led.orElse(nodes.getFirst());
-    return new Validation.Stop(
-        event,
-        number,
-        found.reason(),
-        Optional.of(shown.state()),
-        Optional.of(shown),
-        allowed.stream().limit(MAX_ALLOWED).toList(),
-        allowed.size() > MAX_ALLOWED,
-        prefix);
+    return new Explained(
+        found.reason(), found.node().filter(sources.subList(0, matched)::contains));
+  }
+
+  private static Explained unexplained(TraceEvent event) {
+    return new Explained(
+        new Reason.NotEnabled(
+            event.steps().toString(),
+            List.of(),
+            "not as it is logged; the time was up before the reason was found, so raise"
+                + " --budget-seconds"),
+        Optional.empty());
   }
 
   /** Says for which other states {@code asked} stand. */

@@ -131,7 +131,7 @@ public final class Validator {
     }
 
     Validation validate() throws TraceException, SpecException {
-      Stops stops = new Stops(spec, observations, search);
+      Stops stops = new Stops(spec, observations, search, options.maxTime());
       List<SpecState> starts = starts(sources.getFirst(), header);
       strangeStart = !header.start().isEmpty() && !new HashSet<>(initialStates).containsAll(starts);
       if (starts.isEmpty()) {

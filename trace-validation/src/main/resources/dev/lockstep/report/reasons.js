@@ -78,7 +78,8 @@ function showStop(stop) {
   return h("section", { class: "stop", "aria-label": "Why it stopped" },
     h("h3", {}, stop.kind === "invariant-broken" ? "" : "Impossible: ", stop.reason.sentence),
     showReason(stop.reason),
-    before ? null : h("p", {}, stop.allowed.length ? "The spec allows here: " : "The spec allows no step here."),
+    before ? null : h("p", {}, stop.allowed.length ? "The spec allows here: "
+      : stop.moreAllowed ? "The spec has too many steps to try which it allows here." : "The spec allows no step here."),
     before || !stop.allowed.length ? null
       : h("ul", { class: "allowed" }, stop.allowed.map((call) => h("li", {}, code(call))),
         stop.moreAllowed ? h("li", {}, "and more") : null),

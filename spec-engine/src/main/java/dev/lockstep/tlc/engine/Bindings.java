@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SymbolNode;
@@ -15,7 +14,10 @@ import tlc2.tool.TLCState;
 import tlc2.tool.impl.ContextEnumerator;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
-import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SetOfRcdsValue;
+import tlc2.value.impl.SetOfTuplesValue;
 import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueEnumeration;
 
@@ -24,67 +26,59 @@ final class Bindings {
 
   private Bindings() {}
 
+  /**
+   * Returns the bindings.
+   *
+   * @throws Candidates.NotEnumerable if the demands leave too much of an infinite set open
+   */
   static IContextEnumerator of(
       FastTool tool,
       OpApplNode quantifier,
       Map<SymbolNode, Sketch> demands,
+      Candidates candidates,
       Context context,
-      TLCState state) {
-    if (demands.isEmpty()) {
-      return all(tool, quantifier, context, state);
-    }
+      TLCState state)
+      throws Candidates.NotEnumerable {
     FormalParamNode[][] bound = quantifier.getBdedQuantSymbolLists();
     List<Object> names = new ArrayList<>();
     List<ValueEnumeration> values = new ArrayList<>();
     for (int i = 0; i < bound.length; i++) {
-      if (!(tool.eval(quantifier.getBdedQuantBounds()[i], context, state)
-          instanceof Enumerable domain)) {
-        // TLC says what is wrong with it.
-        return all(tool, quantifier, context, state);
-      }
+      Value domain = (Value) tool.eval(quantifier.getBdedQuantBounds()[i], context, state);
       if (quantifier.isBdedQuantATuple()[i]) {
         List<Sketch> items =
             Stream.of(bound[i]).map(name -> demands.getOrDefault(name, Sketch.ANY)).toList();
         names.add(bound[i]);
-        values.add(fitting(domain, new Sketch.Items(items), items.size()));
+        values.add(
+            candidates.in(
+                domain,
+                hasOtherLength(domain, items.size()) ? Sketch.ANY : new Sketch.Items(items)));
       } else {
         for (FormalParamNode name : bound[i]) {
           names.add(name);
-          values.add(fitting(domain, demands.getOrDefault(name, Sketch.ANY), 0));
+          values.add(candidates.in(domain, demands.getOrDefault(name, Sketch.ANY)));
         }
       }
     }
     return new ContextEnumerator(names.toArray(), values.toArray(ValueEnumeration[]::new), context);
   }
 
-  private static IContextEnumerator all(
+  /** Returns all bindings; if there is no way to, TLC says why. */
+  static IContextEnumerator all(
       FastTool tool, OpApplNode quantifier, Context context, TLCState state) {
     return tool.contexts(quantifier, context, state, TLCState.Empty, EvalControl.Clear);
   }
 
-  /**
-   * Returns the elements of a domain that fit.
-   *
-   * @param length of the tuple of names, or 0: a tuple of another length is left for TLC to refuse
-   */
-  private static ValueEnumeration fitting(Enumerable domain, Sketch sketch, int length) {
-    ValueEnumeration elements = domain.elements();
-    return new ValueEnumeration() {
-      @Override
-      public void reset() {
-        elements.reset();
-      }
-
-      @Override
-      public @Nullable Value nextElement() {
-        Value element = elements.nextElement();
-        while (element != null
-            && !Sketches.fits(sketch, element)
-            && (length == 0 || element.size() == length)) {
-          element = elements.nextElement();
+  /** What is no tuple as long as the tuple of names is left for TLC to refuse. */
+  private static boolean hasOtherLength(Value domain, int length) {
+    if (domain instanceof SetEnumValue listed) {
+      for (int i = 0; i < listed.elems.size(); i++) {
+        if (listed.elems.elementAt(i).size() != length) {
+          return true;
         }
-        return element;
       }
-    };
+    }
+    return domain instanceof IntervalValue
+        || domain instanceof SetOfRcdsValue
+        || (domain instanceof SetOfTuplesValue tuples && tuples.sets.length != length);
   }
 }

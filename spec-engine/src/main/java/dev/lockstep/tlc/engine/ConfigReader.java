@@ -33,7 +33,7 @@ public final class ConfigReader {
 
   /** Reads the configuration of a spec; called by reflection from outside of this class loader. */
   public static Configuration load(SpecSource source) throws SpecException {
-    try (ModuleResolver resolver = new ModuleResolver(source)) {
+    try (ModuleResolver resolver = new ModuleResolver(source, /* isForSearch= */ false)) {
       TlcMessages diagnosis = new TlcMessages(source, resolver);
       diagnosis.checkConfig();
       ModelConfig config =

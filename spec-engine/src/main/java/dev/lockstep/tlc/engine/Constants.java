@@ -15,7 +15,6 @@ import tla2sany.semantic.SymbolNode;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
 import tlc2.util.Vect;
-import tlc2.value.IValue;
 import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.Value;
 
@@ -80,7 +79,7 @@ final class Constants {
       if (value instanceof OpDefNode definition) {
         value = tool.eval(definition.getBody(), Context.Empty, tlc2.tool.TLCState.Empty);
       }
-      if (value instanceof IValue known) {
+      if (value instanceof Value known && !Values.isTooLargeToShow(known)) {
         byName.put(constant.getName().toString(), values.fromTlc(known));
       }
     } catch (IllegalArgumentException e) {

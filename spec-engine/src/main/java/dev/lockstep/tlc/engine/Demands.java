@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.NumeralNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.StringNode;
@@ -35,7 +36,7 @@ import tlc2.util.Context;
  */
 final class Demands {
 
-  /** Through how many definitions without parameters an argument is followed; they may recur. */
+  /** Through how many definitions an argument is followed; they may recur. */
   private static final int MAX_DEFINITIONS = 4;
 
   private final FastTool tool;
@@ -140,6 +141,8 @@ final class Demands {
           && NextRelation.isOfTheSpec(definition)) {
         add(demands, definition.getBody(), sketch, definitions + 1);
       }
+    } else if (code == 0 && operator instanceof OpDefNode applied) {
+      add(demands, applied, parts, sketch, definitions);
     } else if (code == ToolGlobals.OPCODE_rs && parts[1] instanceof StringNode field) {
       Sketch record = new Sketch.Fields(new TreeMap<>(Map.of(field.getRep().toString(), sketch)));
       add(demands, parts[0], record, definitions);
@@ -154,6 +157,36 @@ final class Demands {
         ExprOrOpArgNode[] pair = ((OpApplNode) part).getArgs();
         String name = ((StringNode) pair[0]).getRep().toString();
         add(demands, pair[1], fields.fields().getOrDefault(name, Sketch.ANY), definitions);
+      }
+    }
+  }
+
+  /** The same for an operator with arguments: one that builds a value, or adds a number. */
+  private void add(
+      Map<SymbolNode, Sketch> demands,
+      OpDefNode operator,
+      ExprOrOpArgNode[] arguments,
+      Sketch sketch,
+      int definitions) {
+    if (NextRelation.isOfTheSpec(operator)) {
+      if (definitions < MAX_DEFINITIONS
+          && tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition) {
+        Map<SymbolNode, Sketch> inside = new HashMap<>();
+        add(inside, definition.getBody(), sketch, definitions + 1);
+        for (int i = 0; i < arguments.length; i++) {
+          Sketch argument = inside.getOrDefault(definition.getParams()[i], Sketch.ANY);
+          add(demands, arguments[i], argument, definitions + 1);
+        }
+      }
+    } else if (sketch instanceof Sketch.Whole whole
+        && arguments.length == 2
+        && arguments[1] instanceof NumeralNode number
+        && !(tool.lookup(operator, Context.Empty, false) instanceof OpDefNode)) {
+      String name = operator.getName().toString();
+      if (name.equals("+") || name.equals("-")) {
+        // What overflows here would overflow in the spec, too.
+        int operand = whole.value() + (name.equals("+") ? -number.val() : number.val());
+        add(demands, arguments[0], new Sketch.Whole(operand), definitions);
       }
     }
   }

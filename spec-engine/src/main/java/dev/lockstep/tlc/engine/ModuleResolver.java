@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine;
 import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.internal.Loading;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -36,7 +37,7 @@ import util.ToolIO;
  * standard modules first of all, is unpacked to a folder of this spec's own: TLC's own resolver
  * puts it into the common temporary folder, where two processes would write over each other.
  */
-final class ModuleResolver implements FilenameToStream, AutoCloseable {
+final class ModuleResolver implements FilenameToStream, Loading, AutoCloseable {
 
   private static final String STANDARD_MODULES = "tla2sany/StandardModules/";
 
@@ -45,6 +46,7 @@ final class ModuleResolver implements FilenameToStream, AutoCloseable {
   private final List<Path> path;
   private final Path scratch;
   private final Path config;
+  private final boolean isForSearch;
   private final ConcurrentMap<String, Path> found = new ConcurrentHashMap<>();
   private final ConcurrentMap<String, Path> read = new ConcurrentHashMap<>();
   private final Map<Path, PlusCal.Translation> translated = new ConcurrentHashMap<>();
@@ -54,12 +56,18 @@ final class ModuleResolver implements FilenameToStream, AutoCloseable {
   private final Map<String, Path> bundledCopies = new ConcurrentHashMap<>();
   private final Set<String> notInJava = new ConcurrentSkipListSet<>();
 
-  ModuleResolver(SpecSource source) throws IOException {
+  ModuleResolver(SpecSource source, boolean isForSearch) throws IOException {
+    this.isForSearch = isForSearch;
     this.path = source.directories();
     this.scratch = Files.createTempDirectory("lockstep-spec-");
     this.config = scratch.resolve(configFile(source));
     // TLC does not end a comment at the end of the file.
     Files.writeString(config, ConfigText.forTlc(source.config()) + "\n");
+  }
+
+  @Override
+  public boolean isForSearch() {
+    return isForSearch;
   }
 
   /** Returns how TLC is told to call the configuration; it appends {@code .cfg} to it. */

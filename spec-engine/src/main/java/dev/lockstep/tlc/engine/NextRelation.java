@@ -4,6 +4,7 @@ import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Sketch;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.Sample;
 import dev.lockstep.value.TlaValue;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -568,6 +569,7 @@ final class NextRelation {
     private final BitSet wanted;
     private final Visitor visitor;
     private final @Nullable Demands demands;
+    private final @Nullable Sample sample;
 
     Walk(TLCState state, ActionFilter filter, BitSet wanted, Visitor visitor) {
       this.state = state;
@@ -575,6 +577,7 @@ final class NextRelation {
       this.wanted = wanted;
       this.visitor = visitor;
       this.demands = hasSketches(filter, wanted) ? new Demands(tool, filter, names, wanted) : null;
+      this.sample = filter instanceof Sample some ? some : null;
     }
 
     void enter(Node node, Context context, Path path, boolean taken) throws SpecException {
@@ -590,7 +593,7 @@ final class NextRelation {
         case Exists exists -> {
           IContextEnumerator bindings = bindings(exists, context, path, taken);
           for (Context binding = bindings.nextElement();
-              binding != null;
+              binding != null && (sample == null || sample.takesAnother());
               binding = bindings.nextElement()) {
             enter(exists.body(), binding, path, taken);
           }
@@ -605,7 +608,11 @@ final class NextRelation {
           enter(instance.body(), inner, path, taken);
         }
         case Call call -> call(call, context, path, taken);
-        case Leaf leaf -> visitor.visit(leaf, context, path);
+        case Leaf leaf -> {
+          if (sample == null || !sample.onlyCounts()) {
+            visitor.visit(leaf, context, path);
+          }
+        }
       }
     }
 
@@ -614,7 +621,7 @@ final class NextRelation {
       OpApplNode quantifier = exists.quantifier();
       Map<SymbolNode, Sketch> demanded = taken || demands == null ? Map.of() : demands.in(exists);
       try {
-        return Bindings.of(tool, quantifier, demanded, context, state);
+        return bindings(quantifier, demanded, context);
       } catch (RuntimeException | StackOverflowError e) {
         throw diagnosis.ofEvaluating(
             "the sets that are quantified over in " + path.action(),
@@ -622,6 +629,26 @@ final class NextRelation {
             tool,
             traced ->
                 traced.contexts(quantifier, context, state, TLCState.Empty, EvalControl.Clear));
+      }
+    }
+
+    private IContextEnumerator bindings(
+        OpApplNode quantifier, Map<SymbolNode, Sketch> demanded, Context context) {
+      if (demanded.isEmpty() && sample == null) {
+        return Bindings.all(tool, quantifier, context, state);
+      }
+      Candidates candidates =
+          sample == null
+              ? new Candidates(values)
+              : new Candidates(values, sample.width(), sample.isNear());
+      try {
+        return Bindings.of(tool, quantifier, demanded, candidates, context, state);
+      } catch (Candidates.NotEnumerable e) {
+        if (sample == null) {
+          return Bindings.all(tool, quantifier, context, state);
+        }
+        sample.cut();
+        return () -> null;
       }
     }
 

@@ -31,6 +31,8 @@ import tlc2.value.impl.Value;
 /** The state or the step in which formulas are followed, and what they have read there so far. */
 final class ReadScope {
 
+  private static final int MAX_BINDINGS = 200_000;
+
   /** An expression, and where its names are bound. */
   record Bound(SemanticNode node, Context context) {}
 
@@ -104,6 +106,9 @@ final class ReadScope {
     List<Context> all = new ArrayList<>();
     IContextEnumerator each = tool.contexts(quantifier, context, from, to, EvalControl.Clear);
     for (Context binding = each.nextElement(); binding != null; binding = each.nextElement()) {
+      if (all.size() == MAX_BINDINGS) {
+        throw new IllegalStateException("too many bindings to say what each of them reads");
+      }
       all.add(binding);
     }
     return all;

@@ -3,19 +3,23 @@ package dev.lockstep.tlc.engine;
 import dev.lockstep.tlc.Sketch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.IntValue;
 import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.StringValue;
 import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.Value;
 
 /** Combines sketches, and holds them against TLC's values without converting these. */
 final class Sketches {
+
+  /** Up to how many items each is held against each element of a set. */
+  private static final int FEW = 16;
 
   private Sketches() {}
 
@@ -36,6 +40,13 @@ final class Sketches {
     }
     if (sketch instanceof Sketch.Items items && value instanceof TupleValue tuple) {
       return fits(items.items(), tuple.elems);
+    }
+    if (sketch instanceof Sketch.Items items
+        && value instanceof SetEnumValue set
+        && items.items().size() <= FEW) {
+      List<Value> elements = List.of(set.elems.toArray());
+      return elements.stream().allMatch(one -> items.items().stream().anyMatch(i -> fits(i, one)))
+          && items.items().stream().allMatch(i -> elements.stream().anyMatch(one -> fits(i, one)));
     }
     if (sketch instanceof Sketch.Fields fields && value instanceof RecordValue record) {
       for (int i = 0; i < record.names.length; i++) {
@@ -74,11 +85,7 @@ final class Sketches {
       right.fields().forEach((name, field) -> fields.merge(name, field, Sketches::both));
       return new Sketch.Fields(fields);
     }
-    if (one instanceof Sketch.Items left
-        && other instanceof Sketch.Items right
-        && left.items().size() == right.items().size()) {
-      return pairwise(left, right, Sketches::both);
-    }
+    // Items cannot be combined one by one: those of a set may be in any order.
     return one instanceof Sketch.Any ? other : one;
   }
 
@@ -89,26 +96,23 @@ final class Sketches {
     }
     if (one instanceof Sketch.Fields left && other instanceof Sketch.Fields right) {
       SortedMap<String, Sketch> fields = new TreeMap<>();
-      left.fields()
-          .forEach(
-              (name, field) ->
-                  fields.put(name, either(field, right.fields().getOrDefault(name, Sketch.ANY))));
+      for (Map.Entry<String, Sketch> field : left.fields().entrySet()) {
+        Sketch same = right.fields().get(field.getKey());
+        if (same != null) {
+          fields.put(field.getKey(), either(field.getValue(), same));
+        }
+      }
       return new Sketch.Fields(fields);
     }
     if (one instanceof Sketch.Items left
         && other instanceof Sketch.Items right
         && left.items().size() == right.items().size()) {
-      return pairwise(left, right, Sketches::either);
+      List<Sketch> items = new ArrayList<>();
+      for (int i = 0; i < left.items().size(); i++) {
+        items.add(either(left.items().get(i), right.items().get(i)));
+      }
+      return new Sketch.Items(items);
     }
     return Sketch.ANY;
-  }
-
-  private static Sketch pairwise(
-      Sketch.Items left, Sketch.Items right, BinaryOperator<Sketch> combine) {
-    List<Sketch> items = new ArrayList<>();
-    for (int i = 0; i < left.items().size(); i++) {
-      items.add(combine.apply(left.items().get(i), right.items().get(i)));
-    }
-    return new Sketch.Items(items);
   }
 }

@@ -146,15 +146,20 @@ public final class SpecEngine implements Spec {
    * @param onClose run once when the spec is closed; from then on another one may be loaded here
    */
   public static Spec load(SpecSource source, Runnable onClose) throws SpecException {
-    SpecEngine engine = open(source, onClose);
+    SpecEngine engine = open(source, onClose, /* isForSearch= */ false);
     engine.assigned.checkEvaluated();
     engine.diagnosis.checkAssumptions(engine.tool);
     new SafetyConjuncts(engine).refuseAny();
     return engine;
   }
 
-  /** Loads a spec without asking whether its assumptions hold. */
+  /** Loads a spec for a search by TLC, without asking whether its assumptions hold. */
   static SpecEngine open(SpecSource source, Runnable onClose) throws SpecException {
+    return open(source, onClose, /* isForSearch= */ true);
+  }
+
+  private static SpecEngine open(SpecSource source, Runnable onClose, boolean isForSearch)
+      throws SpecException {
     // What the calling thread may have left behind here when it asked another spec.
     Releases.resetRandom();
     IdThread.resetCurrentState();
@@ -163,7 +168,7 @@ public final class SpecEngine implements Spec {
     PrintStream listening = new TlcWarnings(said, warnings::add);
     ToolIO.out = listening;
     ToolIO.err = listening;
-    try (ModuleResolver resolver = new ModuleResolver(source)) {
+    try (ModuleResolver resolver = new ModuleResolver(source, isForSearch)) {
       FP64.Init(0);
       TlcMessages diagnosis = new TlcMessages(source, resolver);
       diagnosis.checkConfig();

@@ -51,6 +51,9 @@ final class Values {
   /** Up to how many elements a constant set or function is listed. */
   private static final int MAX_LISTED = 1 << 14;
 
+  /** Up to how many elements a set that is the value of a constant is converted. */
+  private static final int MAX_SHOWN = 1 << 17;
+
   /** Up to how many elements the set of subsets of a set is listed. */
   private static final int MAX_SUBSET = 14;
 
@@ -112,6 +115,22 @@ final class Values {
       };
     } catch (RuntimeException | StackOverflowError e) {
       return new Settled(value, false);
+    }
+  }
+
+  /** Says whether a value is a set that is kept as a formula, and would take seconds to list. */
+  static boolean isTooLargeToShow(Value value) {
+    boolean isFormula =
+        value instanceof IntervalValue
+            || value instanceof SubsetValue
+            || value instanceof SetOfFcnsValue
+            || value instanceof SetOfRcdsValue
+            || value instanceof SetOfTuplesValue;
+    try {
+      return isFormula && value.size() > MAX_SHOWN;
+    } catch (RuntimeException e) {
+      // It has no end, or more elements than TLC can count.
+      return true;
     }
   }
 

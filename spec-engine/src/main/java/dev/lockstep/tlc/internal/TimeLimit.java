@@ -1,0 +1,141 @@
+package dev.lockstep.tlc.internal;
+
+import dev.lockstep.tlc.SpecException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Ends what TLC evaluates in one thread, in the middle of a formula. TLC is patched to {@link
+ * #check} wherever it binds a name or lists a set; while no limit is over, that is the read of one
+ * field. A limit inside of another takes its place.
+ */
+public final class TimeLimit {
+
+  private static final long POLL_NANOS = 50_000_000;
+
+  private static final ThreadLocal<TimeLimit> CURRENT = new ThreadLocal<>();
+
+  /** The limits of all threads; its lock also guards {@link #isPolled}. */
+  private static final Set<TimeLimit> OPEN = new HashSet<>();
+
+  private static boolean isPolled;
+  private static volatile boolean anyIsOver;
+
+  /**
+   * Work that asks a spec.
+   *
+   * @param <T> its result
+   * @param <E> what else it may throw
+   */
+  @FunctionalInterface
+  public interface Work<T, E extends Exception> {
+    /** Does it. */
+    T run() throws SpecException, E;
+  }
+
+  /** No exception, for TLC and the engine take those for faults of the spec. */
+  private static final class Exceeded extends Error {
+    private static final long serialVersionUID = 1L;
+
+    Exceeded() {
+      super(
+          "the time is up", null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+    }
+  }
+
+  private final long start;
+  private final Duration time;
+  private volatile boolean isOver;
+  private boolean hasEndedWork;
+
+  private TimeLimit(long start, Duration time) {
+    this.start = start;
+    this.time = time;
+  }
+
+  /** Returns the result of {@code work}, or nothing if TLC still evaluates after {@code time}. */
+  public static <T, E extends Exception> Optional<T> within(Duration time, Work<T, E> work)
+      throws SpecException, E {
+    return within(time, Duration.ZERO, work);
+  }
+
+  /** The same with a little more than {@code time}, which may be the longest that there is. */
+  public static <T, E extends Exception> Optional<T> within(
+      Duration time, Duration grace, Work<T, E> work) throws SpecException, E {
+    TimeLimit limit = new TimeLimit(System.nanoTime() + grace.toNanos(), time);
+    TimeLimit outer = CURRENT.get();
+    CURRENT.set(limit);
+    limit.open();
+    try {
+      T result = work.run();
+      // In some places TLC catches everything, and goes on: what comes of that means nothing.
+      return limit.hasEndedWork ? Optional.empty() : Optional.of(result);
+    } catch (Exceeded | SpecException | RuntimeException e) {
+      if (!limit.hasEndedWork) {
+        throw e;
+      }
+      return Optional.empty();
+    } finally {
+      CURRENT.set(outer);
+      limit.close();
+    }
+  }
+
+  /** Ends the work of this thread if its limit is over. */
+  public static void check() {
+    if (anyIsOver) {
+      TimeLimit limit = CURRENT.get();
+      if (limit != null && limit.isOver) {
+        limit.hasEndedWork = true;
+        throw new Exceeded();
+      }
+    }
+  }
+
+  private void open() {
+    synchronized (OPEN) {
+      OPEN.add(this);
+      if (!isPolled) {
+        Thread clock = new Thread(TimeLimit::pollWhileOpen, "lockstep-time-limit");
+        clock.setDaemon(true);
+        clock.start();
+        isPolled = true;
+      }
+    }
+  }
+
+  private void close() {
+    synchronized (OPEN) {
+      OPEN.remove(this);
+    }
+  }
+
+  private static void pollWhileOpen() {
+    boolean goesOn = true;
+    while (goesOn) {
+      LockSupport.parkNanos(POLL_NANOS);
+      try {
+        goesOn = poll();
+      } catch (OutOfMemoryError e) {
+        // The thread that has taken the memory will hear of it, too, and give it back.
+      }
+    }
+  }
+
+  private static boolean poll() {
+    synchronized (OPEN) {
+      boolean any = false;
+      for (TimeLimit limit : OPEN) {
+        boolean over = Duration.ofNanos(System.nanoTime() - limit.start).compareTo(limit.time) > 0;
+        limit.isOver = over;
+        any |= over;
+      }
+      anyIsOver = any;
+      isPolled = !OPEN.isEmpty();
+      return isPolled;
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package dev.lockstep.validation;
+
+import dev.lockstep.observation.EventFilter;
+import dev.lockstep.tlc.ActionExplanation;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.internal.Sample;
+import dev.lockstep.trace.LoggedCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/** Finds some instances of actions for an explanation, where they are too many to find all. */
+final class Samples {
+
+  /** With more bindings of quantifiers than this in one state, only some are tried. */
+  private static final int MAX_BINDINGS = 100_000;
+
+  private static final int SAMPLED_BINDINGS = 5_000;
+
+  /** How many elements of each set are tried: the first of these with which the bindings fit. */
+  private static final List<Integer> WIDTHS = List.of(16, 6, 3, 2);
+
+  private final Spec spec;
+
+  Samples(Spec spec) {
+    this.spec = spec;
+  }
+
+  /** Says whether the instances that {@code filter} wants are too many, or have no end. */
+  boolean areTooMany(SpecState state, ActionFilter filter) throws SpecException {
+    return isCut(state, Sample.count(filter, MAX_BINDINGS));
+  }
+
+  /** Returns some steps: those near the {@code logged} ones, and some of each action. */
+  List<SpecStep> steps(SpecState state, List<LoggedCall> logged) throws SpecException {
+    List<SpecStep> steps = new ArrayList<>();
+    for (LoggedCall call : logged) {
+      steps.addAll(spec.successors(state, near(state, new EventFilter(call))));
+    }
+    steps.addAll(spec.successors(state, near(state, ActionFilter.ALL)));
+    return steps;
+  }
+
+  /** Explains the instances that {@code call} may be, or some of them. */
+  List<ActionExplanation> fitting(SpecState state, LoggedCall call) throws SpecException {
+    ActionFilter filter = new EventFilter(call);
+    return spec.explain(
+        state,
+        areTooMany(state, filter)
+            ? widest(state, width -> Sample.fitting(filter, width, SAMPLED_BINDINGS))
+            : filter);
+  }
+
+  /** Explains some instances of the action of {@code call}, with arguments near its own. */
+  List<ActionExplanation> near(SpecState state, LoggedCall call) throws SpecException {
+    return spec.explain(state, near(state, new EventFilter(call)));
+  }
+
+  private Sample near(SpecState state, ActionFilter filter) throws SpecException {
+    return widest(state, width -> Sample.near(filter, width, SAMPLED_BINDINGS));
+  }
+
+  private Sample widest(SpecState state, IntFunction<Sample> ofWidth) throws SpecException {
+    for (int width : WIDTHS) {
+      if (!isCut(state, ofWidth.apply(width).counting())) {
+        return ofWidth.apply(width);
+      }
+    }
+    return ofWidth.apply(WIDTHS.getLast());
+  }
+
+  private boolean isCut(SpecState state, Sample counting) throws SpecException {
+    spec.successors(state, counting);
+    return counting.isCut();
+  }
+}
