@@ -17,9 +17,9 @@ final class FirstConfiguration {
 
   private static final Pattern COMMENT = Pattern.compile("\\\\\\*.*|(?s:\\(\\*.*?\\*\\))");
   private static final Pattern CONSTANTS =
-      Pattern.compile("\\bCONSTANTS?\\b((?:\\s*,?\\s*\\w+\\b(?!\\s*==))+)");
+      Pattern.compile("\\bCONSTANTS?\\b((?:\\s*,?\\s*\\w+\\b(?!\\s*(?:==|≜)))+)");
   private static final Pattern NAME = Pattern.compile("\\w+");
-  private static final Pattern SPEC = Pattern.compile("(?m)^\\s*Spec\\s*==");
+  private static final Pattern SPEC = Pattern.compile("(?m)^\\s*Spec\\s*(?:==|≜)");
 
   private FirstConfiguration() {}
 
@@ -27,8 +27,8 @@ final class FirstConfiguration {
   static List<String> of(Path module) {
     String text;
     try {
-      // Every byte is a character there: an accent in a comment does no harm.
-      text = Files.readString(module, StandardCharsets.ISO_8859_1);
+      // Unlike readString, this takes a comment in another encoding.
+      text = new String(Files.readAllBytes(module), StandardCharsets.UTF_8);
     } catch (IOException e) {
       return List.of();
     }
@@ -50,7 +50,7 @@ final class FirstConfiguration {
         }
         boolean isSet =
             Pattern.compile(
-                    "\\\\(in|cup|union|subseteq)\\s+%s\\b|\\[\\s*%1$s\\s*->"
+                    "(\\\\(in|cup|union|subseteq)\\s|[∈∪⊆])\\s*%s\\b|\\[\\s*%1$s\\s*(->|→)"
                         .formatted(names.group()))
                 .matcher(code)
                 .find();

@@ -36,7 +36,7 @@ public final class BoundedModel implements AutoCloseable {
   private static final Pattern STRING = Pattern.compile("\"([^\"\\\\\\n]*)\"");
 
   /** Behind the name of an operator that is defined: its parameters and the sign. */
-  private static final String DEFINED = "\\s*(?:\\([^()]*\\))?\\s*==\\s*";
+  private static final String DEFINED = "\\s*(?:\\([^()]*\\))?\\s*(?:==|≜)\\s*";
 
   /** An empty line, another definition, a ruler or the end. */
   private static final String BEHIND_DEFINITION =
@@ -136,7 +136,7 @@ public final class BoundedModel implements AutoCloseable {
    * nothing but one application, {@code Reject(c) == Fail(c)}.
    */
   public boolean isAlias(String name, String action) {
-    String application = Pattern.quote(action) + "\\b\\s*(?:\\([^\\n/\\\\]*\\))?[ \\t\\r]*";
+    String application = Pattern.quote(action) + "\\b\\s*(?:\\([^\\n/\\\\∧∨]*\\))?[ \\t\\r]*";
     return Pattern.compile(
             "(?m)^\\s*" + Pattern.quote(name) + DEFINED + application + BEHIND_DEFINITION)
         .matcher(text(source.module(), source.directories()))

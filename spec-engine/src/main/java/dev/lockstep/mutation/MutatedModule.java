@@ -23,6 +23,8 @@ import java.util.Optional;
 public record MutatedModule(
     SpecMutant mutant, String text, List<String> removed, List<String> added) {
 
+  private static final List<String> BULLETS = List.of("/\\", "\\/", "∧", "∨");
+
   /** Copies the lines. */
   public MutatedModule {
     removed = List.copyOf(removed);
@@ -49,7 +51,7 @@ public record MutatedModule(
     int end = mutation.end();
     if (end > original.length()
         || begin >= end
-        || !original.startsWith(firstWord(mutation.before()), begin)) {
+        || !beginsWith(original.substring(begin), firstWord(mutation.before()))) {
       throw new IllegalStateException(
           "mutant %s cannot be applied: line %d of %s has changed since"
               .formatted(mutant.id(), mutation.line(), mutation.file()));
@@ -72,6 +74,15 @@ public record MutatedModule(
         mutated.lines().toList());
   }
 
+  /** Compares up to the first Unicode symbol, since the parser has these in ASCII. */
+  private static boolean beginsWith(String text, String word) {
+    int at = 0;
+    while (at < word.length() && at < text.length() && text.charAt(at) == word.charAt(at)) {
+      at++;
+    }
+    return at == word.length() || (at < text.length() && text.charAt(at) > Byte.MAX_VALUE);
+  }
+
   private static String firstWord(String text) {
     int blank = text.indexOf(' ');
     return blank < 0 ? text : text.substring(0, blank);
@@ -90,7 +101,7 @@ public record MutatedModule(
     int column = end - (original.lastIndexOf('\n', end - 1) + 1);
     int reached = changed.length() - (changed.lastIndexOf('\n') + 1);
     String tail = original.substring(end, lineEnd(original, end));
-    if (!tail.contains("/\\") && !tail.contains("\\/")) {
+    if (BULLETS.stream().noneMatch(tail::contains)) {
       return "";
     }
     return reached <= column ? " ".repeat(column - reached) : "\n" + " ".repeat(column);

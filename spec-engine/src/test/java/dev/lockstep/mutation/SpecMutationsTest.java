@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -79,6 +80,65 @@ class SpecMutationsTest {
       MutatedModule.of(mutant).write(changed);
       Spec.load(MutatedModule.in(changed, source)).close();
     }
+  }
+
+  @Test
+  void a_spec_with_unicode_symbols_has_the_same_mutants() throws Exception {
+    String symbols =
+        """
+        ---- MODULE Ring ----
+        EXTENDS Naturals
+        VARIABLES x, seen
+        Init ≜ x = 0 ∧ seen = {}
+        Up ≜ ∧ x≤3 ∧ ¬(x∈seen)
+             ∧ ∃n∈1‥2: x' = x+n
+             ∧ seen' = seen∪{x}
+        Back ≜ x≥2 ∧ ∨ x' = 0
+                     ∨ x' = 1
+               ∧ UNCHANGED ⟨seen⟩
+        Next ≜ ∨ Up
+               ∨ Back
+        ====
+        """;
+    String ascii =
+        """
+        ---- MODULE Ring ----
+        EXTENDS Naturals
+        VARIABLES x, seen
+        Init == x = 0 /\\ seen = {}
+        Up == /\\ x<=3 /\\ ~(x \\in seen)
+              /\\ \\E n \\in 1..2: x' = x+n
+              /\\ seen' = seen \\cup {x}
+        Back == x>=2 /\\ \\/ x' = 0
+                        \\/ x' = 1
+                /\\ UNCHANGED <<seen>>
+        Next == \\/ Up
+                \\/ Back
+        ====
+        """;
+
+    assertThat(changes(symbols)).isNotEmpty().isEqualTo(changes(ascii));
+  }
+
+  /** Returns each mutant of the module Ring, with the steps from its initial state. */
+  private List<String> changes(String module) throws Exception {
+    Path own = Files.createTempDirectory(directory, "ring");
+    Files.writeString(own.resolve("Ring.tla"), module);
+    SpecSource source = new SpecSource("Ring", List.of(own), "Ring.cfg", "INIT Init NEXT Next");
+    List<String> changes = new ArrayList<>();
+    for (SpecMutant mutant : mutants(source)) {
+      Path changed = own.resolve(mutant.id());
+      MutatedModule.of(mutant).write(changed);
+      try (Spec spec = Spec.load(MutatedModule.in(changed, source))) {
+        changes.add(
+            mutant.id()
+                + mutant.mutation().after()
+                + spec.successors(spec.initialStates().getFirst()).stream()
+                    .map(step -> step.target().values())
+                    .toList());
+      }
+    }
+    return changes;
   }
 
   @Test

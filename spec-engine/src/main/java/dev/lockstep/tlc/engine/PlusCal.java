@@ -35,7 +35,7 @@ final class PlusCal {
               + "[ \\t]*\\\\\\*+ END TRANSLATION");
 
   /** What a translation would define once more, so that somebody translated it by hand. */
-  private static final Pattern DEFINED = Pattern.compile("(?m)^\\s*(?:Init|Next|Spec)\\s*==");
+  private static final Pattern DEFINED = Pattern.compile("(?m)^\\s*(?:Init|Next|Spec)\\s*(?:==|≜)");
 
   private static final String END_OF_COMMENT = "*)";
 

@@ -15,6 +15,7 @@ final class SourceText {
   private final StringBuilder text = new StringBuilder();
   private int line;
   private int column;
+  private boolean afterWord;
 
   private SourceText() {}
 
@@ -51,11 +52,21 @@ final class SourceText {
     if (location == null || location.beginLine() <= 0) {
       return;
     }
-    if (!text.isEmpty() && (location.beginLine() != line || location.beginColumn() > column + 1)) {
+    boolean word = isSymbolInWords(token, location);
+    boolean apart = location.beginLine() != line || location.beginColumn() > column + 1;
+    if (!text.isEmpty() && (apart || word || afterWord)) {
       text.append(' ');
     }
+    afterWord = word;
     text.append(token);
     line = location.endLine();
     column = location.endColumn();
+  }
+
+  /** A Unicode symbol takes one column and needs no blanks, but its ASCII form may be a word. */
+  private static boolean isSymbolInWords(String token, Location location) {
+    return location.beginColumn() == location.endColumn()
+        && token.length() > 1
+        && Character.isLetter(token.charAt(token.length() - 1));
   }
 }
