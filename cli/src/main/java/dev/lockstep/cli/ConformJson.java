@@ -87,6 +87,10 @@ final class ConformJson {
             .put("text", guard.text());
     node.set("values", CheckJson.toJson(guard.values()));
     guard.notes().forEach(node.putArray("notes")::add);
+    if (!guard.causes().isEmpty()) {
+      node.put("summary", guard.summary());
+      guard.causes().stream().map(ConformJson::guard).forEach(node.putArray("causes")::add);
+    }
     return node;
   }
 

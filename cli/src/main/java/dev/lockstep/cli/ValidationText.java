@@ -7,6 +7,7 @@ import dev.lockstep.observation.Difference;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.FalseConjuncts;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
@@ -14,6 +15,7 @@ import dev.lockstep.validation.Advice;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.Validation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -207,7 +209,10 @@ final class ValidationText {
                   .orElseGet(() -> "    Its actions: " + String.join(", ", unknown.known())));
       case Reason.UnknownArgument ignored -> {}
       case Reason.NotEnabled notEnabled -> {
-        notEnabled.conjuncts().forEach(this::print);
+        notEnabled.conjuncts().stream()
+            .sorted(
+                Comparator.comparing(Reason.FalseConjunct::conjunct, FalseConjuncts.NEAREST_FIRST))
+            .forEach(this::print);
         if (!notEnabled.note().isEmpty()) {
           lines.accept("    " + notEnabled.note());
         }
@@ -244,17 +249,7 @@ final class ValidationText {
 
   private void print(Reason.FalseConjunct guard) {
     Conjunct conjunct = guard.conjunct();
-    lines.accept(
-        "    false: "
-            + paint.strong(conjunct.text())
-            + paint.dim(
-                "  ("
-                    + conjunct.module()
-                    + ", line "
-                    + conjunct.line()
-                    + ", column "
-                    + conjunct.column()
-                    + ")"));
+    lines.accept("    false: " + heading(conjunct));
     if (guard.candidates() > 1) {
       lines.accept(
           "      "
@@ -265,10 +260,19 @@ final class ValidationText {
               + names.of(guard.instance(), 0)
               + " with");
     }
-    conjunct
-        .values()
-        .forEach((name, value) -> lines.accept("      " + name + " = " + cut(value.toString())));
-    conjunct.notes().forEach(note -> lines.accept("      " + cut(note)));
+    FalseConjuncts.details(conjunct, this::heading).forEach(line -> lines.accept("      " + line));
+  }
+
+  private String heading(Conjunct conjunct) {
+    return paint.strong(conjunct.summary())
+        + paint.dim(
+            "  ("
+                + conjunct.module()
+                + ", line "
+                + conjunct.line()
+                + ", column "
+                + conjunct.column()
+                + ")");
   }
 
   private void print(Difference difference) {

@@ -5,6 +5,7 @@ import dev.lockstep.diagram.ChangeTable;
 import dev.lockstep.diagram.Changes;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.tlc.Conjunct;
+import dev.lockstep.tlc.internal.FalseConjuncts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -203,9 +204,9 @@ public final class ConformanceText {
   }
 
   private void guard(Conjunct conjunct) {
-    lines.add("  false in the spec: " + conjunct.withPlace());
-    conjunct.values().forEach((name, value) -> lines.add("    " + name + " = " + value));
-    conjunct.notes().forEach(note -> lines.add("    " + note));
+    lines.add("  false in the spec: " + FalseConjuncts.heading(conjunct));
+    FalseConjuncts.details(conjunct, FalseConjuncts::heading)
+        .forEach(line -> lines.add("    " + line));
   }
 
   private void then(String who, Map<String, TlaValue> last, Map<String, TlaValue> values) {

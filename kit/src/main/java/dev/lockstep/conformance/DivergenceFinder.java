@@ -4,7 +4,6 @@ import dev.lockstep.conformance.Expansion.CodeStep;
 import dev.lockstep.conformance.Expansion.Mismatch;
 import dev.lockstep.core.Action;
 import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -12,6 +11,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.internal.FalseConjuncts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -104,16 +104,9 @@ final class DivergenceFinder<M> {
         .build();
   }
 
-  /** Returns the first guard of the spec that forbids a step in a world. */
+  /** Returns the nearest guard of the spec that forbids a step in a world. */
   Optional<Conjunct> falseConjunct(World<M> world, ActionCall call) throws SpecException {
-    for (ActionExplanation explanation : spec.explain(encoding.state(world), new OnlyCall(call))) {
-      for (Conjunct conjunct : explanation.conjuncts()) {
-        if (!conjunct.truth()) {
-          return Optional.of(conjunct);
-        }
-      }
-    }
-    return Optional.empty();
+    return FalseConjuncts.nearest(spec.explain(encoding.state(world), new OnlyCall(call)));
   }
 
   /** Wants one instance of one action. */

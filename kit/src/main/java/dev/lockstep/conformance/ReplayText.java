@@ -3,6 +3,7 @@ package dev.lockstep.conformance;
 import dev.lockstep.conformance.Replay.Stage;
 import dev.lockstep.diagram.Changes;
 import dev.lockstep.tlc.Conjunct;
+import dev.lockstep.tlc.internal.FalseConjuncts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,7 @@ public final class ReplayText {
   }
 
   private static void guard(Conjunct conjunct, List<String> lines) {
-    lines.add("   false in the spec: " + conjunct.withPlace());
+    lines.add("   false in the spec: " + FalseConjuncts.heading(conjunct));
+    conjunct.causes().forEach(cause -> lines.add("     false: " + FalseConjuncts.heading(cause)));
   }
 }

@@ -8,6 +8,7 @@ import dev.lockstep.observation.Observations;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Conjunct;
+import dev.lockstep.tlc.internal.FalseConjuncts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -121,9 +122,9 @@ public final class FindingText {
   }
 
   private void guard(Conjunct conjunct) {
-    lines.add("  false in the spec: " + conjunct.withPlace());
-    conjunct.values().forEach((name, value) -> lines.add("    " + name + " = " + value));
-    conjunct.notes().forEach(note -> lines.add("    " + note));
+    lines.add("  false in the spec: " + FalseConjuncts.heading(conjunct));
+    FalseConjuncts.details(conjunct, FalseConjuncts::heading)
+        .forEach(line -> lines.add("    " + line));
   }
 
   private void run() {

@@ -7,12 +7,12 @@ import dev.lockstep.observation.Difference;
 import dev.lockstep.paths.Replay;
 import dev.lockstep.paths.StateGraph;
 import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.FalseConjuncts;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
@@ -430,13 +430,6 @@ final class Walk {
   private Optional<Conjunct> falseConjunct(ActionCall call) throws SpecException {
     Spec spec = ground.model().unbounded();
     SpecState state = spec.state(values(belief.first()));
-    for (ActionExplanation explanation : spec.explain(state, Replay.only(call))) {
-      for (Conjunct conjunct : explanation.conjuncts()) {
-        if (!conjunct.truth()) {
-          return Optional.of(conjunct);
-        }
-      }
-    }
-    return Optional.empty();
+    return FalseConjuncts.nearest(spec.explain(state, Replay.only(call)));
   }
 }

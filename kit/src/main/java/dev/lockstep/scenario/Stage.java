@@ -22,6 +22,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.internal.FalseConjuncts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -300,7 +301,7 @@ final class Stage<M> implements AutoCloseable {
       if (Words.same(bare(explanation.call().toString()), bare(call))) {
         for (Conjunct conjunct : explanation.conjuncts()) {
           if (!conjunct.truth()) {
-            return "not " + conjunct.text();
+            return "not " + FalseConjuncts.inOneLine(conjunct);
           }
         }
       }

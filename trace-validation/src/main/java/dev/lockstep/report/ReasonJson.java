@@ -55,20 +55,29 @@ public final class ReasonJson {
   }
 
   private static ObjectNode conjunct(Reason.FalseConjunct guard) {
-    Conjunct conjunct = guard.conjunct();
+    return conjunct(guard.conjunct())
+        .put("falseIn", guard.falseIn())
+        .put("candidates", guard.candidates())
+        .put("instance", guard.instance().toString());
+  }
+
+  private static ObjectNode conjunct(Conjunct conjunct) {
     ObjectNode node =
         object()
             .put("module", conjunct.module())
             .put("line", conjunct.line())
             .put("column", conjunct.column())
             .put("text", conjunct.text())
-            .put("falseIn", guard.falseIn())
-            .put("candidates", guard.candidates())
-            .put("instance", guard.instance().toString());
+            .put("held", conjunct.held());
     ObjectNode values = node.putObject("values");
     conjunct.values().forEach((name, value) -> values.put(name, value.toString()));
     ArrayNode notes = node.putArray("notes");
     conjunct.notes().forEach(notes::add);
+    if (!conjunct.causes().isEmpty()) {
+      node.put("summary", conjunct.summary());
+      ArrayNode causes = node.putArray("causes");
+      conjunct.causes().forEach(cause -> causes.add(conjunct(cause)));
+    }
     return node;
   }
 

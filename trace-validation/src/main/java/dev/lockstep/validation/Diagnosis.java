@@ -205,7 +205,7 @@ final class Diagnosis {
     return new Allowed(
         allowed.size() <= MAX_ALLOWED || calls.isEmpty()
             ? List.copyOf(allowed)
-            : allowed.stream().sorted(new Nearness(calls.getLast())).toList(),
+            : new Nearness(calls.getLast()).sorted(List.copyOf(allowed)),
         isSample);
   }
 

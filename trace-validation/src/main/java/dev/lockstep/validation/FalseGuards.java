@@ -1,8 +1,6 @@
 package dev.lockstep.validation;
 
 import dev.lockstep.observation.EventFilter;
-import dev.lockstep.observation.Observations;
-import dev.lockstep.observation.Patterns;
 import dev.lockstep.search.Node;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
@@ -10,6 +8,7 @@ import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.FalseConjuncts;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -18,14 +17,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the guards because of which an action cannot be taken. */
 final class FalseGuards {
 
   private static final int MAX_CONJUNCTS = 8;
-  private static final int MAX_CHOICES = 12;
+
+  private static final Comparator<Conjunct> NEAREST =
+      FalseConjuncts.NEAREST_FIRST.thenComparingInt(FalseGuards::lack);
 
   private final Spec spec;
   private final UnknownNames names;
@@ -68,8 +68,9 @@ final class FalseGuards {
     if (!candidates.isEmpty()) {
       return falseConjuncts(call, candidates, note);
     }
-    List<ActionCall> instances =
-        instances(nodes, call).distinct().sorted(new Nearness(call)).toList();
+    Optional<List<ActionCall>> sample = sample(nodes, call);
+    Stream<ActionCall> met = sample.isPresent() ? sample.get().stream() : instances(nodes, call);
+    List<ActionCall> instances = new Nearness(call).sorted(met.distinct().toList());
     Optional<Reason> otherKind = names.argumentOfOtherKind(call, instances);
     if (otherKind.isPresent()) {
       return new Found(otherKind.get(), Optional.empty());
@@ -79,35 +80,27 @@ final class FalseGuards {
     if (strange.isPresent()) {
       return new Found(strange.get(), Optional.empty());
     }
-    String choices =
-        instances.stream()
-            .limit(MAX_CHOICES)
-            .map(ActionCall::toString)
-            .collect(Collectors.joining(", "));
     return new Found(
         new Reason.NotEnabled(
-            call.toString(),
-            List.of(),
-            choices.isEmpty()
-                ? "there is nothing here that it could be taken with"
-                : "it can only be taken with what is there now: "
-                    + Observations.cut(choices)
-                    + whereItDiffers(call, instances.getFirst())),
+            call.toString(), List.of(), Offer.of(spec, call, nodes, instances, sample.isPresent())),
         Optional.empty());
   }
 
-  private Stream<ActionCall> instances(List<Node> nodes, LoggedCall call) throws SpecException {
+  /** Returns some instances near {@code call}, if its action has too many to look at all. */
+  private Optional<List<ActionCall>> sample(List<Node> nodes, LoggedCall call)
+      throws SpecException {
     Samples samples = new Samples(spec);
     for (Node node : nodes) {
       if (samples.areTooMany(node.state(), new EventFilter(LoggedCall.of(call.action())))) {
-        return samples.near(node.state(), call).stream().map(ActionExplanation::call);
+        return Optional.of(
+            samples.near(node.state(), call).stream().map(ActionExplanation::call).toList());
       }
     }
-    if (call.like().isEmpty()) {
-      return candidates(nodes, LoggedCall.of(call.action())).stream()
-          .map(candidate -> candidate.explanation().call());
-    }
-    // Patterns are about the arguments of this operator, not about those of the innermost one.
+    return Optional.empty();
+  }
+
+  private Stream<ActionCall> instances(List<Node> nodes, LoggedCall call) throws SpecException {
+    // The log is about the arguments of this operator, not about those of the innermost one.
     List<ActionCall> met = new ArrayList<>();
     ActionFilter noting =
         new ActionFilter() {
@@ -126,18 +119,6 @@ final class FalseGuards {
       spec.successors(node.state(), noting);
     }
     return met.stream();
-  }
-
-  /** A message is too long to see at a glance in which field it is not the logged one. */
-  private static String whereItDiffers(LoggedCall call, ActionCall nearest) {
-    return call.like().entrySet().stream()
-        .filter(like -> like.getKey() < nearest.arguments().size())
-        .flatMap(
-            like ->
-                Patterns.whereItDiffers(like.getValue(), nearest.arguments().get(like.getKey()))
-                    .stream())
-        .map(where -> "; in the nearest, " + where)
-        .collect(Collectors.joining());
   }
 
   /** How many guards hold before the first that is false. */
@@ -179,7 +160,7 @@ final class FalseGuards {
               new Key(conjunct.module(), conjunct.line(), conjunct.column(), conjunct.text()),
               new Seen(1, conjunct, candidate),
               (first, next) ->
-                  lack(next.nearest()) < lack(first.nearest())
+                  NEAREST.compare(next.nearest(), first.nearest()) < 0
                       ? new Seen(first.count() + 1, next.nearest(), next.candidate())
                       : new Seen(first.count() + 1, first.nearest(), first.candidate()));
         }
@@ -187,8 +168,9 @@ final class FalseGuards {
     }
     List<Seen> sorted =
         seen.values().stream()
-            .sorted(Comparator.comparingLong(Seen::count).reversed())
+            .sorted(Comparator.comparing(Seen::nearest, FalseConjuncts.NEAREST_FIRST))
             .limit(MAX_CONJUNCTS)
+            .sorted(Comparator.comparingLong(Seen::count).reversed())
             .toList();
     return new Found(
         new Reason.NotEnabled(

@@ -6,8 +6,9 @@ function reasonLine(stop) {
     return "";
   }
   const reason = stop.reason;
-  const conjunct = (reason.conjuncts || [])[0];
-  if (conjunct) {
+  const guard = nearestFirst(reason)[0];
+  if (guard) {
+    const conjunct = guard.causes ? guard.causes[0] : guard;
     return "false: " + conjunct.text + " (" + conjunct.module + ", line " + conjunct.line + ")";
   }
   const difference = (reason.differences || [])[0];
@@ -15,6 +16,10 @@ function reasonLine(stop) {
     return difference.place + ": log " + difference.expected + ", spec " + difference.spec;
   }
   return reason.sentence;
+}
+
+function nearestFirst(reason) {
+  return [...(reason.conjuncts || [])].sort((one, other) => other.held - one.held);
 }
 
 function code(text) {
@@ -29,12 +34,13 @@ function showConjunct(conjunct) {
       + " cases that the log leaves open; the nearest is ", code(conjunct.instance), " with")
     : null;
   return h("div", { class: "conjunct" },
-    h("p", {}, h("span", { class: "bad" }, "false: "), h("code", { class: "strong" }, conjunct.text), " ",
+    h("p", {}, h("span", { class: "bad" }, "false: "), h("code", { class: "strong" }, conjunct.summary || conjunct.text), " ",
       h("span", { class: "muted" }, conjunct.module + ", line " + conjunct.line + ", column " + conjunct.column)),
     often,
-    h("dl", { class: "values" }, Object.entries(conjunct.values).map(([name, value]) =>
+    conjunct.causes ? null : h("dl", { class: "values" }, Object.entries(conjunct.values).map(([name, value]) =>
       h("div", {}, h("dt", {}, name), h("dd", {}, code(value))))),
-    conjunct.notes.map((note) => h("p", { class: "hint" }, note)));
+    conjunct.notes.map((note) => h("p", { class: "hint" }, note)),
+    (conjunct.causes || []).map(showConjunct));
 }
 
 function showDifferences(differences) {
@@ -55,7 +61,7 @@ function showReason(reason) {
   } else if (reason.known) {
     parts.push(h("p", {}, "Its actions: ", reason.known.join(", ")));
   }
-  (reason.conjuncts || []).forEach((conjunct) => parts.push(showConjunct(conjunct)));
+  nearestFirst(reason).forEach((conjunct) => parts.push(showConjunct(conjunct)));
   if (reason.note) {
     parts.push(h("p", { class: "hint" }, reason.note));
   }

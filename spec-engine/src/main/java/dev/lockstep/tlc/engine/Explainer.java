@@ -4,12 +4,9 @@ import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.value.TlaValue;
+import dev.lockstep.tlc.engine.ReadScope.Bound;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
@@ -19,10 +16,8 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
-import tla2sany.st.Location;
 import tlc2.tool.BuiltInOPs;
 import tlc2.tool.TLCState;
-import tlc2.tool.TLCStateFun;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
@@ -35,7 +30,8 @@ import tlc2.value.impl.BoolValue;
  * conjunctions and applied operators are opened as far as there are conjunctions in them, so that
  * the smallest false one is found. Only if all of them hold and still no successor exists, the
  * conjuncts that speak of the next state are looked at: the first that no next state satisfies
- * together with those before it is the false one.
+ * together with those before it is the false one. If that is a disjunction or the like, {@link
+ * Causes} goes on in its alternatives.
  */
 final class Explainer {
 
@@ -44,13 +40,11 @@ final class Explainer {
   private final FastTool tool;
   private final Values values;
   private final NextRelation next;
-  private final Notes notes;
 
   Explainer(FastTool tool, Values values, NextRelation next) {
     this.tool = tool;
     this.values = values;
     this.next = next;
-    this.notes = new Notes(tool, values);
   }
 
   List<ActionExplanation> explain(TLCState state, ActionFilter filter) throws SpecException {
@@ -73,14 +67,22 @@ final class Explainer {
     private final TLCState state;
     private final List<Conjunct> conjuncts = new ArrayList<>();
 
+    private final Formulas formulas;
+    private final Descriptions descriptions;
+
+    /** The conjuncts about the next state that stand before the guard that is being looked at. */
+    private final List<Bound> skipped = new ArrayList<>();
+
     Instance(TLCState state) {
       this.state = state;
+      this.formulas = new Formulas(tool, values, state);
+      this.descriptions = new Descriptions(formulas);
     }
 
     /** Fills in the conjuncts, and says whether there is a successor. */
     boolean examine(NextRelation.Leaf leaf, Context context) {
       Parts parts = new Parts(leaf.conjuncts(), context);
-      if (!guardsHold(parts, 0)) {
+      if (!guardsHold(parts, List.of(), 0)) {
         return false;
       }
       try {
@@ -90,18 +92,24 @@ final class Explainer {
       } catch (RuntimeException | StackOverflowError e) {
         // What is wrong shows in the conjunct that is found below.
       }
-      findUnsatisfiable(List.of(), parts, 0);
+      Conjunct unsatisfiable = firstUnsatisfiable();
+      if (unsatisfiable != null) {
+        conjuncts.add(unsatisfiable);
+      }
       return false;
     }
 
-    private boolean guardsHold(Parts parts, int depth) {
-      for (SemanticNode formula : parts.formulas()) {
-        Parts opened = depth < MAX_DEPTH ? open(formula, parts.context()) : null;
-        boolean holds =
-            opened != null
-                ? guardsHold(opened, depth + 1)
-                : speaksOfNext(formula, parts.context()) || holds(formula, parts.context());
-        if (!holds) {
+    private boolean guardsHold(Parts parts, List<Bound> after, int depth) {
+      List<Bound> all = new ArrayList<>();
+      parts.formulas().forEach(formula -> all.add(new Bound(formula, parts.context())));
+      all.addAll(after);
+      for (int index = 0; index < parts.formulas().size(); index++) {
+        Bound bound = all.get(index);
+        List<Bound> later = all.subList(index + 1, all.size());
+        Parts opened = depth < MAX_DEPTH ? open(bound.node(), bound.context()) : null;
+        if (opened == null && formulas.speaksOfNext(bound)) {
+          skipped.add(bound);
+        } else if (opened == null ? !holds(bound, later) : !guardsHold(opened, later, depth + 1)) {
           return false;
         }
       }
@@ -112,54 +120,45 @@ final class Explainer {
       return ReadScope.speaksOfNext(tool, formula, context);
     }
 
-    private boolean holds(SemanticNode formula, Context context) {
+    private boolean holds(Bound guard, List<Bound> later) {
+      Progress held = held();
+      String problem = "it is not true or false";
       try {
-        if (tool.eval(formula, context, state) instanceof BoolValue truth) {
-          add(
-              formula,
-              context,
-              truth.val,
-              truth.val ? List.of() : notes.of(formula, context, state));
+        if (tool.eval(guard.node(), guard.context(), state) instanceof BoolValue truth) {
+          conjuncts.add(
+              truth.val
+                  ? descriptions.plain(guard, true, List.of(), held)
+                  : descriptions.falseOne(
+                      guard, List.of(), new Guards(formulas).later(later, held)));
           return truth.val;
         }
-        add(formula, context, false, List.of("it is not true or false"));
       } catch (RuntimeException | StackOverflowError e) {
-        add(formula, context, false, List.of("it cannot be evaluated: " + reason(e)));
+        problem = "it cannot be evaluated: " + reason(e);
       }
+      // TLC does not come as far as this guard if a conjunct before it is false.
+      Conjunct earlier = firstUnsatisfiable();
+      conjuncts.add(
+          earlier != null ? earlier : descriptions.plain(guard, false, List.of(problem), held));
       return false;
     }
 
-    private void findUnsatisfiable(List<SemanticNode> before, Parts parts, int depth) {
-      List<SemanticNode> prefix = new ArrayList<>(before);
-      for (SemanticNode formula : parts.formulas()) {
-        prefix.add(formula);
-        String unsatisfiable = unsatisfiable(prefix, parts.context());
-        if (unsatisfiable == null) {
-          continue;
-        }
-        Parts opened = depth < MAX_DEPTH ? open(formula, parts.context()) : null;
-        if (opened != null) {
-          prefix.removeLast();
-          findUnsatisfiable(prefix, opened, depth + 1);
-        } else {
-          List<String> said = new ArrayList<>(notes.of(formula, parts.context(), state));
-          if (!unsatisfiable.isEmpty()) {
-            said.add(unsatisfiable);
-          }
-          add(formula, parts.context(), false, said);
-        }
-        return;
-      }
+    private Progress held() {
+      return Progress.NONE.past(conjuncts.size());
     }
 
-    /** Returns null if a next state satisfies all of the formulas, else a note or nothing. */
-    private @Nullable String unsatisfiable(List<SemanticNode> formulas, Context context) {
-      SemanticNode all = formulas.size() == 1 ? formulas.getFirst() : next.conjunction(formulas);
-      try {
-        return tool.enabled(all, context, state, TLCStateFun.Empty) == null ? "" : null;
-      } catch (RuntimeException | StackOverflowError e) {
-        return "it cannot be evaluated: " + reason(e);
+    private @Nullable Conjunct firstUnsatisfiable() {
+      for (int index = 0; index < skipped.size(); index++) {
+        Bound formula = skipped.get(index);
+        try {
+          if (formulas.satisfying(skipped.subList(0, index + 1)) == null) {
+            return descriptions.falseOne(formula, skipped.subList(0, index), held());
+          }
+        } catch (RuntimeException | StackOverflowError e) {
+          return descriptions.plain(
+              formula, false, List.of("it cannot be evaluated: " + reason(e)), held());
+        }
       }
+      return null;
     }
 
     /** Returns what a formula is the conjunction of, or null if it is none. */
@@ -219,21 +218,6 @@ final class Explainer {
         case SubstInNode instance -> isConjunction(instance.getBody());
         default -> Conjunctions.flat(formula).size() > 1;
       };
-    }
-
-    private void add(SemanticNode formula, Context context, boolean truth, List<String> said) {
-      Location place = formula.getLocation();
-      SortedMap<String, TlaValue> named = new TreeMap<>();
-      new NamedValues(tool, values, state, context, named).collect(formula);
-      conjuncts.add(
-          new Conjunct(
-              String.valueOf(place.source()),
-              place.beginLine(),
-              place.beginColumn(),
-              SourceText.of(formula),
-              truth,
-              Collections.unmodifiableSortedMap(named),
-              said));
     }
   }
 

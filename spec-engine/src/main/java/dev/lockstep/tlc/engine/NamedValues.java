@@ -1,20 +1,25 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.ReadScope.Bound;
 import dev.lockstep.value.TlaValue;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.BuiltInOPs;
-import tlc2.tool.TLCState;
-import tlc2.tool.impl.FastTool;
+import tlc2.tool.ToolGlobals;
 import tlc2.util.Context;
-import tlc2.value.IValue;
 
 /** Collects the values of the variables, constants and parameters that a formula names. */
 final class NamedValues {
@@ -24,32 +29,80 @@ final class NamedValues {
   /** The value of a definition is shown up to this length; it can be found in the module. */
   private static final int MAX_LENGTH = 200;
 
-  private final FastTool tool;
-  private final Values values;
-  private final TLCState state;
+  private final Formulas formulas;
   private final Context context;
-  private final SortedMap<String, TlaValue> found;
+  private final SortedMap<String, TlaValue> found = new TreeMap<>();
   private final Set<SymbolNode> seen = new HashSet<>();
 
-  NamedValues(
-      FastTool tool,
-      Values values,
-      TLCState state,
-      Context context,
-      SortedMap<String, TlaValue> found) {
-    this.tool = tool;
-    this.values = values;
-    this.state = state;
+  /** A variable of an instantiated module is not the one of that name in the state. */
+  private final Map<SymbolNode, SemanticNode> substituted = new HashMap<>();
+
+  private NamedValues(Formulas formulas, Context context) {
+    this.formulas = formulas;
     this.context = context;
-    this.found = found;
   }
 
-  void collect(SemanticNode formula) {
-    collect(formula, 0);
+  /** Returns the whole value of each name in a formula and in the definitions that it uses. */
+  static SortedMap<String, TlaValue> all(Formulas formulas, Bound formula) {
+    NamedValues values = new NamedValues(formulas, formula.context());
+    values.collect(formula.node(), 0);
+    return values.found;
+  }
+
+  /** Returns only what a formula selects, such as {@code m.term}, by its text. */
+  static SortedMap<String, TlaValue> operands(Formulas formulas, Bound formula) {
+    NamedValues values = new NamedValues(formulas, formula.context());
+    values.collectOperands(formula.node());
+    return values.found;
+  }
+
+  private void collectOperands(SemanticNode expression) {
+    if (!(expression instanceof OpApplNode application)) {
+      return;
+    }
+    if (isSelection(application) && !formulas.speaksOfNext(new Bound(application, context))) {
+      try {
+        TlaValue value = formulas.value(application, context);
+        String text = SourceText.of(application);
+        if (!text.equals(value.toString())) {
+          found.put(text, value);
+        }
+      } catch (RuntimeException | StackOverflowError e) {
+        // Without a value there is nothing to show.
+      }
+      return;
+    }
+    SemanticNode[] domains = application.getBdedQuantBounds();
+    if (domains != null && domains.length > 0) {
+      Stream.of(domains).forEach(this::collectOperands);
+    } else {
+      switch (ReadScope.opcode(application)) {
+        case ToolGlobals.OPCODE_prime, ToolGlobals.OPCODE_unchanged, ToolGlobals.OPCODE_case -> {}
+        // Only one of the branches was evaluated.
+        case ToolGlobals.OPCODE_ite -> collectOperands(application.getArgs()[0]);
+        default -> Stream.of(application.getArgs()).forEach(this::collectOperands);
+      }
+    }
+  }
+
+  /** Says whether an expression is a name, or a field or an element of one. */
+  private static boolean isSelection(OpApplNode expression) {
+    return switch (ReadScope.opcode(expression)) {
+      case ToolGlobals.OPCODE_rs, ToolGlobals.OPCODE_fa -> true;
+      case 0 -> expression.getArgs().length == 0;
+      default -> false;
+    };
   }
 
   private void collect(SemanticNode formula, int depth) {
     if (formula == null || depth > MAX_DEPTH) {
+      return;
+    }
+    if (formula instanceof SubstInNode instance) {
+      for (Subst substitution : instance.getSubsts()) {
+        substituted.put(substitution.getOp(), substitution.getExpr());
+      }
+      collect(instance.getBody(), depth + 1);
       return;
     }
     if (formula instanceof OpApplNode application) {
@@ -65,6 +118,12 @@ final class NamedValues {
 
   private void collect(OpApplNode application, int depth) {
     SymbolNode operator = application.getOperator();
+    SemanticNode meaning = substituted.remove(operator);
+    if (meaning != null) {
+      collect(meaning, depth + 1);
+      substituted.put(operator, meaning);
+      return;
+    }
     if (BuiltInOPs.getOpCode(operator.getName()) != 0 || !seen.add(operator)) {
       return;
     }
@@ -95,8 +154,7 @@ final class NamedValues {
       return;
     }
     try {
-      IValue value = tool.eval(application, context, state);
-      TlaValue shown = values.fromTlc(value);
+      TlaValue shown = formulas.value(application, context);
       if (application.getOperator().getKind() != ASTConstants.UserDefinedOpKind
           || shown.toString().length() <= MAX_LENGTH) {
         found.put(application.getOperator().getName().toString(), shown);

@@ -134,7 +134,7 @@ final class Values {
     }
   }
 
-  private static boolean isTooLarge(Value value) {
+  static boolean isTooLarge(Value value) {
     return switch (value) {
       case FcnLambdaValue function -> function.getParams().size() > MAX_LISTED;
       case SetPredValue set -> isTooLarge(set.inVal);

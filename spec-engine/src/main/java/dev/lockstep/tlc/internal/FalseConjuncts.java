@@ -1,0 +1,114 @@
+package dev.lockstep.tlc.internal;
+
+import dev.lockstep.tlc.ActionExplanation;
+import dev.lockstep.tlc.Conjunct;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** False conjuncts as every verb chooses and shows them. Safe for use by several threads. */
+public final class FalseConjuncts {
+
+  /** The conjunct that an action came furthest with is the first. */
+  public static final Comparator<Conjunct> NEAREST_FIRST =
+      Comparator.comparingInt(Conjunct::held).reversed().thenComparingLong(Conjunct::distance);
+
+  private static final int MAX_OTHERS = 5;
+  private static final int MAX_LENGTH = 300;
+
+  private FalseConjuncts() {}
+
+  /**
+   * Returns the nearest false conjunct of one instance of an action. An action that is a
+   * disjunction has an explanation for each alternative; the others become notes.
+   */
+  public static Optional<Conjunct> nearest(List<ActionExplanation> explanations) {
+    List<Conjunct> all =
+        explanations.stream()
+            .flatMap(explanation -> explanation.conjuncts().stream())
+            .filter(conjunct -> !conjunct.truth())
+            .sorted(NEAREST_FIRST)
+            .toList();
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    Conjunct nearest = all.getFirst();
+    List<String> notes = new ArrayList<>(nearest.notes());
+    all.stream()
+        .map(other -> other.causes().isEmpty() ? other : other.causes().getFirst())
+        .map(Conjunct::withPlace)
+        .distinct()
+        .skip(1)
+        .limit(MAX_OTHERS)
+        .forEach(other -> notes.add("false in another alternative: " + other));
+    return Optional.of(
+        new Conjunct(
+            nearest.module(),
+            nearest.line(),
+            nearest.column(),
+            nearest.text(),
+            false,
+            nearest.values(),
+            notes,
+            nearest.summary(),
+            nearest.held(),
+            nearest.distance(),
+            nearest.causes()));
+  }
+
+  /** Returns a false conjunct, or if it is too long for that, the disjunction of its causes. */
+  public static String inOneLine(Conjunct conjunct) {
+    return conjunct.causes().isEmpty() || conjunct.summary().equals(conjunct.text())
+        ? conjunct.text()
+        : conjunct.causes().stream()
+            .map(Conjunct::summary)
+            .distinct()
+            .collect(Collectors.joining(" \\/ "));
+  }
+
+  /** Returns the summary of a conjunct and where it stands. */
+  public static String heading(Conjunct conjunct) {
+    return conjunct.summary() + "  (" + conjunct.module() + ".tla:" + conjunct.line() + ")";
+  }
+
+  /**
+   * Returns the lines below the heading of a false conjunct: its values and notes, or its notes and
+   * causes.
+   *
+   * @param heading writes the text and the place of a cause
+   */
+  public static List<String> details(Conjunct conjunct, Function<Conjunct, String> heading) {
+    List<String> lines = new ArrayList<>();
+    if (conjunct.causes().isEmpty()) {
+      conjunct.values().forEach((name, value) -> lines.add(name + " = " + cut(value)));
+    }
+    conjunct.notes().forEach(note -> lines.add(cut(note)));
+    for (Conjunct cause : conjunct.causes()) {
+      lines.add("false: " + heading.apply(cause));
+      cause.notes().forEach(note -> lines.add("  " + cut(note)));
+      cause
+          .values()
+          .forEach(
+              (name, value) -> {
+                if (!says(cause, name + " is " + value)
+                    && !says(cause, "for " + name + " = " + value)) {
+                  lines.add("  " + name + " = " + cut(value));
+                }
+              });
+    }
+    return lines;
+  }
+
+  private static boolean says(Conjunct cause, String clause) {
+    return cause.notes().stream()
+        .anyMatch(note -> (", " + note + ",").contains(", " + clause + ","));
+  }
+
+  private static String cut(Object shown) {
+    String text = shown.toString();
+    return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text;
+  }
+}

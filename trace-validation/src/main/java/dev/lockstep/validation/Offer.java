@@ -1,0 +1,131 @@
+package dev.lockstep.validation;
+
+import dev.lockstep.observation.Observations;
+import dev.lockstep.observation.Patterns;
+import dev.lockstep.search.Node;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionExplanation;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.ValueDistance;
+import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.ValuePattern;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Says with what an action can be taken, if the spec has no instance of it with the logged
+ * arguments: mostly, because the logged message is not in flight.
+ */
+final class Offer {
+
+  /** Instances after the nearest are offered as long as all fit into this many characters. */
+  private static final int MAX_LENGTH = 100;
+
+  /** How often the spec is asked whether an instance is enabled in a state. */
+  private static final int MAX_QUESTIONS = 400;
+
+  private final Spec spec;
+  private final LoggedCall logged;
+  private final List<Node> nodes;
+  private int questions;
+
+  private Offer(Spec spec, LoggedCall logged, List<Node> nodes) {
+    this.spec = spec;
+    this.logged = logged;
+    this.nodes = nodes;
+  }
+
+  /**
+   * Returns the offer as a note.
+   *
+   * @param instances the instances that there are in {@code nodes}, the nearest first
+   * @param isSample whether there are more than these
+   */
+  static String of(
+      Spec spec,
+      LoggedCall logged,
+      List<Node> nodes,
+      List<ActionCall> instances,
+      boolean isSample) {
+    return instances.isEmpty()
+        ? "there is nothing here that it could be taken with"
+        : new Offer(spec, logged, nodes).note(instances, isSample);
+  }
+
+  private String note(List<ActionCall> instances, boolean isSample) {
+    List<ActionCall> enabled = new ArrayList<>();
+    int tried = 0;
+    for (int length = 0; tried < instances.size() && questions < MAX_QUESTIONS; tried++) {
+      ActionCall instance = instances.get(tried);
+      if (isEnabled(instance)) {
+        length += instance.toString().length();
+        if (length > MAX_LENGTH && !enabled.isEmpty()) {
+          break;
+        }
+        enabled.add(instance);
+      }
+    }
+    ActionCall nearest = instances.getFirst();
+    if (enabled.isEmpty()) {
+      return "the nearest to it that is there now is not enabled either: "
+          + shown(nearest)
+          + whereItDiffers("; in the nearest, ", nearest);
+    }
+    String offer =
+        "it can only be taken with what is there now: "
+            + enabled.stream().map(Offer::shown).collect(Collectors.joining(", "))
+            + (isSample || tried < instances.size() ? ", …" : "")
+            + whereItDiffers("; in the nearest, ", enabled.getFirst());
+    return new Nearness(logged).compare(nearest, enabled.getFirst()) == 0
+        ? offer
+        : offer
+            + "; nearer, but not enabled either: "
+            + shown(nearest)
+            + whereItDiffers(", in which ", nearest);
+  }
+
+  private boolean isEnabled(ActionCall instance) {
+    ActionFilter filter = ActionFilter.only(instance);
+    return nodes.stream().anyMatch(node -> isEnabled(filter, node));
+  }
+
+  private boolean isEnabled(ActionFilter instance, Node node) {
+    questions++;
+    try {
+      return spec.explain(node.state(), instance).stream().anyMatch(ActionExplanation::enabled);
+    } catch (SpecException e) {
+      // The log does not take this step, so an error in it has no part in the verdict.
+      return false;
+    }
+  }
+
+  private static String shown(ActionCall instance) {
+    return Observations.cut(instance.toString());
+  }
+
+  /** A message is too long to see at a glance in which field it is not the logged one. */
+  private String whereItDiffers(String introduction, ActionCall instance) {
+    if (!instance.name().equals(logged.action())) {
+      return "";
+    }
+    List<LoggedValue> wanted = logged.arguments().orElse(List.of());
+    List<String> parameters = spec.actions().getOrDefault(logged.action(), List.of());
+    List<String> places = new ArrayList<>();
+    for (int i = 0; i < Math.min(wanted.size(), instance.arguments().size()); i++) {
+      TlaValue there = instance.arguments().get(i);
+      Optional<ValuePattern> like = Optional.ofNullable(logged.like().get(i));
+      like.flatMap(pattern -> Patterns.whereItDiffers(pattern, there)).ifPresent(places::add);
+      TlaValue meant = Nearness.meant(wanted.get(i), there);
+      if (!meant.equals(there) && i < parameters.size()) {
+        places.add(ValueDistance.differences(parameters.get(i), there, meant));
+      }
+    }
+    return places.isEmpty() ? "" : introduction + String.join("; ", places);
+  }
+}
