@@ -212,7 +212,7 @@ class InterchangeableTest {
 
   @Test
   void a_library_that_chooses_counts() throws Exception {
-    assertNone(of("", "x' = SubBag(SetToBag(x))", MODEL_VALUES), "CHOOSE at Bags line");
+    assertNone(of("", "x' = SubBag(SetToBag(x))", MODEL_VALUES), "SubBag at M line 7");
   }
 
   @Test
