@@ -4,7 +4,7 @@ import dev.lockstep.diagram.StepNames;
 import dev.lockstep.search.Node;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecState;
-import dev.lockstep.tlc.internal.FalseConjuncts;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.validation.Explanation;
 import dev.lockstep.validation.Reason;

@@ -7,7 +7,7 @@ import dev.lockstep.observation.Difference;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.FalseConjuncts;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;

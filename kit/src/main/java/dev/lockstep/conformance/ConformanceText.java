@@ -5,7 +5,7 @@ import dev.lockstep.diagram.ChangeTable;
 import dev.lockstep.diagram.Changes;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.tlc.Conjunct;
-import dev.lockstep.tlc.internal.FalseConjuncts;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
-import dev.lockstep.tlc.internal.FalseConjuncts;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayDeque;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package dev.lockstep.conformance;
 import dev.lockstep.conformance.Replay.Stage;
 import dev.lockstep.diagram.Changes;
 import dev.lockstep.tlc.Conjunct;
-import dev.lockstep.tlc.internal.FalseConjuncts;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.lockstep.observation.Observations;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Conjunct;
-import dev.lockstep.tlc.internal.FalseConjuncts;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -12,7 +12,7 @@ import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
-import dev.lockstep.tlc.internal.FalseConjuncts;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;

@@ -22,7 +22,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
-import dev.lockstep.tlc.internal.FalseConjuncts;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -215,7 +215,7 @@ public final class Search {
     Outcome run(Collection<SpecState> initialStates, long stopAt)
         throws TraceException, SpecException {
       // The meter looks at the time between steps, and knows the line; this is for within one.
-      return TimeLimit.<Outcome, TraceException>within(
+      return TimeLimit.<Outcome, SpecException, TraceException>within(
               options.maxTime(), METER_FIRST, () -> search(initialStates, stopAt))
           .orElseGet(
               () -> exhausted(meter.timeIsUp(Math.max(furthest.number(), level.number()) + 1)));

@@ -8,7 +8,7 @@ import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.internal.FalseConjuncts;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;

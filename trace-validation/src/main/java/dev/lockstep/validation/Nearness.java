@@ -2,7 +2,7 @@ package dev.lockstep.validation;
 
 import dev.lockstep.observation.Patterns;
 import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.tlc.internal.ValueDistance;
+import dev.lockstep.tlc.internal.explanation.ValueDistance;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.ValuePattern;

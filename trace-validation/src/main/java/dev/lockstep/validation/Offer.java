@@ -8,7 +8,7 @@ import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.internal.ValueDistance;
+import dev.lockstep.tlc.internal.explanation.ValueDistance;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.ValuePattern;

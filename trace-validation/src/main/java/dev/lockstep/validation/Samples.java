@@ -7,7 +7,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
-import dev.lockstep.tlc.internal.Sample;
+import dev.lockstep.tlc.internal.explanation.Sample;
 import dev.lockstep.trace.LoggedCall;
 import java.util.ArrayList;
 import java.util.List;

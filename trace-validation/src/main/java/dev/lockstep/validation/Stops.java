@@ -78,7 +78,7 @@ final class Stops {
     boolean isBlocked =
         outcome.reached().size() <= MAX_FURTHEST
             && outcome.nodes().size() <= MAX_FURTHEST
-            && TimeLimit.<Boolean, TraceException>within(
+            && TimeLimit.<Boolean, SpecException, TraceException>within(
                     timeLeft(), () -> isBlocked(outcome, schedule))
                 .orElse(false);
     return isBlocked ? Optional.of(blocked(outcome, schedule, logs)) : Optional.empty();

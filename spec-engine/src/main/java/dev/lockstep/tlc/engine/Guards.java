@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine;
 
 import dev.lockstep.tlc.engine.ReadScope.Bound;
-import dev.lockstep.tlc.internal.ValueDistance;
+import dev.lockstep.tlc.internal.explanation.ValueDistance;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Sketch;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.internal.Sample;
+import dev.lockstep.tlc.internal.explanation.Sample;
 import dev.lockstep.value.TlaValue;
 import java.util.AbstractList;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.internal;
 
-import dev.lockstep.tlc.SpecException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -28,12 +27,13 @@ public final class TimeLimit {
    * Work that asks a spec.
    *
    * @param <T> its result
-   * @param <E> what else it may throw
+   * @param <E> what it may throw
+   * @param <F> what else it may throw
    */
   @FunctionalInterface
-  public interface Work<T, E extends Exception> {
+  public interface Work<T, E extends Exception, F extends Exception> {
     /** Does it. */
-    T run() throws SpecException, E;
+    T run() throws E, F;
   }
 
   /** No exception, for TLC and the engine take those for faults of the spec. */
@@ -57,14 +57,14 @@ public final class TimeLimit {
   }
 
   /** Returns the result of {@code work}, or nothing if TLC still evaluates after {@code time}. */
-  public static <T, E extends Exception> Optional<T> within(Duration time, Work<T, E> work)
-      throws SpecException, E {
+  public static <T, E extends Exception, F extends Exception> Optional<T> within(
+      Duration time, Work<T, E, F> work) throws E, F {
     return within(time, Duration.ZERO, work);
   }
 
   /** The same with a little more than {@code time}, which may be the longest that there is. */
-  public static <T, E extends Exception> Optional<T> within(
-      Duration time, Duration grace, Work<T, E> work) throws SpecException, E {
+  public static <T, E extends Exception, F extends Exception> Optional<T> within(
+      Duration time, Duration grace, Work<T, E, F> work) throws E, F {
     TimeLimit limit = new TimeLimit(System.nanoTime() + grace.toNanos(), time);
     TimeLimit outer = CURRENT.get();
     CURRENT.set(limit);
@@ -73,7 +73,7 @@ public final class TimeLimit {
       T result = work.run();
       // In some places TLC catches everything, and goes on: what comes of that means nothing.
       return limit.hasEndedWork ? Optional.empty() : Optional.of(result);
-    } catch (Exceeded | SpecException | RuntimeException e) {
+    } catch (Exceeded | Exception e) {
       if (!limit.hasEndedWork) {
         throw e;
       }

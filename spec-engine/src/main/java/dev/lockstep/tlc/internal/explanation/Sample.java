@@ -1,4 +1,4 @@
-package dev.lockstep.tlc.internal;
+package dev.lockstep.tlc.internal.explanation;
 
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Sketch;

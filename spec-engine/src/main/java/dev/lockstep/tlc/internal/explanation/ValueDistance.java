@@ -1,4 +1,4 @@
-package dev.lockstep.tlc.internal;
+package dev.lockstep.tlc.internal.explanation;
 
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
