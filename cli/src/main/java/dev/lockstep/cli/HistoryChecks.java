@@ -7,6 +7,7 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
+import dev.lockstep.history.Place;
 import dev.lockstep.history.linearizability.Failure;
 import dev.lockstep.history.linearizability.Linearizability;
 import dev.lockstep.history.linearizability.LinearizabilityChecker;
@@ -159,7 +160,18 @@ final class HistoryChecks {
     if (operation.returnedLine() > 0) {
       node.put("returnedLine", operation.returnedLine());
     }
+    putIndexes(node, operation);
     return node;
+  }
+
+  /** Adds what tells the events of one line apart, if the log has several on a line. */
+  static void putIndexes(ObjectNode node, Operation operation) {
+    if (Place.ofInvocation(operation).sharesLine()) {
+      node.put("index", operation.invoked());
+      if (!operation.isPending()) {
+        node.put("returnedIndex", operation.returned());
+      }
+    }
   }
 
   static String some(List<String> all, int limit) {

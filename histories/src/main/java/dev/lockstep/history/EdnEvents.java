@@ -19,6 +19,8 @@ final class EdnEvents {
   private static final Keyword FUNCTION = Keyword.newKeyword("f");
   private static final Keyword KEY = Keyword.newKeyword("key");
   private static final Keyword VALUE = Keyword.newKeyword("value");
+  private static final Keyword TIME = Keyword.newKeyword("time");
+  private static final Keyword INDEX = Keyword.newKeyword("index");
 
   private static final String HINT =
       "A log has one map a line, {:process 0, :type :invoke, :f :read, :value nil};"
@@ -97,6 +99,8 @@ final class EdnEvents {
     Value function = null;
     Value key = null;
     Value value = null;
+    Value time = null;
+    Value index = null;
     for (Map.Entry<?, ?> entry : map.entrySet()) {
       Object name = entry.getKey();
       if (PROCESS.equals(name)) {
@@ -109,10 +113,14 @@ final class EdnEvents {
         key = values.of(entry.getValue());
       } else if (VALUE.equals(name)) {
         value = values.of(entry.getValue());
+      } else if (TIME.equals(name)) {
+        time = values.of(entry.getValue());
+      } else if (INDEX.equals(name)) {
+        index = values.of(entry.getValue());
       } else {
         builder.unused(String.valueOf(name));
       }
     }
-    return new Event(line, process, type, function, key, value);
+    return new Event(line, process, type, function, key, value, time, index);
   }
 }

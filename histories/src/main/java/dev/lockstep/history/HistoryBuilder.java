@@ -26,18 +26,23 @@ final class HistoryBuilder {
   private static final Set<String> STEPS = Set.of("r", "w", "append");
 
   /** An operation whose answer was not read yet; its place in the list is kept for it. */
-  private record Open(int number, Value key, Value argument, Event event, int position) {}
+  private record Open(int number, Value key, Value argument, Event event, Place place) {}
 
   private final String file;
   private final Keys keys;
   private final int mostEvents;
   private final List<@Nullable Operation> operations = new ArrayList<>();
   private final Map<Value, Open> open = new HashMap<>();
-  private final Map<Value, Integer> unsure = new HashMap<>();
+  private final Map<Value, Place> unsure = new HashMap<>();
   private final Map<String, String> names = new HashMap<>();
   private final SortedSet<String> unused = new TreeSet<>();
   private final List<String> warnings = new ArrayList<>();
-  private int position;
+  private final StatedOrder byTime = new StatedOrder("time");
+  private final StatedOrder byIndex = new StatedOrder("index");
+
+  /** Of the event that is being added. */
+  private Place place = new Place(0, 0, 0);
+
   private int skipped;
   private int events;
 
@@ -65,13 +70,13 @@ final class HistoryBuilder {
 
   /** Takes the next event of the log. */
   void add(Event event) throws HistoryException {
+    place = new Place(event.line(), events, place.line());
     Value process = event.process();
     if (process == null || process.isNil()) {
-      throw problem(event, "there is no process", "Say which client it was: \"process\": 3.");
+      throw problem("there is no process", "Say which client it was: \"process\": 3.");
     }
     if (++events > mostEvents) {
       throw problem(
-          event,
           "the log has more than %,d events".formatted(mostEvents),
           "Record shorter histories: clients of one run that use different keys can be logged"
               + " apart.");
@@ -82,7 +87,6 @@ final class HistoryBuilder {
     }
     if (!isName(process)) {
       throw problem(
-          event,
           "process is " + process + ", not a number or a name",
           "A process is a number or a name: \"process\": 3.");
     }
@@ -94,11 +98,9 @@ final class HistoryBuilder {
       case "info" -> complete(process, event, Outcome.PENDING);
       default ->
           throw problem(
-              event,
               type.isEmpty() ? "there is no type" : "there is no type '" + type + "'",
               "A type is invoke, ok (it happened), fail (it did not) or info (nobody knows).");
     }
-    position++;
   }
 
   /** An array is no name, nor is an object, which is kept as a word in braces. */
@@ -139,6 +141,7 @@ final class HistoryBuilder {
     if (!unused.isEmpty()) {
       warnings.add("fields that are not looked at: " + String.join(", ", unused));
     }
+    byTime.warning().or(byIndex::warning).ifPresent(warnings::add);
     if (all.isEmpty()) {
       warnings.add("the log has no operations");
     } else {
@@ -151,40 +154,38 @@ final class HistoryBuilder {
     Open still = open.get(process);
     if (still != null) {
       throw problem(
-          event,
           "process "
               + process.plain()
-              + " invokes while its operation of line "
-              + still.event().line()
+              + " invokes while its operation of "
+              + still.place()
               + " has no answer",
           "A process does one thing at a time: log the answer, or give each thread a process of its"
               + " own.");
     }
-    Integer since = unsure.get(process);
+    Place since = unsure.get(process);
     if (since != null) {
       throw problem(
-          event,
           "process "
               + process.plain()
-              + " goes on after the info of line "
+              + " goes on after the info of "
               + since
               + ", though its operation may still happen",
           "A client that goes on after it gave up waiting does so as a new process.");
     }
     if (function(event).isEmpty()) {
       throw problem(
-          event,
           "there is no f",
           "Say what was invoked: \"f\": \"read\", or \"f\": \"txn\" if it is a transaction.");
     }
     Value key = key(event);
     if (event.value() == null && WITH_ARGUMENT.contains(function(event))) {
       throw problem(
-          event,
           function(event) + " needs a value",
           "The value of an invocation is its argument: \"value\": 1.");
     }
-    open.put(process, new Open(operations.size(), key, argument(event), event, position));
+    open.put(process, new Open(operations.size(), key, argument(event), event, place));
+    byTime.invocation(event.time(), place);
+    byIndex.invocation(event.index(), place);
     operations.add(null);
   }
 
@@ -192,7 +193,6 @@ final class HistoryBuilder {
     Open begun = open.remove(process);
     if (begun == null) {
       throw problem(
-          answer,
           "process " + process.plain() + " is answered and has invoked nothing",
           "Every ok, fail or info follows an invoke of the same process.");
     }
@@ -202,39 +202,50 @@ final class HistoryBuilder {
     String function = function(begun.event());
     if (event.function() != null && !function(event).equals(function)) {
       throw problem(
-          event,
           "process "
               + process.plain()
               + " invoked "
               + function
-              + " in line "
-              + begun.event().line()
+              + " in "
+              + begun.place()
               + " and is answered for "
               + function(event),
           "An answer has the f of its invocation.");
     }
-    Value result = Value.Nil.NIL;
-    if (event.value() != null && !event.value().isNil()) {
-      result = argument(event);
-    }
-    boolean saysKey = event.key() != null || (isPair(event) && !result.isNil());
+    boolean hasValue =
+        event.value() != null && !event.value().isNil() && !isError(event, outcome, begun);
+    Value result = hasValue ? argument(event) : Value.Nil.NIL;
+    boolean saysKey = isPair(event) ? hasValue : event.key() != null;
     if (saysKey && !key(event).equals(begun.key())) {
       throw problem(
-          event,
           "process "
               + process.plain()
               + " asked about key "
               + begun.key()
-              + " in line "
-              + begun.event().line()
+              + " in "
+              + begun.place()
               + " and is answered about key "
               + key(event),
           "An answer has the key of its invocation.");
     }
     if (outcome == Outcome.PENDING) {
-      unsure.put(process, event.line());
+      unsure.put(process, place);
+    } else if (outcome == Outcome.OK) {
+      byTime.answer(event.time(), place);
+      byIndex.answer(event.index(), place);
     }
     operations.set(begun.number(), operation(begun, process, result, outcome, event.line()));
+  }
+
+  /**
+   * Older tests of Jepsen put the error in the value of an info or a fail, in place of the pair.
+   */
+  private boolean isError(Event answer, Outcome outcome, Open begun) {
+    return outcome != Outcome.OK
+        && isPair(answer)
+        && !(answer.value() instanceof Value.Sequence pair
+            && pair.elements().size() == 2
+            && pair.elements().getFirst().equals(begun.key()));
   }
 
   private Operation operation(
@@ -247,8 +258,8 @@ final class HistoryBuilder {
         begun.argument(),
         result,
         outcome,
-        begun.position(),
-        outcome == Outcome.PENDING ? Operation.NEVER : position,
+        begun.place().index(),
+        outcome == Outcome.PENDING ? Operation.NEVER : place.index(),
         begun.event().line(),
         returnedLine);
   }
@@ -298,14 +309,13 @@ final class HistoryBuilder {
       return pair.elements();
     }
     throw problem(
-        event,
         "there is no key",
         keys == Keys.PAIR
             ? "With --independent every value is a pair [key value]."
             : "Say which key it was, \"key\": \"a\", or make the value a pair [key value].");
   }
 
-  private HistoryException problem(Event event, String problem, String hint) {
-    return new HistoryException(file, event.line(), problem, hint);
+  private HistoryException problem(String problem, String hint) {
+    return place.problem(file, problem, hint);
   }
 }

@@ -167,6 +167,8 @@ final class JsonEvents {
     Value function = null;
     Value key = null;
     Value value = null;
+    Value time = null;
+    Value index = null;
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String name = parser.currentName();
       parser.nextToken();
@@ -176,13 +178,15 @@ final class JsonEvents {
         case "f" -> function = value();
         case "key" -> key = value();
         case "value" -> value = value();
+        case "time" -> time = value();
+        case "index" -> index = value();
         default -> {
           builder.unused(name);
           parser.skipChildren();
         }
       }
     }
-    return new Event(begun, process, type, function, key, value);
+    return new Event(begun, process, type, function, key, value, time, index);
   }
 
   private Value value() throws IOException, HistoryException {

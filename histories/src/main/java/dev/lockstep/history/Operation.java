@@ -64,10 +64,20 @@ public record Operation(
     return returned < other.invoked;
   }
 
-  /** Returns where it is in the log: {@code line 3}, or {@code lines 3 and 8}. */
+  /**
+   * Returns where it is in the log: {@code line 3}, or {@code lines 3 and 8}. If the log has
+   * several events on a line, the positions follow: {@code line 1 at indexes 6 and 7}.
+   */
   public String lines() {
-    return returnedLine == 0 || returnedLine == invokedLine
-        ? "line " + invokedLine
-        : "lines " + invokedLine + " and " + returnedLine;
+    String lines =
+        returnedLine == 0 || returnedLine == invokedLine
+            ? "line " + invokedLine
+            : "lines " + invokedLine + " and " + returnedLine;
+    if (!Place.ofInvocation(this).sharesLine()) {
+      return lines;
+    }
+    return returned == NEVER
+        ? lines + " at index " + invoked
+        : lines + " at indexes " + invoked + " and " + returned;
   }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
+import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.model.SequentialObject;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * Decides whether a history is linearizable (Herlihy and Wing 1990). Linearizability is local: a
@@ -115,32 +117,28 @@ public final class LinearizabilityChecker {
       }
     }
     List<Partition<?>> partitions = new ArrayList<>();
-    byKey.forEach((key, operations) -> partitions.add(partition(key, operations)));
+    Supplier<SequentialObject<?>> objects = model.objects(initial, history);
+    byKey.forEach((key, operations) -> partitions.add(partition(key, objects.get(), operations)));
     partitions.sort(Comparator.comparingInt(Partition::length));
     return partitions;
   }
 
   private void checkKnown(History history, Operation operation) throws HistoryException {
-    int line = operation.invokedLine();
+    Place place = Place.ofInvocation(operation);
     Optional<String> problem = model.problemOfInvocation(operation);
     if (problem.isEmpty() && operation.isOk()) {
-      line = operation.returnedLine();
+      place = Place.ofAnswer(operation);
       problem = model.problemOfAnswer(operation);
     }
     if (problem.isPresent()) {
-      throw new HistoryException(
+      throw place.problem(
           history.name(),
-          line,
           problem.get(),
           "docs/histories.md shows the operations of every model; --model picks another.");
     }
   }
 
-  private Partition<?> partition(Value key, List<Operation> operations) {
-    return typed(key, model.object(initial), operations);
-  }
-
-  private static <S> Partition<S> typed(
+  private static <S> Partition<S> partition(
       Value key, SequentialObject<S> object, List<Operation> operations) {
     return new Partition<>(key, object, operations);
   }

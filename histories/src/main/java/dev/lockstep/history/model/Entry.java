@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The value under one key: its state is that value, nil while there is none. A read of nothing may
  * be answered with nil or with an empty text, for stores differ in that. Append joins texts, and
- * appended to nothing it puts.
+ * appended to nothing it puts. A delete that was answered {@code false} found nothing.
  */
 final class Entry implements SequentialObject<Value> {
 
@@ -33,7 +33,7 @@ final class Entry implements SequentialObject<Value> {
           (operation.isPending() || isShownAs(state, operation.result())) ? state : null;
       case "put", "write" -> operation.argument();
       case "append" -> append(state, operation.argument());
-      case "delete" -> Value.Nil.NIL;
+      case "delete" -> isReadOnly(operation) && !state.isNil() ? null : Value.Nil.NIL;
       default -> {
         List<Value> pair = ((Value.Sequence) operation.argument()).elements();
         boolean same = isShownAs(state, pair.getFirst());
@@ -58,7 +58,7 @@ final class Entry implements SequentialObject<Value> {
   public boolean isReadOnly(Operation operation) {
     return switch (operation.function()) {
       case "get", "read" -> true;
-      case "cas" -> operation.isOk() && operation.result().equals(FALSE);
+      case "cas", "delete" -> operation.isOk() && operation.result().equals(FALSE);
       default -> false;
     };
   }
@@ -120,6 +120,11 @@ final class Entry implements SequentialObject<Value> {
             return Unseen.withoutReads(operations);
           }
           asked.add(((Value.Sequence) operation.argument()).elements().getFirst());
+        }
+        case "delete" -> {
+          if (isReadOnly(operation)) {
+            asked.add(Value.Nil.NIL);
+          }
         }
         case "get", "read" -> {
           if (operation.isOk()) {

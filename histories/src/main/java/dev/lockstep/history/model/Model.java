@@ -1,10 +1,13 @@
 package dev.lockstep.history.model;
 
+import dev.lockstep.history.History;
 import dev.lockstep.history.Keys;
 import dev.lockstep.history.Operation;
+import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The objects that clients are known to talk to. An operation with a key is about the object of
@@ -52,14 +55,27 @@ public enum Model {
     return this == KEY_VALUE ? Keys.FIELD_OR_PAIR : Keys.FIELD;
   }
 
-  /** Returns a new object. */
+  /** Returns a new object, to which every process is another client. */
   public SequentialObject<?> object(Value initial) {
+    return object(initial, Successors.NONE);
+  }
+
+  /**
+   * Returns what makes a new object for each key of a history. A mutex learns from the history
+   * which processes may be the same client.
+   */
+  public Supplier<SequentialObject<?>> objects(Value initial, History history) {
+    Successors successors = this == MUTEX ? new Successors(history.operations()) : Successors.NONE;
+    return () -> object(initial, successors);
+  }
+
+  private SequentialObject<?> object(Value initial, Successors successors) {
     return switch (this) {
       case REGISTER, CAS_REGISTER -> new Register(initial);
       case KEY_VALUE -> new Entry();
       case QUEUE -> new FifoQueue();
       case STACK -> new LifoStack();
-      case MUTEX -> new Mutex();
+      case MUTEX -> new Mutex(successors);
       case SET -> new ValueSet();
     };
   }
@@ -128,8 +144,8 @@ public enum Model {
         + operation.result()
         + ", and was invoked with "
         + operation.argument()
-        + " in line "
-        + operation.invokedLine()
+        + " in "
+        + Place.ofInvocation(operation)
         + "; its answer repeats that, or has no value";
   }
 

@@ -92,12 +92,7 @@ final class ValueSet implements SequentialObject<ValueSet.Members> {
   @Override
   public @Nullable Members step(Members state, Operation operation) {
     if (operation.function().equals("read")) {
-      return operation.isPending()
-              || reads
-                  .computeIfAbsent(operation.number(), number -> answer(operation))
-                  .equals(state)
-          ? state
-          : null;
+      return operation.isPending() || isAnswer(state, operation) ? state : null;
     }
     int number = number(operation.argument());
     boolean member = state.has(number);
@@ -118,6 +113,12 @@ final class ValueSet implements SequentialObject<ValueSet.Members> {
    */
   private static boolean says(Operation operation) {
     return !(operation.argument() instanceof Value.Bool);
+  }
+
+  /** An answer that has an element twice is longer than its set, and no set gives it. */
+  private boolean isAnswer(Members state, Operation read) {
+    return ((Value.Sequence) read.result()).elements().size() == state.size()
+        && reads.computeIfAbsent(read.number(), number -> answer(read)).equals(state);
   }
 
   private Members answer(Operation read) {

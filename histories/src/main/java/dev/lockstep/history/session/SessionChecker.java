@@ -5,6 +5,7 @@ import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
+import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.session.VersionGraph.Edge;
 import java.math.BigDecimal;
@@ -69,20 +70,20 @@ public final class SessionChecker {
 
   private static void checkKnown(History history, Operation operation) throws HistoryException {
     if (!isRead(operation) && !isWrite(operation)) {
-      throw new HistoryException(
-          history.name(),
-          operation.invokedLine(),
-          "sessions have no operation '"
-              + operation.function()
-              + "'; they have read (or get) and write (or put)",
-          "docs/histories.md shows them.");
+      throw Place.ofInvocation(operation)
+          .problem(
+              history.name(),
+              "sessions have no operation '"
+                  + operation.function()
+                  + "'; they have read (or get) and write (or put)",
+              "docs/histories.md shows them.");
     }
     if (isWrite(operation) && operation.argument().isNil()) {
-      throw new HistoryException(
-          history.name(),
-          operation.invokedLine(),
-          "nil is what a key holds at first; nobody can write it",
-          "Write values that differ from nil and from each other.");
+      throw Place.ofInvocation(operation)
+          .problem(
+              history.name(),
+              "nil is what a key holds at first; nobody can write it",
+              "Write values that differ from nil and from each other.");
     }
   }
 
@@ -172,14 +173,14 @@ public final class SessionChecker {
       if (isWrite(operation)) {
         Operation before = writes.putIfAbsent(operation.argument(), operation);
         if (before != null) {
-          throw new HistoryException(
-              history.name(),
-              operation.invokedLine(),
-              operation.argument()
-                  + " is written a second time; the first is in line "
-                  + before.invokedLine(),
-              "Write every value to a key once, for example by counting up: only then a read tells"
-                  + " whose write it saw.");
+          throw Place.ofInvocation(operation)
+              .problem(
+                  history.name(),
+                  operation.argument()
+                      + " is written a second time; the first is in "
+                      + Place.ofInvocation(before),
+                  "Write every value to a key once, for example by counting up: only then a read"
+                      + " tells whose write it saw.");
         }
       }
     }
@@ -198,11 +199,11 @@ public final class SessionChecker {
       case VALUES -> {
         for (Operation write : sorted) {
           if (number(write.argument()) == null) {
-            throw new HistoryException(
-                history.name(),
-                write.invokedLine(),
-                write.argument() + " is no number",
-                "With --version-order values, every value is a number, the larger the newer.");
+            throw Place.ofInvocation(write)
+                .problem(
+                    history.name(),
+                    write.argument() + " is no number",
+                    "With --version-order values, every value is a number, the larger the newer.");
           }
         }
         sorted.sort(

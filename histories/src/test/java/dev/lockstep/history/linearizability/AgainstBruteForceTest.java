@@ -3,6 +3,7 @@ package dev.lockstep.history.linearizability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.history.Cases;
+import dev.lockstep.history.Histories;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
@@ -104,6 +105,42 @@ class AgainstBruteForceTest {
                 model
                     + Cases.show(
                         Cases.smallest(history, smaller -> !agrees(model, initial, smaller))));
+          }
+        });
+  }
+
+  /** Three clients of a lock, each of which goes on as a new process after an info. */
+  private static History ofClientsThatGiveUp(long seed) throws HistoryException {
+    Random random = new Random(seed);
+    int[] process = {0, 1, 2};
+    String[] open = {"", "", ""};
+    List<String> events = new ArrayList<>();
+    for (int i = 2 + random.nextInt(14); i > 0; i--) {
+      int client = random.nextInt(process.length);
+      if (open[client].isEmpty()) {
+        open[client] = random.nextBoolean() ? "acquire" : "release";
+        events.add(process[client] + "i " + open[client]);
+        continue;
+      }
+      String type = List.of("o", "o", "o", "?", "?", "f").get(random.nextInt(6));
+      events.add(process[client] + type + " " + open[client] + " " + (random.nextInt(4) > 0));
+      open[client] = "";
+      process[client] += type.equals("?") ? process.length : 0;
+    }
+    return Histories.of(String.join("; ", events));
+  }
+
+  @Test
+  void agrees_with_the_definition_where_clients_of_a_lock_give_up() {
+    Cases.run(
+        "mutex",
+        3000,
+        seed -> {
+          try {
+            History history = ofClientsThatGiveUp(seed);
+            assertThat(agrees(Model.MUTEX, Value.Nil.NIL, history)).as(show(history)).isTrue();
+          } catch (HistoryException e) {
+            throw new AssertionError(e);
           }
         });
   }

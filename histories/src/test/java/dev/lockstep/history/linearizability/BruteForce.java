@@ -6,10 +6,8 @@ import dev.lockstep.history.Value;
 import dev.lockstep.history.model.Model;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +19,10 @@ final class BruteForce {
 
   private final Model model;
   private final Value initial;
+  private final List<Operation> all;
 
-  private BruteForce(Model model, Value initial) {
+  private BruteForce(Model model, Value initial, List<Operation> all) {
+    this.all = all;
     this.model = model;
     this.initial = initial;
   }
@@ -30,7 +30,7 @@ final class BruteForce {
   static boolean isLinearizable(Model model, Value initial, List<Operation> operations) {
     List<Operation> left = new ArrayList<>(operations);
     left.removeIf(operation -> operation.outcome() == Outcome.FAILED);
-    return new BruteForce(model, initial).order(Map.of(), left);
+    return new BruteForce(model, initial, operations).order(Map.of(), left);
   }
 
   private boolean order(Map<Value, List<Value>> objects, List<Operation> left) {
@@ -69,7 +69,7 @@ final class BruteForce {
       case "write", "put" -> argument.isNil() ? List.of() : List.of(argument);
       case "append" ->
           List.of(new Value.Text((state.isEmpty() ? "" : only.plain()) + argument.plain()));
-      case "delete" -> List.of();
+      case "delete" -> isRefused(operation) && !state.isEmpty() ? null : List.of();
       case "cas" -> {
         List<Value> pair = ((Value.Sequence) argument).elements();
         boolean done = only.equals(pair.getFirst());
@@ -83,8 +83,19 @@ final class BruteForce {
               without(state, state.size() - 1),
               state.isEmpty() ? Value.Nil.NIL : state.getLast(),
               operation);
-      case "acquire" -> state.isEmpty() ? List.of(operation.process()) : null;
-      case "release" -> only.equals(operation.process()) ? List.of() : null;
+      case "acquire" -> {
+        if (isRefused(operation)) {
+          yield state.isEmpty() ? null : state;
+        }
+        yield state.isEmpty() ? List.of(operation.process()) : null;
+      }
+      case "release" -> {
+        boolean own = only.equals(operation.process());
+        if (isRefused(operation)) {
+          yield own ? null : state;
+        }
+        yield own || beginsAfterInfo(operation.process(), only) ? List.of() : null;
+      }
       case "add" ->
           changed(
               state.contains(argument) ? state : with(state, argument),
@@ -100,6 +111,21 @@ final class BruteForce {
     };
   }
 
+  private static boolean isRefused(Operation operation) {
+    return operation.isOk() && operation.result().equals(new Value.Bool(false));
+  }
+
+  private boolean beginsAfterInfo(Value later, Value earlier) {
+    return all.stream()
+        .filter(info -> info.process().equals(earlier) && info.isPending())
+        .filter(info -> info.returnedLine() > 0)
+        .anyMatch(
+            info ->
+                all.stream()
+                    .filter(operation -> operation.process().equals(later))
+                    .allMatch(operation -> operation.invokedLine() > info.returnedLine()));
+  }
+
   private static @Nullable List<Value> told(List<Value> after, Value answer, Operation operation) {
     return operation.isPending() || operation.result().equals(answer) ? after : null;
   }
@@ -113,8 +139,8 @@ final class BruteForce {
     if (read.isPending()) {
       return state;
     }
-    Set<Value> told = new HashSet<>(((Value.Sequence) read.result()).elements());
-    return told.equals(new HashSet<>(state)) ? state : null;
+    List<Value> told = ((Value.Sequence) read.result()).elements();
+    return told.size() == state.size() && told.containsAll(state) ? state : null;
   }
 
   private static List<Value> with(List<Value> state, Value value) {

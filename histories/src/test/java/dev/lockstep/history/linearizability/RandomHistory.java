@@ -164,11 +164,16 @@ final class RandomHistory {
 
   private Value wrong(Call call) {
     return switch (call.function()) {
-      case "read" -> model == Model.SET ? new Value.Sequence(List.of(value())) : value();
+      case "read" -> model == Model.SET ? new Value.Sequence(someValues()) : value();
       case "get", "dequeue", "pop" -> random.nextInt(4) == 0 ? Value.Nil.NIL : value();
-      case "contains", "cas", "add", "remove" -> new Value.Bool(random.nextBoolean());
+      case "contains", "cas", "add", "remove", "delete", "acquire", "release" ->
+          new Value.Bool(random.nextBoolean());
       default -> answer(call);
     };
+  }
+
+  private List<Value> someValues() {
+    return random.nextBoolean() ? List.of(value()) : List.of(value(), value());
   }
 
   /** The answer; of what did not take effect and is answered all the same, the shape of one. */

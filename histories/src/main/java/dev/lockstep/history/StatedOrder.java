@@ -1,0 +1,108 @@
+package dev.lockstep.history;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the order of a log's events with the one that a field of them states, such as {@code
+ * time}. Only an invocation and an answer that change places matter: a verdict depends on nothing
+ * else, and the times that Jepsen's threads take go backwards a little among the invocations.
+ */
+final class StatedOrder {
+
+  private record Stated(BigDecimal when, Place place) {}
+
+  private final String field;
+  private @Nullable Stated latestInvocation;
+  private @Nullable Stated latestAnswer;
+  private @Nullable String first;
+  private int misplaced;
+
+  StatedOrder(String field) {
+    this.field = field;
+  }
+
+  /** Takes the next invocation, with the value of the field if it has one. */
+  void invocation(@Nullable Value stated, Place place) {
+    BigDecimal when = when(stated);
+    if (when != null) {
+      Stated now = new Stated(when, place);
+      compare(now, "invocation", latestAnswer, "answer");
+      latestInvocation = later(latestInvocation, now);
+    }
+  }
+
+  /** Takes the next answer that says ok, with the value of the field if it has one. */
+  void answer(@Nullable Value stated, Place place) {
+    BigDecimal when = when(stated);
+    if (when != null) {
+      Stated now = new Stated(when, place);
+      compare(now, "answer", latestInvocation, "invocation");
+      latestAnswer = later(latestAnswer, now);
+    }
+  }
+
+  /** Returns the warning, if the two orders differ. */
+  Optional<String> warning() {
+    return Optional.ofNullable(first)
+        .map(
+            pair ->
+                ("the events are not in the order of their %1$s: %2$s%3$s. The verdict is about the"
+                        + " order in the file. If `%1$s` is right, as when the logs of several"
+                        + " clients were joined, sort the events by it and check again")
+                    .formatted(
+                        field,
+                        pair,
+                        misplaced > 1 ? " (%,d such events)".formatted(misplaced) : ""));
+  }
+
+  private void compare(Stated now, String kind, @Nullable Stated above, String otherKind) {
+    if (above != null && now.when().compareTo(above.when()) < 0 && misplaced++ == 0) {
+      first =
+          "by it, the %s in %s is before the %s in %s"
+              .formatted(kind, now.place(), otherKind, above.place());
+    }
+  }
+
+  private static Stated later(@Nullable Stated known, Stated now) {
+    return known == null || now.when().compareTo(known.when()) > 0 ? now : known;
+  }
+
+  private static @Nullable BigDecimal when(@Nullable Value stated) {
+    return switch (stated) {
+      case Value.Int number -> BigDecimal.valueOf(number.value());
+      case Value.Decimal number -> number.value();
+      case Value.Text text -> when(text.value());
+      case null, default -> null;
+    };
+  }
+
+  /** Times are texts where they are dates, or where a number would lose digits in JavaScript. */
+  private static @Nullable BigDecimal when(String text) {
+    if (text.length() > Limits.NUMBER) {
+      return null;
+    }
+    try {
+      if (text.indexOf(':') < 0) {
+        return new BigDecimal(text);
+      }
+      TemporalAccessor date = DateTimeFormatter.ISO_DATE_TIME.parse(text.replace(' ', 'T'));
+      Instant instant =
+          date.isSupported(ChronoField.INSTANT_SECONDS)
+              ? Instant.from(date)
+              : LocalDateTime.from(date).toInstant(ZoneOffset.UTC);
+      return BigDecimal.valueOf(instant.getEpochSecond())
+          .add(BigDecimal.valueOf(instant.getNano(), 9));
+    } catch (NumberFormatException | DateTimeParseException notATime) {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package dev.lockstep.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Logs whose lines do not say in which order their events are, or where. */
+class OrderOfEventsTest {
+
+  private static String event(int process, String type, String more) {
+    return "{\"process\":%d,\"type\":\"%s\",\"f\":\"read\"%s}".formatted(process, type, more);
+  }
+
+  /** Two clients one after the other, whose four events have these values of a field. */
+  private static List<String> warnings(String field, String values) throws HistoryException {
+    String[] events = values.split(";", -1);
+    for (int i = 0; i < events.length; i++) {
+      events[i] =
+          event(i / 2, i % 2 == 0 ? "invoke" : "ok", ",\"%s\":%s".formatted(field, events[i]));
+    }
+    return Histories.read(Keys.FIELD, events).warnings();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "time  | 30;40;10;20",
+        "index | 0;1;0;1",
+        "time  | 0.3;0.4;0.35;0.5",
+        "time  | \"30\";\"40\";\"9\";\"50\"",
+        "time  |"
+            + " \"2020-01-01T10:00:00Z\";\"2020-01-01T10:00:01Z\";\"2020-01-01T10:30:00+01:00\";null",
+        "time  | null;\"2020-01-01 10:00:01.5\";\"2020-01-01 10:00:01.25\";null",
+      })
+  void an_invocation_and_an_answer_that_change_places_are_named(String field, String values)
+      throws Exception {
+    assertThat(warnings(field, values))
+        .singleElement()
+        .asString()
+        .startsWith(
+            "the events are not in the order of their "
+                + field
+                + ": by it, the invocation in line 3 is before the answer in line 2");
+  }
+
+  @Test
+  void so_is_an_answer_that_was_logged_late() throws Exception {
+    History history =
+        Histories.read(
+            Keys.FIELD,
+            "{:process 0, :type :invoke, :f :read, :time 1}",
+            "{:process 1, :type :invoke, :f :read, :time 3}",
+            "{:process 0, :type :ok, :f :read, :time 2}");
+
+    assertThat(history.warnings())
+        .singleElement()
+        .asString()
+        .contains("the answer in line 3 is before the invocation in line 2");
+  }
+
+  @Test
+  void times_that_agree_or_say_nothing_are_no_reason_to_warn() throws Exception {
+    assertThat(warnings("time", "1;2;2;3")).isEmpty();
+    assertThat(warnings("time", "\"noon\";{\"s\":2};true;\"1:2\"")).isEmpty();
+    assertThat(
+            Histories.read(
+                    Keys.FIELD,
+                    event(0, "invoke", ",\"time\":2"),
+                    event(1, "invoke", ",\"time\":1"),
+                    event(0, "ok", ",\"time\":4"),
+                    event(1, "ok", ",\"time\":3"))
+                .warnings())
+        .isEmpty();
+  }
+
+  @Test
+  void events_on_one_line_are_named_by_their_index() throws Exception {
+    String nemesis = "{\"process\":\"nemesis\",\"type\":\"info\"}";
+    String events =
+        String.join(
+            ",", event(0, "invoke", ""), nemesis, event(0, "ok", ""), event(1, "invoke", ""));
+
+    assertThat(Histories.read(Keys.FIELD, "[" + events + "]").operations())
+        .map(Operation::lines)
+        .containsExactly("line 1 at indexes 0 and 2", "line 1 at index 3");
+    assertThatThrownBy(
+            () -> Histories.read(Keys.FIELD, "[" + events + "," + event(1, "invoke", "") + "]"))
+        .hasMessage(
+            "at index 4, process 1 invokes while its operation of line 1 at index 3 has no answer");
+  }
+}
