@@ -279,7 +279,9 @@ final class HistoryCommand implements Callable<Integer> {
 
   private Check isolation(IsolationChecker.Items items) throws InputException {
     Consistency promised = consistency();
-    IsolationChecker checker = new IsolationChecker(items, promised);
+    IsolationChecker checker =
+        new IsolationChecker(
+            items, promised, new Budget(budgetStates, Duration.ofSeconds(budgetSeconds)));
     return (history, started) -> TransactionChecks.isolation(history, checker, promised, started);
   }
 

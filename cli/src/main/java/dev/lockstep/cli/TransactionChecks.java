@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.picture.Words;
 import dev.lockstep.history.session.Guarantee;
 import dev.lockstep.history.session.SessionChecker;
@@ -32,8 +33,11 @@ final class TransactionChecks {
 
   static HistoryReport isolation(
       History history, IsolationChecker checker, Consistency consistency, long started)
-      throws HistoryException {
+      throws HistoryException, InterruptedException {
     Isolation found = checker.check(history);
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
     List<String> lines = new ArrayList<>();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("consistency", consistency.word())
@@ -59,7 +63,15 @@ final class TransactionChecks {
         .exhausted()
         .ifPresent(
             reason -> {
-              lines.add("  Not looked at to the end: " + reason + ".");
+              if (found.verdict() == HistoryVerdict.INCONCLUSIVE) {
+                lines.add("  Not decided: " + reason + ".");
+                lines.add(
+                    "  What to do: give it more with --budget-seconds, --budget-states or"
+                        + " LOCKSTEP_JAVA_OPTS=-Xmx…, log events in the order in which they happen,"
+                        + " or let transactions read what they write.");
+              } else {
+                lines.add("  There may be other anomalies as well: " + reason + ".");
+              }
               json.put("exhausted", reason);
             });
     return new HistoryReport(
@@ -89,20 +101,7 @@ final class TransactionChecks {
             + (count > 1 ? ", the shortest of " + Output.number(count) : "")
             + (anomaly.isExcludedBy(consistency) ? "" : ", which " + consistency.word() + " allows")
             + ":");
-    anomaly.transactions().stream()
-        .distinct()
-        .limit(SHOWN)
-        .forEach(transaction -> lines.add("    " + transaction.line()));
-    boolean circle = anomaly.sentences().size() > 1;
-    anomaly.sentences().stream()
-        .limit(SHOWN)
-        .forEach(sentence -> lines.add("    " + (circle ? "- " : "") + sentence + "."));
-    if (anomaly.sentences().size() > SHOWN) {
-      lines.add("    - … and so on, " + anomaly.sentences().size() + " steps in all.");
-    }
-    if (circle) {
-      lines.add("    So " + anomaly.transactions().getFirst().name() + " comes before itself.");
-    }
+    lines.addAll(AnomalyLines.of(anomaly));
   }
 
   /** Of the two kinds that Elle calls alike, that is the other name; of the rest it explains. */

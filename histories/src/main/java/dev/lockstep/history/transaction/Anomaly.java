@@ -7,8 +7,10 @@ import java.util.List;
  *
  * @param order what the cycle needs besides reads and writes: nothing, the order of each process,
  *     or real time
- * @param transactions those that take part, in the order of the cycle
- * @param sentences the reason; of a cycle one sentence for each edge
+ * @param transactions those that take part, in the order of the cycle; then those that force an
+ *     order of writes on which the cycle rests
+ * @param sentences the reason; of a cycle one sentence for each edge, and then one for each order
+ *     of writes that is forced
  */
 public record Anomaly(
     AnomalyKind kind, Order order, List<Transaction> transactions, List<String> sentences) {

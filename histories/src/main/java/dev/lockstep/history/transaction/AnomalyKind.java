@@ -48,7 +48,13 @@ public enum AnomalyKind {
   /** A cycle of two adjacent anti-dependencies about different items. */
   WRITE_SKEW("write skew", "G2", "G2-item", Consistency.REPEATABLE_READ),
   /** Any other cycle with anti-dependencies. */
-  G2("G2", "anti-dependency cycle", "G2-item", Consistency.REPEATABLE_READ);
+  G2("G2", "anti-dependency cycle", "G2-item", Consistency.REPEATABLE_READ),
+  /** Every order of the versions has a cycle without two adjacent anti-dependencies. */
+  NO_SNAPSHOTS(
+      "no snapshots", "a cycle in every order of the writes", "", Consistency.SNAPSHOT_ISOLATION),
+  /** Every order of the versions has a cycle. */
+  NO_SERIAL_ORDER(
+      "no serial order", "a cycle in every order of the writes", "", Consistency.REPEATABLE_READ);
 
   private final String word;
   private final String meaning;

@@ -23,7 +23,7 @@ final class Components {
   private int counted;
   private int found;
 
-  Components(Dependencies graph, Set<Edge.Type> types) {
+  Components(Dependencies graph, Set<Edge.Type> types, Allowance allowance) {
     this.graph = graph;
     this.types = types;
     int nodes = graph.size();
@@ -37,7 +37,7 @@ final class Components {
     int[] path = new int[nodes];
     for (int node = 0; node < nodes; node++) {
       if (index[node] == UNSEEN) {
-        search(node, path);
+        search(node, path, allowance);
       }
     }
   }
@@ -56,11 +56,12 @@ final class Components {
     return found < component.length;
   }
 
-  private void search(int root, int[] path) {
+  private void search(int root, int[] path, Allowance allowance) {
     int depth = 0;
     path[0] = root;
     enter(root);
     while (depth >= 0) {
+      allowance.spend(1);
       int node = path[depth];
       if (nextEdge[node] < graph.from(node).size()) {
         Edge edge = graph.from(node).get(nextEdge[node]++);

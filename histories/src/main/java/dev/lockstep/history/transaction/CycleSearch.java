@@ -21,15 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class CycleSearch {
 
-  /** How many edges are looked at, in all, before the search stops looking for other kinds. */
-  private static final long MOST_WORK = 300_000_000;
-
   /** The shortest of that many cycles of one kind in one component is shown. */
   private static final int ENOUGH = 50;
 
   private final Dependencies graph;
   private final Findings findings;
   private final Anomaly.Order order;
+  private final Allowance allowance;
 
   /** Nodes of the search: one for each transaction, twice; see {@link #back}. */
   private final @Nullable Edge[] arrived;
@@ -37,9 +35,10 @@ final class CycleSearch {
   private final int[] previous;
   private final int[] visited;
   private int searches;
-  private long work;
 
-  private CycleSearch(Dependencies graph, Findings findings, Anomaly.Order order) {
+  private CycleSearch(
+      Dependencies graph, Findings findings, Anomaly.Order order, Allowance allowance) {
+    this.allowance = allowance;
     this.graph = graph;
     this.findings = findings;
     this.order = order;
@@ -48,21 +47,15 @@ final class CycleSearch {
     visited = new int[graph.size() * 2];
   }
 
-  /**
-   * Finds the cycles that need this order of transactions besides reads and writes.
-   *
-   * @return whether all kinds were looked for to the end
-   */
-  static boolean run(Dependencies graph, Findings findings, Anomaly.Order order) {
-    CycleSearch search = new CycleSearch(graph, findings, order);
-    search.all();
-    return search.work < MOST_WORK;
+  /** Finds the cycles that need this order of transactions besides reads and writes. */
+  static void run(Dependencies graph, Findings findings, Anomaly.Order order, Allowance allowance) {
+    new CycleSearch(graph, findings, order, allowance).all();
   }
 
   private void all() {
     Set<Edge.Type> reads = types(Edge.Type.WW, Edge.Type.WW_SEEN, Edge.Type.WR);
     Set<Edge.Type> everything = types(Edge.Type.WW, Edge.Type.WW_SEEN, Edge.Type.WR, Edge.Type.RW);
-    Components whole = new Components(graph, everything);
+    Components whole = new Components(graph, everything, allowance);
     if (!whole.isCyclic()) {
       return;
     }
@@ -111,40 +104,44 @@ final class CycleSearch {
     Set<Edge.Type> within = EnumSet.copyOf(types);
     within.add(through);
     boolean direct = through != Edge.Type.RW || types.contains(Edge.Type.RW);
-    Components components = direct ? new Components(graph, within) : whole;
+    Components components = direct ? new Components(graph, within, allowance) : whole;
     if (direct && !components.isCyclic()) {
       return;
     }
-    Components rank = new Components(graph, types);
+    Components rank = new Components(graph, types, allowance);
     // Where there is something worse, the kinds that every cycle is of say nothing new.
     boolean isLast = kind == AnomalyKind.G_NONADJACENT || kind == AnomalyKind.G2;
     Map<Integer, List<Edge>> shortest = new LinkedHashMap<>();
     Map<Integer, Integer> counts = new HashMap<>();
-    for (int node = 0; node < graph.size() && work < MOST_WORK; node++) {
-      for (Edge edge : graph.from(node)) {
-        if (edge.type() != through || !components.hasCycle(edge)) {
-          continue;
-        }
-        int component = components.of(node);
-        if ((isLast && explained.contains(whole.of(node)))
-            || counts.getOrDefault(component, 0) >= ENOUGH) {
-          continue;
-        }
-        Optional<List<Edge>> cycle = back(edge, types, apart, components, rank);
-        if (cycle.isPresent()) {
-          counts.merge(component, 1, Integer::sum);
-          List<Edge> known = shortest.get(component);
-          if (known == null || cycle.get().size() < known.size()) {
-            shortest.put(component, cycle.get());
+    try {
+      for (int node = 0; node < graph.size(); node++) {
+        for (Edge edge : graph.from(node)) {
+          if (edge.type() != through || !components.hasCycle(edge)) {
+            continue;
+          }
+          int component = components.of(node);
+          if ((isLast && explained.contains(whole.of(node)))
+              || counts.getOrDefault(component, 0) >= ENOUGH) {
+            continue;
+          }
+          Optional<List<Edge>> cycle = back(edge, types, apart, components, rank);
+          if (cycle.isPresent()) {
+            counts.merge(component, 1, Integer::sum);
+            List<Edge> known = shortest.get(component);
+            if (known == null || cycle.get().size() < known.size()) {
+              shortest.put(component, cycle.get());
+            }
           }
         }
       }
-    }
-    for (List<Edge> cycle : shortest.values()) {
-      explained.add(whole.of(cycle.getFirst().from()));
-      Anomaly anomaly = Explanation.of(graph, cycle, kind);
-      if (anomaly.order() == order) {
-        findings.add(anomaly);
+    } finally {
+      // What was found counts, also if the budget has run out.
+      for (List<Edge> cycle : shortest.values()) {
+        explained.add(whole.of(cycle.getFirst().from()));
+        Anomaly anomaly = Explanation.of(graph, cycle);
+        if (anomaly.order() == order) {
+          findings.add(anomaly);
+        }
       }
     }
   }
@@ -166,7 +163,7 @@ final class CycleSearch {
     while (!queue.isEmpty()) {
       int at = queue.remove();
       for (Edge next : graph.from(at >> 1)) {
-        work++;
+        allowance.spend(1);
         int to = next.to() * 2 + flag(at, next, apart);
         if (!types.contains(next.type())
             || visited[to] == searches

@@ -69,22 +69,14 @@ final class Dependencies {
 
   /** Adds an edge, unless it leads to itself or to a transaction that failed. */
   void add(int earlier, int later, Edge.Type type, Value key, Value before, Value after) {
-    add(new Edge(earlier, later, type, basis(type), key, before, after));
-  }
-
-  /** Adds an edge, unless it leads to itself or to a transaction that failed. */
-  void add(Edge edge) {
-    if (edge.from() != edge.to() && !failed(edge.from()) && !failed(edge.to())) {
-      from.get(edge.from()).add(edge);
+    if (earlier != later && !failed(earlier) && !failed(later)) {
+      from.get(earlier).add(new Edge(earlier, later, type, key, before, after));
     }
   }
 
-  private static Edge.Basis basis(Edge.Type type) {
-    return switch (type) {
-      case WW, WW_SEEN, WR, RW -> Edge.Basis.NONE;
-      case PROCESS -> Edge.Basis.PROCESS;
-      case REALTIME -> Edge.Basis.REALTIME;
-    };
+  /** The same for an edge that is about no item. */
+  void add(int earlier, int later, Edge.Type type) {
+    add(earlier, later, type, Value.Nil.NIL, Value.Nil.NIL, Value.Nil.NIL);
   }
 
   /**

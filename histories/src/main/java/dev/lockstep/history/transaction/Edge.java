@@ -7,29 +7,19 @@ import dev.lockstep.history.Value;
  *
  * @param from the node of the earlier one
  * @param to the node of the later one
- * @param basis what this was concluded from besides reads and writes
  * @param key the item, {@link Value.Nil} if it is not about one
  * @param before the version of the item that {@code from} wrote or read, nil for the first one
  * @param after the version that {@code to} wrote or read
  */
-record Edge(int from, int to, Type type, Basis basis, Value key, Value before, Value after) {
+record Edge(int from, int to, Type type, Value key, Value before, Value after) {
 
-  /**
-   * What the order of versions was concluded from.
-   *
-   * @param earlier a transaction that had the older version, or wrote it
-   * @param later one that came after it and had the newer version, or wrote it
-   */
-  record Basis(Anomaly.Order order, int earlier, int later) {
-
-    /** Reads and writes alone. */
-    static final Basis NONE = new Basis(Anomaly.Order.NONE, 0, 0);
-
-    /** The edge is that order itself. */
-    static final Basis PROCESS = new Basis(Anomaly.Order.PROCESS, 0, 0);
-
-    /** The edge is that order itself. */
-    static final Basis REALTIME = new Basis(Anomaly.Order.REALTIME, 0, 0);
+  /** Returns what it rests on besides reads and writes. */
+  Anomaly.Order order() {
+    return switch (type) {
+      case WW, WW_SEEN, WR, RW -> Anomaly.Order.NONE;
+      case PROCESS -> Anomaly.Order.PROCESS;
+      case REALTIME -> Anomaly.Order.REALTIME;
+    };
   }
 
   /** Why. */

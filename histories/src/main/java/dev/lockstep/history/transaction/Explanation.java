@@ -10,7 +10,7 @@ final class Explanation {
 
   private Explanation() {}
 
-  static Anomaly of(Dependencies graph, List<Edge> found, AnomalyKind sought) {
+  static Anomaly of(Dependencies graph, List<Edge> found) {
     List<Edge> cycle = joined(graph, found);
     List<Transaction> transactions =
         cycle.stream().map(edge -> graph.transaction(edge.from())).toList();
@@ -18,11 +18,11 @@ final class Explanation {
     for (Edge edge : cycle) {
       sentences.add(sentence(graph, edge));
     }
-    return new Anomaly(kind(cycle, sought), order(cycle), transactions, sentences);
+    return new Anomaly(kind(cycle), order(cycle), transactions, sentences);
   }
 
   /** Leaves out nodes that are no transactions, and begins with a transaction. */
-  private static List<Edge> joined(Dependencies graph, List<Edge> found) {
+  static List<Edge> joined(Dependencies graph, List<Edge> found) {
     int begin = 0;
     while (!graph.isTransaction(found.get(begin).from())) {
       begin++;
@@ -41,7 +41,6 @@ final class Explanation {
                 edge.type() == Edge.Type.WW_SEEN && first.type() == Edge.Type.WW
                     ? Edge.Type.WW_SEEN
                     : first.type(),
-                first.basis(),
                 first.key(),
                 first.before(),
                 edge.after()));
@@ -50,8 +49,7 @@ final class Explanation {
     return joined;
   }
 
-  /** What was sought is the worst that the cycle can be; its edges say what it is. */
-  private static AnomalyKind kind(List<Edge> cycle, AnomalyKind sought) {
+  static AnomalyKind kind(List<Edge> cycle) {
     List<Edge> anti = cycle.stream().filter(edge -> edge.type() == Edge.Type.RW).toList();
     boolean reads =
         cycle.stream()
@@ -62,13 +60,10 @@ final class Explanation {
     if (anti.size() == 1) {
       return AnomalyKind.G_SINGLE;
     }
-    if (sought == AnomalyKind.G_NONADJACENT) {
-      return sought;
+    if (!areAdjacent(cycle)) {
+      return AnomalyKind.G_NONADJACENT;
     }
-    boolean skew =
-        anti.size() == 2
-            && !anti.getFirst().key().equals(anti.getLast().key())
-            && areAdjacent(cycle);
+    boolean skew = anti.size() == 2 && !anti.getFirst().key().equals(anti.getLast().key());
     return skew ? AnomalyKind.WRITE_SKEW : AnomalyKind.G2;
   }
 
@@ -82,75 +77,56 @@ final class Explanation {
     return false;
   }
 
-  private static Anomaly.Order order(List<Edge> cycle) {
-    return cycle.stream()
-        .map(edge -> edge.basis().order())
-        .max(Comparator.naturalOrder())
-        .orElseThrow();
+  static Anomaly.Order order(List<Edge> cycle) {
+    return cycle.stream().map(Edge::order).max(Comparator.naturalOrder()).orElseThrow();
   }
 
   private static String sentence(Dependencies graph, Edge edge) {
-    Transaction from = graph.transaction(edge.from());
-    Transaction to = graph.transaction(edge.to());
-    String begin = from.name() + " comes before " + to.name() + ": ";
-    String item = edge.key().plain();
-    return begin
-        + switch (edge.type()) {
-          case WW, WW_SEEN ->
-              to.name()
-                  + " wrote "
-                  + edge.after()
-                  + " to "
-                  + item
-                  + (edge.before().isNil()
-                      ? " later than " + from.name()
-                      : " after " + from.name() + " wrote " + edge.before());
-          case WR ->
-              to.name()
-                  + " read "
-                  + edge.after()
-                  + " of "
-                  + item
-                  + ", which "
-                  + from.name()
-                  + " wrote";
-          case RW ->
-              from.name()
-                  + " read "
-                  + item
-                  + (edge.before().isNil()
-                      ? " while there was nothing in it"
-                      : " up to " + edge.before())
-                  + (isNothing(edge.after())
-                      ? ", and did not see what "
-                      : ", and did not see " + edge.after() + ", which ")
-                  + to.name()
-                  + " wrote";
-          case PROCESS ->
-              "process " + to.operation().process().plain() + " did one after the other";
-          case REALTIME ->
-              from.name()
-                  + " had returned (line "
-                  + from.operation().returnedLine()
-                  + ") when "
-                  + to.name()
-                  + " was invoked (line "
-                  + to.operation().invokedLine()
-                  + ")";
-        }
-        + (edge.key().isNil() ? "" : because(graph, edge));
+    return graph.transaction(edge.from()).name()
+        + " comes before "
+        + graph.transaction(edge.to()).name()
+        + ": "
+        + reason(graph, edge);
   }
 
-  /** Which version is the newer one may be known from the order of other transactions. */
-  private static String because(Dependencies graph, Edge edge) {
-    Edge.Basis basis = edge.basis();
-    String earlier = graph.transaction(basis.earlier()).name();
-    String later = graph.transaction(basis.later()).name();
-    String begin = "; " + edge.after() + " is newer, for ";
-    return switch (basis.order()) {
-      case NONE -> "";
-      case PROCESS -> begin + "its process did " + earlier + " before " + later;
-      case REALTIME -> begin + earlier + " had returned when " + later + " was invoked";
+  static String reason(Dependencies graph, Edge edge) {
+    Transaction from = graph.transaction(edge.from());
+    Transaction to = graph.transaction(edge.to());
+    String item = edge.key().plain();
+    return switch (edge.type()) {
+      case WW, WW_SEEN ->
+          to.name()
+              + " wrote "
+              + edge.after()
+              + " to "
+              + item
+              + (edge.before().isNil()
+                  ? " later than " + from.name()
+                  : " after " + from.name() + " wrote " + edge.before());
+      case WR ->
+          to.name() + " read " + edge.after() + " of " + item + ", which " + from.name() + " wrote";
+      case RW ->
+          from.name()
+              + " read "
+              + item
+              + (edge.before().isNil()
+                  ? " while there was nothing in it"
+                  : " up to " + edge.before())
+              + (isNothing(edge.after())
+                  ? ", and did not see what "
+                  : ", and did not see " + edge.after() + ", which ")
+              + to.name()
+              + " wrote";
+      case PROCESS -> "process " + to.operation().process().plain() + " did one after the other";
+      case REALTIME ->
+          from.name()
+              + " had returned (line "
+              + from.operation().returnedLine()
+              + ") when "
+              + to.name()
+              + " was invoked (line "
+              + to.operation().invokedLine()
+              + ")";
     };
   }
 

@@ -45,6 +45,10 @@ final class Findings {
     }
   }
 
+  boolean exclude(Consistency level) {
+    return kept.stream().anyMatch(anomaly -> anomaly.isExcludedBy(level));
+  }
+
   List<Anomaly> anomalies() {
     return kept;
   }

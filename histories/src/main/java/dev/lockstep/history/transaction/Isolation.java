@@ -12,8 +12,10 @@ import java.util.Optional;
  * @param committed how many of them were answered that they committed
  * @param anomalies what was found; of each kind some
  * @param counts how often each was found, by {@link Anomaly#name}
- * @param excluded what the database does not give, whatever was asked
- * @param exhausted why not all was looked for, a sentence; if and only if that is so
+ * @param excluded the levels that these anomalies exclude; only the level that was asked is decided
+ *     in full
+ * @param exhausted why the verdict is inconclusive, or why a history that is violated may have more
+ *     kinds of anomalies; a sentence
  */
 public record Isolation(
     HistoryVerdict verdict,

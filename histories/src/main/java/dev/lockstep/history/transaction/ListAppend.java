@@ -7,35 +7,53 @@ import dev.lockstep.history.transaction.TransactionReader.Write;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Dependencies between transactions that append to lists. A read shows the whole past of its list,
  * so the longest read is the order of all versions up to it, as in Elle (Kingsbury and Alvaro
  * 2020); what a transaction read after it appended itself counts as well. An append that nobody
- * read comes after all that were.
+ * read comes after all that were; the order of such appends is open.
  */
 final class ListAppend {
 
-  /** What a transaction read of a list, by which of its steps. */
-  private record Read(Transaction transaction, int step, List<Value> elements) {}
+  /**
+   * What a transaction read of a list.
+   *
+   * @param own all that it appends to the list, of which {@code done} came before the read
+   */
+  private record Read(Transaction transaction, List<Value> elements, List<Value> own, int done) {
+
+    /** What the transaction appended to the list after it had read it. */
+    List<Value> later() {
+      return own.subList(done, own.size());
+    }
+  }
 
   private final TransactionReader reader;
   private final Dependencies graph;
   private final Findings findings;
+  private final Allowance allowance;
   private final Map<Value, List<Read>> reads = new LinkedHashMap<>();
 
-  private ListAppend(TransactionReader reader, Dependencies graph, Findings findings) {
+  private ListAppend(
+      TransactionReader reader, Dependencies graph, Findings findings, Allowance allowance) {
     this.reader = reader;
     this.graph = graph;
     this.findings = findings;
+    this.allowance = allowance;
   }
 
-  static void infer(TransactionReader reader, Dependencies graph, Findings findings) {
-    ListAppend inference = new ListAppend(reader, graph, findings);
+  /** Draws the dependencies. Returns for each list the appends that nobody read. */
+  static List<List<Chain>> infer(
+      TransactionReader reader, Dependencies graph, Findings findings, Allowance allowance) {
+    ListAppend inference = new ListAppend(reader, graph, findings, allowance);
     for (Transaction transaction : reader.transactions()) {
       if (transaction.isCommitted()) {
         inference.look(transaction);
@@ -44,7 +62,32 @@ final class ListAppend {
     // Who committed is known only when all items were looked at.
     List<ListOrder> orders = new ArrayList<>();
     inference.reads.forEach((key, all) -> orders.add(inference.check(key, all)));
-    orders.forEach(ListOrder::draw);
+    orders.forEach(order -> order.draw(allowance));
+    return reader.writes().keySet().stream().map(inference::unread).toList();
+  }
+
+  private List<Chain> unread(Value key) {
+    Set<Value> read =
+        new HashSet<>(
+            longest(reads.getOrDefault(key, List.of())).map(Read::elements).orElse(List.of()));
+    List<Chain> chains = new ArrayList<>();
+    reader
+        .writes()
+        .getOrDefault(key, Map.of())
+        .forEach(
+            (element, write) -> {
+              allowance.spend(10);
+              int writer = write.transaction();
+              if (write.next().isNil() && !read.contains(element) && graph.isCommitted(writer)) {
+                chains.add(new Chain(key, writer, element, writer, element, List.of()));
+              }
+            });
+    chains.sort(Comparator.comparingInt(Chain::first));
+    return chains;
+  }
+
+  private static Optional<Read> longest(List<Read> all) {
+    return all.stream().max(Comparator.comparingInt(read -> read.elements().size()));
   }
 
   /** Collects what a transaction read, and finds whether it agrees with itself. */
@@ -60,14 +103,15 @@ final class ListAppend {
         continue;
       }
       List<Value> read = step.value() instanceof Value.Sequence list ? list.elements() : List.of();
-      Read now = new Read(transaction, i, read);
+      Read now = new Read(transaction, read, own, own.size());
+      allowance.spend(20 + read.size());
       reads.computeIfAbsent(key, item -> new ArrayList<>()).add(now);
       List<Value> before = seen.get(key);
       int others = read.size() - own.size();
       boolean endsWithOwn = others >= 0 && read.subList(others, read.size()).equals(own);
       if (endsWithOwn && (before == null || read.subList(0, others).equals(before))) {
         seen.put(key, read.subList(0, others));
-      } else if (!readsAhead(now, key)) {
+      } else if (!readsAhead(transaction, i, read)) {
         internal(transaction, step, before, own);
       }
     }
@@ -98,33 +142,30 @@ final class ListAppend {
   }
 
   /** Says whether a transaction read what it appended only later. */
-  private static boolean readsAhead(Read read, Value key) {
-    return later(read, key).stream().anyMatch(read.elements()::contains);
-  }
-
-  /** What a transaction appended to a list after it had read it. */
-  private static List<Value> later(Read read, Value key) {
-    List<Step> steps = read.transaction().steps();
-    List<Value> later = new ArrayList<>(2);
-    for (Step step : steps.subList(read.step() + 1, steps.size())) {
-      if (step.kind() == Step.Kind.APPEND && step.key().equals(key)) {
-        later.add(step.value());
-      }
-    }
-    return later;
+  private boolean readsAhead(Transaction transaction, int step, List<Value> read) {
+    Value key = transaction.steps().get(step).key();
+    Map<Value, Write> writes = reader.writes().getOrDefault(key, Map.of());
+    return read.stream()
+        .map(writes::get)
+        .anyMatch(
+            write ->
+                write != null
+                    && write.transaction() == transaction.number()
+                    && write.step() > step);
   }
 
   /** Finds what is wrong with the reads of one list, and what they say about its order. */
   private ListOrder check(Value key, List<Read> all) {
     Map<Value, Write> writes = reader.writes().getOrDefault(key, Map.of());
-    Read longest = all.stream().max(Comparator.comparingInt(read -> read.elements().size())).get();
+    Read longest = longest(all).orElseThrow();
     Map<Value, Integer> places = checkElements(key, longest, writes);
     checkTurns(key, longest, places, writes);
     boolean agree = true;
     for (Read read : all) {
       int length = read.elements().size();
+      allowance.spend(10 + length + read.own().size());
       if (longest.elements().subList(0, length).equals(read.elements())) {
-        for (Value own : later(read, key)) {
+        for (Value own : read.later()) {
           if (places.getOrDefault(own, length) < length) {
             future(key, read, own);
           }
@@ -132,9 +173,8 @@ final class ListAppend {
       } else {
         agree = false;
         incompatible(key, read, longest);
-        checkElements(key, read, writes);
-        later(read, key).stream()
-            .filter(read.elements()::contains)
+        read.later().stream()
+            .filter(checkElements(key, read, writes)::containsKey)
             .forEach(own -> future(key, read, own));
       }
       checkLast(key, read, writes);
@@ -221,27 +261,20 @@ final class ListAppend {
       Value key, Read longest, Map<Value, Integer> places, Map<Value, Write> writes) {
     for (Value element : places.keySet()) {
       Write write = writes.get(element);
-      if (write == null) {
-        continue;
-      }
-      Transaction writer = graph.transaction(write.transaction());
-      for (int i = write.step() - 1; i >= 0; i--) {
-        Step step = writer.steps().get(i);
-        if (step.kind() != Step.Kind.READ && step.key().equals(key)) {
-          int place = places.getOrDefault(step.value(), places.size());
-          if (place > places.getOrDefault(element, 0)) {
-            findings.add(
-                AnomalyKind.INCOMPATIBLE_ORDER,
-                List.of(longest.transaction(), writer),
-                saw(longest.transaction(), element, key)
-                    + " without "
-                    + step.value()
-                    + " before it, and "
-                    + writer.name()
-                    + " had appended that first");
-          }
-          break;
-        }
+      if (write != null
+          && !write.previous().isNil()
+          && places.getOrDefault(write.previous(), places.size())
+              > places.getOrDefault(element, 0)) {
+        Transaction writer = graph.transaction(write.transaction());
+        findings.add(
+            AnomalyKind.INCOMPATIBLE_ORDER,
+            List.of(longest.transaction(), writer),
+            saw(longest.transaction(), element, key)
+                + " without "
+                + write.previous()
+                + " before it, and "
+                + writer.name()
+                + " had appended that first");
       }
     }
   }
@@ -253,24 +286,20 @@ final class ListAppend {
       return;
     }
     Transaction writer = graph.transaction(write.transaction());
-    List<Step> steps = writer.steps();
-    for (Step step : steps.subList(write.step() + 1, steps.size())) {
-      if (step.kind() == Step.Kind.APPEND && step.key().equals(key)) {
-        findings.add(
-            AnomalyKind.G1B,
-            List.of(writer, read.transaction()),
-            read.transaction().name()
-                + " read "
-                + key.plain()
-                + " up to "
-                + read.elements().getLast()
-                + ", and "
-                + writer.name()
-                + ", which appended that, appended "
-                + step.value()
-                + " after it");
-        return;
-      }
+    if (!write.next().isNil()) {
+      findings.add(
+          AnomalyKind.G1B,
+          List.of(writer, read.transaction()),
+          read.transaction().name()
+              + " read "
+              + key.plain()
+              + " up to "
+              + read.elements().getLast()
+              + ", and "
+              + writer.name()
+              + ", which appended that, appended "
+              + write.next()
+              + " after it");
     }
   }
 

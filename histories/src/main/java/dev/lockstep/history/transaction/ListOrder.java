@@ -26,7 +26,8 @@ record ListOrder(
   private record End(int join, Map<Integer, Value> writers) {}
 
   /** Draws the edges. */
-  void draw() {
+  void draw(Allowance allowance) {
+    reads.forEach(read -> allowance.spend(10 + (agree ? 0 : read.elements().size())));
     reads.forEach(this::readFrom);
     IntPredicate answered = node -> graph.transaction(node).isCommitted();
     // At a level at which reads may disagree, others than these may have gone and come again.

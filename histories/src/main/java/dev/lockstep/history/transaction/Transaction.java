@@ -51,6 +51,19 @@ public record Transaction(int number, Operation operation, List<Step> steps) {
     steps = List.copyOf(steps);
   }
 
+  @Override
+  public int hashCode() {
+    return number;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Transaction transaction
+        && transaction.number == number
+        && transaction.operation.equals(operation)
+        && transaction.steps.equals(steps);
+  }
+
   /** Returns the name in explanations: {@code T1}. */
   public String name() {
     return "T" + (number + 1);

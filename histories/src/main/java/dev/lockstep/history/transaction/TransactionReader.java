@@ -8,21 +8,29 @@ import dev.lockstep.history.Value;
 import dev.lockstep.history.transaction.Transaction.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads operations as transactions: a value is a list of steps, {@code ["append", "x", 1]}. */
 final class TransactionReader {
 
-  /** Who wrote a value of an item. */
-  record Write(int transaction, int step) {}
+  /**
+   * Who wrote a value of an item.
+   *
+   * @param previous what the same transaction wrote to the item before, nil if nothing
+   * @param next what it wrote to the item next, nil if nothing
+   */
+  record Write(int transaction, int step, Value previous, Value next) {}
 
   private final History history;
   private final boolean lists;
   private final List<Transaction> transactions = new ArrayList<>();
 
   /** For each item and value, who wrote it; of transactions that failed, too. */
-  private final Map<Value, Map<Value, Write>> writes = new HashMap<>();
+  private final Map<Value, Map<Value, Write>> writes = new LinkedHashMap<>();
 
   private TransactionReader(History history, boolean lists) {
     this.history = history;
@@ -35,12 +43,48 @@ final class TransactionReader {
    * @param lists whether items are lists that are appended to, or registers
    * @throws HistoryException if a transaction is malformed, or a value was written twice
    */
-  static TransactionReader read(History history, boolean lists) throws HistoryException {
+  static TransactionReader read(History history, boolean lists, Allowance allowance)
+      throws HistoryException {
     TransactionReader reader = new TransactionReader(history, lists);
     for (Operation operation : history.operations()) {
       reader.add(operation);
+      allowance.spend(1 + 10L * reader.transactions.getLast().steps().size());
     }
     return reader;
+  }
+
+  /**
+   * Returns some of the transactions, numbered anew, without what they read from the others. Where
+   * a level holds for all transactions, it holds for these.
+   */
+  TransactionReader only(List<Transaction> some, Allowance allowance) {
+    Set<Integer> numbers = some.stream().map(Transaction::number).collect(Collectors.toSet());
+    TransactionReader part = new TransactionReader(history, lists);
+    for (Transaction transaction : some) {
+      List<Step> steps = new ArrayList<>();
+      for (Step step : transaction.steps()) {
+        allowance.spend(20);
+        if (lists && step.kind() == Step.Kind.READ && step.value() instanceof Value.Sequence list) {
+          allowance.spend(5L * list.elements().size());
+          List<Value> elements =
+              list.elements().stream().filter(one -> isOf(numbers, step.key(), one)).toList();
+          steps.add(new Step(step.kind(), step.key(), new Value.Sequence(elements)));
+        } else if (step.value().isNil() || isOf(numbers, step.key(), step.value())) {
+          steps.add(step);
+        }
+      }
+      part.add(transaction.operation(), steps);
+    }
+    return part;
+  }
+
+  private boolean isOf(Set<Integer> writers, Value key, Value value) {
+    Write write = writes.getOrDefault(key, Map.of()).get(value);
+    return write != null && writers.contains(write.transaction());
+  }
+
+  boolean hasLists() {
+    return lists;
   }
 
   List<Transaction> transactions() {
@@ -64,25 +108,42 @@ final class TransactionReader {
         && invoked.stream().anyMatch(step -> step.kind() == Step.Kind.READ)) {
       throw problem(operation, "a transaction with reads is answered with what they read");
     }
-    Transaction transaction = new Transaction(transactions.size(), operation, steps);
-    transactions.add(transaction);
-    for (int i = 0; i < steps.size(); i++) {
-      Step step = steps.get(i);
-      if (step.kind() != Step.Kind.READ) {
-        write(transaction, i, step);
-      }
+    for (Step step : add(operation, steps)) {
+      refuse(operation, step);
     }
   }
 
-  private void write(Transaction transaction, int index, Step step) throws HistoryException {
-    Write before =
-        writes
-            .computeIfAbsent(step.key(), key -> new HashMap<>())
-            .putIfAbsent(step.value(), new Write(transaction.number(), index));
+  /** Adds a transaction. Returns the steps that write a value a second time. */
+  private List<Step> add(Operation operation, List<Step> steps) {
+    int number = transactions.size();
+    transactions.add(new Transaction(number, operation, steps));
+    List<Step> repeated = new ArrayList<>();
+    Map<Value, Value> last = new HashMap<>();
+    for (int i = 0; i < steps.size(); i++) {
+      Step step = steps.get(i);
+      if (step.kind() != Step.Kind.READ) {
+        Map<Value, Write> versions = writes.computeIfAbsent(step.key(), key -> new HashMap<>());
+        Value previous = last.getOrDefault(step.key(), Value.Nil.NIL);
+        last.put(step.key(), step.value());
+        versions.computeIfPresent(
+            previous,
+            (value, write) ->
+                new Write(write.transaction(), write.step(), write.previous(), step.value()));
+        if (versions.putIfAbsent(step.value(), new Write(number, i, previous, Value.Nil.NIL))
+            != null) {
+          repeated.add(step);
+        }
+      }
+    }
+    return repeated;
+  }
+
+  private void refuse(Operation operation, Step step) throws HistoryException {
+    Write before = writes.getOrDefault(step.key(), Map.of()).get(step.value());
     if (before != null) {
       throw new HistoryException(
           history.name(),
-          transaction.operation().invokedLine(),
+          operation.invokedLine(),
           step.value()
               + " is written to "
               + step.key().plain()

@@ -1,0 +1,131 @@
+package dev.lockstep.history.transaction;
+
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/**
+ * A graph that refuses arcs that close a cycle, and keeps a topological order. For an arc against
+ * the order, it searches from both ends among the nodes in between, and moves the side that is
+ * exhausted first (after Haeupler and others 2012). Taking arcs back leaves the order as it is.
+ */
+final class AcyclicGraph {
+
+  /** A breadth-first search along the arcs or against them. */
+  private final class Side {
+    final boolean forward;
+    final long[] visited = new long[graph.nodes()];
+    final int[] arrived = new int[graph.nodes()];
+    final Ints nodes = new Ints();
+    int done;
+    int work;
+
+    Side(boolean forward) {
+      this.forward = forward;
+    }
+
+    void start(int node) {
+      nodes.truncate(0);
+      done = 0;
+      work = 0;
+      visit(node, Digraph.NONE);
+    }
+
+    void visit(int node, int arc) {
+      visited[node] = searches;
+      arrived[node] = arc;
+      nodes.add(node);
+    }
+
+    /** Follows the arcs of one node; returns one that meets the other side, if any. */
+    int step(Side other) {
+      int node = nodes.get(done++);
+      int limit = other.nodes.get(0);
+      work++;
+      for (int arc = forward ? graph.firstOut(node) : graph.firstIn(node);
+          arc != Digraph.NONE;
+          arc = forward ? graph.nextOut(arc) : graph.nextIn(arc)) {
+        work++;
+        int next = forward ? graph.to(arc) : graph.from(arc);
+        if (other.visited[next] == searches) {
+          return arc;
+        }
+        if (visited[next] != searches && order.isBefore(next, limit) == forward) {
+          visit(next, arc);
+        }
+      }
+      return Digraph.NONE;
+    }
+
+    void trace(int end, Ints arcs) {
+      for (int arc = arrived[end];
+          arc != Digraph.NONE;
+          arc = arrived[forward ? graph.from(arc) : graph.to(arc)]) {
+        arcs.add(arc);
+      }
+    }
+  }
+
+  private final Digraph graph;
+  private final NodeOrder order;
+  private final Consumer<int[]> moving;
+  private final Allowance allowance;
+  private final Side ahead;
+  private final Side behind;
+  private long searches;
+
+  /**
+   * Takes over a graph and a topological order of it.
+   *
+   * @param moving is told which nodes are about to move
+   */
+  AcyclicGraph(Digraph graph, NodeOrder order, Consumer<int[]> moving, Allowance allowance) {
+    this.graph = graph;
+    this.order = order;
+    this.moving = moving;
+    this.allowance = allowance;
+    ahead = new Side(true);
+    behind = new Side(false);
+  }
+
+  /** Adds an arc, or else returns false and puts the arcs of a way back into {@code cycle}. */
+  boolean add(int from, int to, Ints cycle) {
+    if (order.isBefore(to, from)) {
+      searches++;
+      ahead.start(to);
+      behind.start(from);
+      int meeting = Digraph.NONE;
+      while (meeting == Digraph.NONE
+          && ahead.done < ahead.nodes.size()
+          && behind.done < behind.nodes.size()) {
+        meeting = ahead.work <= behind.work ? ahead.step(behind) : behind.step(ahead);
+      }
+      allowance.spend(2L * (ahead.work + behind.work));
+      if (meeting != Digraph.NONE) {
+        cycle.add(meeting);
+        ahead.trace(graph.from(meeting), cycle);
+        behind.trace(graph.to(meeting), cycle);
+        return false;
+      }
+      if (ahead.done == ahead.nodes.size()) {
+        order.moveAfter(from, leaving(ahead));
+      } else {
+        order.moveBefore(to, leaving(behind));
+      }
+    }
+    graph.add(from, to);
+    return true;
+  }
+
+  private int[] leaving(Side side) {
+    int[] found = side.nodes.toArray();
+    long[] labels = new long[found.length];
+    Arrays.setAll(labels, i -> order.label(found[i]));
+    Arrays.sort(labels);
+    int[] nodes = new int[found.length];
+    for (int node : found) {
+      nodes[Arrays.binarySearch(labels, order.label(node))] = node;
+    }
+    moving.accept(nodes);
+    return nodes;
+  }
+}

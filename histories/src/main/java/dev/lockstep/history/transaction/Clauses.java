@@ -1,0 +1,245 @@
+package dev.lockstep.history.transaction;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Boolean half of a search with conflict-driven clause learning: assignments, their reasons,
+ * and learnt clauses with two watched literals (as in MiniSat, Eén and Sörensson 2003). Variable
+ * {@code v} has the literals {@code 2v} and {@code 2v + 1}.
+ */
+final class Clauses {
+
+  private static final int UNASSIGNED = -1;
+  private static final int[] DECIDED = {};
+
+  /** Beyond this many literals in all clauses, the longer half is forgotten. */
+  private static final int MOST_LITERALS = 2_000_000;
+
+  private final Allowance allowance;
+
+  /** For each variable: its true literal, its decision level, and the clause that implied it. */
+  private final Ints values = new Ints();
+
+  private final Ints levels = new Ints();
+  private final List<int[]> reasons = new ArrayList<>();
+
+  /** For each variable, the last conflict in whose analysis it took part. */
+  private final Ints seen = new Ints();
+
+  private final List<@Nullable List<int[]>> watches = new ArrayList<>();
+  private final List<int[]> learnt = new ArrayList<>();
+  private final Ints trail = new Ints();
+  private final Ints decisions = new Ints();
+  private int propagated;
+  private int conflicts;
+  private long literals;
+
+  Clauses(Allowance allowance) {
+    this.allowance = allowance;
+  }
+
+  int newVariable() {
+    values.add(UNASSIGNED);
+    levels.add(0);
+    seen.add(0);
+    reasons.add(DECIDED);
+    watches.add(null);
+    watches.add(null);
+    return values.size() - 1;
+  }
+
+  /** Returns how many literals are true. */
+  int assigned() {
+    return trail.size();
+  }
+
+  /** Returns one of the true literals, which are in the order of their assignment. */
+  int literal(int index) {
+    return trail.get(index);
+  }
+
+  int level() {
+    return decisions.size();
+  }
+
+  int conflicts() {
+    return conflicts;
+  }
+
+  void decide(int literal) {
+    decisions.add(trail.size());
+    assign(literal, DECIDED, level());
+  }
+
+  /** Makes a literal true because all others of a clause are false. */
+  void imply(int literal, int[] clause) {
+    assign(literal, clause, clause.length == 1 ? 0 : level());
+  }
+
+  private void assign(int literal, int[] reason, int level) {
+    values.set(literal / 2, literal);
+    levels.set(literal / 2, level);
+    reasons.set(literal / 2, reason);
+    trail.add(literal);
+  }
+
+  void backtrack(int level) {
+    if (level < level()) {
+      while (trail.size() > decisions.get(level)) {
+        int variable = trail.removeLast() / 2;
+        values.set(variable, UNASSIGNED);
+        reasons.set(variable, DECIDED);
+      }
+      decisions.truncate(level);
+      propagated = Math.min(propagated, trail.size());
+    }
+  }
+
+  /** Assigns what the clauses imply. Returns a clause that is false, or null. */
+  int @Nullable [] propagate() {
+    while (propagated < trail.size()) {
+      int falsified = trail.get(propagated++) ^ 1;
+      List<int[]> watching = watches.get(falsified);
+      for (int i = watching == null ? -1 : watching.size() - 1; watching != null && i >= 0; i--) {
+        int[] clause = watching.get(i);
+        if (rewatch(clause, falsified)) {
+          watching.set(i, watching.getLast());
+          watching.removeLast();
+        } else if (isFalse(clause[0])) {
+          return clause;
+        } else if (!isFalse(clause[0] ^ 1)) {
+          imply(clause[0], clause);
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Watches another literal if that is needed and possible; the other watched one is the first. */
+  private boolean rewatch(int[] clause, int falsified) {
+    allowance.spend(4);
+    if (clause[0] == falsified) {
+      swap(clause, 0, 1);
+    }
+    for (int i = 2; i < clause.length && !isFalse(clause[0] ^ 1); i++) {
+      if (!isFalse(clause[i])) {
+        swap(clause, 1, i);
+        watch(clause[1], clause);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Learns from a false clause, up to the first unique implication point, and jumps back to where
+   * the learnt clause implies a literal, which is then the last that is assigned.
+   *
+   * @return false if the conflict rests on no decision
+   */
+  boolean learn(int[] conflict) {
+    conflicts++;
+    int top = 0;
+    for (int literal : conflict) {
+      top = Math.max(top, levels.get(literal / 2));
+    }
+    if (top == 0) {
+      return false;
+    }
+    int[] clause = analyse(conflict, top);
+    for (int i = 2; i < clause.length; i++) {
+      if (levels.get(clause[i] / 2) > levels.get(clause[1] / 2)) {
+        swap(clause, 1, i);
+      }
+    }
+    backtrack(clause.length == 1 ? 0 : levels.get(clause[1] / 2));
+    if (clause.length > 1) {
+      add(clause);
+    }
+    imply(clause[0], clause);
+    return true;
+  }
+
+  private int[] analyse(int[] conflict, int top) {
+    Ints lower = new Ints();
+    int open = 0;
+    int index = trail.size();
+    int[] reason = conflict;
+    do {
+      allowance.spend(reason.length);
+      for (int literal : reason) {
+        int variable = literal / 2;
+        if (seen.get(variable) != conflicts && levels.get(variable) > 0) {
+          seen.set(variable, conflicts);
+          if (levels.get(variable) == top) {
+            open++;
+          } else {
+            lower.add(literal);
+          }
+        }
+      }
+      do {
+        index--;
+      } while (seen.get(trail.get(index) / 2) != conflicts);
+      reason = reasons.get(trail.get(index) / 2);
+    } while (--open > 0);
+    Ints clause = new Ints();
+    clause.add(trail.get(index) ^ 1);
+    for (int i = 0; i < lower.size(); i++) {
+      if (!followsFromOthers(lower.get(i) / 2)) {
+        clause.add(lower.get(i));
+      }
+    }
+    return clause.toArray();
+  }
+
+  private boolean followsFromOthers(int variable) {
+    for (int literal : reasons.get(variable)) {
+      if (seen.get(literal / 2) != conflicts && levels.get(literal / 2) > 0) {
+        return false;
+      }
+    }
+    return reasons.get(variable).length > 0;
+  }
+
+  /** Keeps memory bounded. The clauses are consequences, so no verdict depends on them. */
+  void forget() {
+    if (literals > MOST_LITERALS) {
+      learnt.sort(Comparator.comparingInt(clause -> clause.length));
+      List<int[]> shorter = List.copyOf(learnt.subList(0, learnt.size() / 2));
+      learnt.clear();
+      literals = 0;
+      watches.replaceAll(watching -> null);
+      shorter.forEach(this::add);
+    }
+  }
+
+  private void add(int[] clause) {
+    learnt.add(clause);
+    literals += clause.length;
+    watch(clause[0], clause);
+    watch(clause[1], clause);
+  }
+
+  private void watch(int literal, int[] clause) {
+    List<int[]> watching = watches.get(literal);
+    if (watching == null) {
+      watching = new ArrayList<>(2);
+      watches.set(literal, watching);
+    }
+    watching.add(clause);
+  }
+
+  private boolean isFalse(int literal) {
+    return values.get(literal / 2) == (literal ^ 1);
+  }
+
+  private static void swap(int[] clause, int i, int j) {
+    int literal = clause[i];
+    clause[i] = clause[j];
+    clause[j] = literal;
+  }
+}

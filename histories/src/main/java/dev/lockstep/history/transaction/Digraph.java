@@ -1,0 +1,81 @@
+package dev.lockstep.history.transaction;
+
+import java.util.Arrays;
+
+/** Nodes and arcs, both numbered from 0. The arcs that were added last can be taken back. */
+final class Digraph {
+
+  /** There is no further arc. */
+  static final int NONE = -1;
+
+  private final int[] firstOut;
+  private final int[] firstIn;
+  private final Ints from = new Ints();
+  private final Ints to = new Ints();
+  private final Ints nextOut = new Ints();
+  private final Ints nextIn = new Ints();
+
+  Digraph(int nodes) {
+    firstOut = new int[nodes];
+    firstIn = new int[nodes];
+    Arrays.fill(firstOut, NONE);
+    Arrays.fill(firstIn, NONE);
+  }
+
+  Digraph copy() {
+    Digraph copy = new Digraph(nodes());
+    for (int arc = 0; arc < arcs(); arc++) {
+      copy.add(from(arc), to(arc));
+    }
+    return copy;
+  }
+
+  int nodes() {
+    return firstOut.length;
+  }
+
+  int arcs() {
+    return from.size();
+  }
+
+  void add(int earlier, int later) {
+    nextOut.add(firstOut[earlier]);
+    nextIn.add(firstIn[later]);
+    firstOut[earlier] = arcs();
+    firstIn[later] = arcs();
+    from.add(earlier);
+    to.add(later);
+  }
+
+  /** Keeps the first so many arcs. */
+  void truncate(int length) {
+    while (arcs() > length) {
+      firstOut[from.removeLast()] = nextOut.removeLast();
+      firstIn[to.removeLast()] = nextIn.removeLast();
+    }
+  }
+
+  int from(int arc) {
+    return from.get(arc);
+  }
+
+  int to(int arc) {
+    return to.get(arc);
+  }
+
+  int firstOut(int node) {
+    return firstOut[node];
+  }
+
+  int nextOut(int arc) {
+    return nextOut.get(arc);
+  }
+
+  int firstIn(int node) {
+    return firstIn[node];
+  }
+
+  int nextIn(int arc) {
+    return nextIn.get(arc);
+  }
+}

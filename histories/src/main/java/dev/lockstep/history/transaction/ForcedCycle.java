@@ -1,0 +1,258 @@
+package dev.lockstep.history.transaction;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains a cycle of a pruned polygraph. Each forced order of writes on it is explained in turn,
+ * by the cycle that the other order would close with arcs that were there before.
+ */
+final class ForcedCycle {
+
+  /** The shortest explanation of that many cycles is shown. */
+  private static final int TRIED = 20;
+
+  /** Beyond that many forced orders, nobody follows an explanation. */
+  private static final int MOST_REASONS = 200;
+
+  /** In a path, a forced arc counts as that many others: it needs an explanation of its own. */
+  private static final int FORCED = 12;
+
+  /** Why one chain is before another: the cycle that there would be otherwise. */
+  private record Reason(Chain earlier, Chain later, List<Edge> otherwise) {}
+
+  private record Proof(List<Edge> cycle, List<Reason> reasons) {
+
+    int size() {
+      return cycle.size() + reasons.stream().mapToInt(one -> 1 + one.otherwise().size()).sum();
+    }
+  }
+
+  private final Polygraph polygraph;
+  private final Digraph graph;
+  private final Dependencies dependencies;
+  private final Allowance allowance;
+  private final int[] distance;
+  private final int[] arrived;
+
+  private ForcedCycle(Polygraph polygraph, Allowance allowance) {
+    this.polygraph = polygraph;
+    this.allowance = allowance;
+    graph = polygraph.graph();
+    dependencies = polygraph.dependencies();
+    distance = new int[graph.nodes()];
+    arrived = new int[graph.nodes()];
+    Arrays.fill(distance, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Returns the anomaly, unless its explanation is too long.
+   *
+   * @param arcs arcs that are on cycles
+   */
+  static Optional<Anomaly> explain(Polygraph polygraph, int[] arcs, Allowance allowance) {
+    ForcedCycle forced = new ForcedCycle(polygraph, allowance);
+    Proof best = null;
+    for (int i = 0; i < Math.min(TRIED, arcs.length); i++) {
+      Proof proof = forced.prove(arcs[i], best == null ? MOST_REASONS : best.reasons().size());
+      if (proof != null && (best == null || proof.size() < best.size())) {
+        best = proof;
+      }
+    }
+    return Optional.ofNullable(best).map(forced::anomaly);
+  }
+
+  private @Nullable Proof prove(int arc, int mostReasons) {
+    List<Integer> arcs = new ArrayList<>(List.of(arc));
+    arcs.addAll(path(graph.to(arc), graph.from(arc), graph.arcs()));
+    List<Edge> cycle = edges(List.of(), arcs);
+    List<Reason> reasons = new ArrayList<>();
+    Set<List<Integer>> explained = new HashSet<>();
+    Deque<Integer> open = new ArrayDeque<>(arcs);
+    while (!open.isEmpty()) {
+      int next = open.remove();
+      if (polygraph.isForced(next)
+          && explained.add(List.of(polygraph.earlierChain(next), polygraph.laterChain(next)))) {
+        if (reasons.size() == mostReasons) {
+          return null;
+        }
+        reasons.add(reason(next, open));
+      }
+    }
+    return withAntiDependency(new Proof(cycle, reasons));
+  }
+
+  /**
+   * Two forced orders that contradict each other look like a cycle of writes, which read committed
+   * forbids, but the fault is in a read. So this takes the other order in place of one of them.
+   */
+  private Proof withAntiDependency(Proof proof) {
+    if (proof.reasons().isEmpty() || hasAntiDependency(proof.cycle())) {
+      return proof;
+    }
+    Reason turned = proof.reasons().getFirst();
+    boolean isUsedOnce =
+        proof.reasons().stream()
+            .flatMap(reason -> reason.otherwise().stream())
+            .noneMatch(edge -> orders(edge, turned));
+    if (!isUsedOnce
+        || turned.earlier().first() != turned.earlier().last()
+        || turned.later().first() != turned.later().last()) {
+      return proof;
+    }
+    List<Reason> reasons = new ArrayList<>(proof.reasons());
+    reasons.set(0, new Reason(/* earlier= */ turned.later(), /* later= */ turned.earlier(), proof.cycle()));
+    return new Proof(turned.otherwise(), reasons);
+  }
+
+  private static boolean orders(Edge edge, Reason reason) {
+    return edge.key().equals(reason.earlier().key())
+        && edge.before().equals(reason.earlier().lastValue())
+        && edge.after().equals(reason.later().firstValue());
+  }
+
+  private static boolean hasAntiDependency(List<Edge> cycle) {
+    return cycle.stream().anyMatch(edge -> edge.type() == Edge.Type.RW);
+  }
+
+  private Reason reason(int arc, Deque<Integer> open) {
+    int earlier = polygraph.earlierChain(arc);
+    int later = polygraph.laterChain(arc);
+    int[] opposite = polygraph.arcs(/* earlier= */ later, /* later= */ earlier);
+    for (int i = 0; i < opposite.length; i += 2) {
+      List<Integer> back = path(opposite[i + 1], opposite[i], arc);
+      if (!back.isEmpty()) {
+        open.addAll(back);
+        List<Edge> otherwise = edges(List.of(polygraph.edge(opposite[i], /* earlier= */ later, /* later= */ earlier)), back);
+        return new Reason(polygraph.chain(earlier), polygraph.chain(later), otherwise);
+      }
+    }
+    throw new IllegalStateException("an order of writes was forced without a reason");
+  }
+
+  /** The shortest path by arcs below a limit (Dijkstra); empty if there is none. */
+  private List<Integer> path(int from, int to, int limit) {
+    Ints touched = new Ints();
+    PriorityQueue<Long> queue = new PriorityQueue<>(List.of((long) from));
+    distance[from] = 0;
+    touched.add(from);
+    while (!queue.isEmpty() && queue.element().intValue() != to) {
+      long head = queue.remove();
+      int node = (int) head;
+      for (int arc = head >> Integer.SIZE == distance[node] ? graph.firstOut(node) : Digraph.NONE;
+          arc != Digraph.NONE;
+          arc = graph.nextOut(arc)) {
+        allowance.spend(5);
+        int next = graph.to(arc);
+        int far = distance[node] + (polygraph.isForced(arc) ? FORCED : 1);
+        if (arc < limit && far < distance[next]) {
+          distance[next] = far;
+          arrived[next] = arc;
+          touched.add(next);
+          queue.add((long) far << Integer.SIZE | next);
+        }
+      }
+    }
+    List<Integer> path = new ArrayList<>();
+    for (int node = to; !queue.isEmpty() && node != from; node = graph.from(arrived[node])) {
+      path.add(arrived[node]);
+    }
+    while (!touched.isEmpty()) {
+      distance[touched.removeLast()] = Integer.MAX_VALUE;
+    }
+    return path.reversed();
+  }
+
+  /** The edges between transactions; several steps of a process, or of real time, are one. */
+  private List<Edge> edges(List<Edge> first, List<Integer> arcs) {
+    List<Edge> found = new ArrayList<>(first);
+    for (int arc : arcs) {
+      Edge edge = polygraph.edge(arc);
+      if (edge != null) {
+        found.add(edge);
+      }
+    }
+    List<Edge> edges = new ArrayList<>();
+    for (Edge edge : Explanation.joined(dependencies, found)) {
+      if (edge.order() != Anomaly.Order.NONE
+          && !edges.isEmpty()
+          && edges.getLast().type() == edge.type()) {
+        int from = edges.removeLast().from();
+        edges.add(new Edge(from, edge.to(), edge.type(), edge.key(), edge.before(), edge.after()));
+      } else {
+        edges.add(edge);
+      }
+    }
+    return edges;
+  }
+
+  /**
+   * Every order of versions has one of the cycles of the proof, so the mildest of them names the
+   * anomaly. A chain itself rests on there being no lost update.
+   */
+  private Anomaly anomaly(Proof proof) {
+    Anomaly shown = Explanation.of(dependencies, proof.cycle());
+    AnomalyKind kind = shown.kind();
+    Anomaly.Order order = shown.order();
+    List<String> sentences = new ArrayList<>(shown.sentences());
+    Set<Transaction> others = new LinkedHashSet<>();
+    for (Reason reason : proof.reasons()) {
+      List<Edge> cycle = reason.otherwise();
+      kind = Collections.max(List.of(kind, AnomalyKind.G_SINGLE, Explanation.kind(cycle)));
+      order = Collections.max(List.of(order, Explanation.order(cycle)));
+      sentences.add(sentence(reason));
+      cycle.forEach(edge -> others.add(dependencies.transaction(edge.from())));
+      others.add(dependencies.transaction(reason.earlier().last()));
+      others.add(dependencies.transaction(reason.later().last()));
+    }
+    List<Transaction> transactions = new ArrayList<>(shown.transactions());
+    transactions.forEach(others::remove);
+    transactions.addAll(others);
+    return new Anomaly(kind, order, transactions, sentences);
+  }
+
+  private String sentence(Reason reason) {
+    return "In "
+        + reason.earlier().key().plain()
+        + ", "
+        + versions(reason.earlier())
+        + " is older than "
+        + versions(reason.later())
+        + ", or else there is this cycle: "
+        + reason.otherwise().stream()
+            .map(
+                edge ->
+                    name(edge.from())
+                        + " before "
+                        + name(edge.to())
+                        + " ("
+                        + Explanation.reason(dependencies, edge)
+                        + ")")
+            .collect(Collectors.joining("; "));
+  }
+
+  private static String versions(Chain chain) {
+    return chain.first() == chain.last()
+        ? chain.firstValue().toString()
+        : "the run from "
+            + chain.firstValue()
+            + " to "
+            + chain.lastValue()
+            + " (each writer read the value before its own)";
+  }
+
+  private String name(int transaction) {
+    return dependencies.transaction(transaction).name();
+  }
+}

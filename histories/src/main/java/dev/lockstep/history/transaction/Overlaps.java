@@ -1,0 +1,127 @@
+package dev.lockstep.history.transaction;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the choices that an order of nodes does not meet: two chains of one item, of which neither
+ * is before the other. It is enough to look at neighbours, and again only where nodes have moved.
+ */
+final class Overlaps {
+
+  /** Two chains, of which {@code first} commits its first version first. */
+  record Overlap(int first, int second) {}
+
+  private final Polygraph polygraph;
+  private final NodeOrder order;
+  private final Allowance allowance;
+
+  /** For each item, its chains in the order of their first commits, but for those that move. */
+  private final List<NavigableSet<Integer>> sorted = new ArrayList<>();
+
+  /** The chains that begin or end at each node. */
+  private final @Nullable Ints[] chainsAt;
+
+  private final Ints moved = new Ints();
+  private final boolean[] isMoved;
+
+  /** Chains that may overlap the next one; the last to be disturbed is looked at first. */
+  private final Ints suspects = new Ints();
+
+  private final boolean[] isSuspect;
+
+  Overlaps(Polygraph polygraph, NodeOrder order, Allowance allowance) {
+    this.polygraph = polygraph;
+    this.order = order;
+    this.allowance = allowance;
+    chainsAt = new Ints[polygraph.graph().nodes()];
+    isMoved = new boolean[polygraph.chains()];
+    isSuspect = new boolean[polygraph.chains()];
+    Comparator<Integer> byPlace =
+        (a, b) ->
+            Long.compare(
+                order.label(polygraph.firstCommit(a)), order.label(polygraph.firstCommit(b)));
+    for (int item = 0; item < polygraph.items(); item++) {
+      sorted.add(new TreeSet<>(byPlace));
+    }
+    Integer[] all = new Integer[polygraph.chains()];
+    Arrays.setAll(all, chain -> chain);
+    Arrays.sort(all, byPlace.reversed());
+    for (Integer chain : all) {
+      allowance.spend(20);
+      peers(chain).add(chain);
+      suspect(chain);
+      watch(polygraph.firstBegin(chain), chain);
+      watch(polygraph.firstCommit(chain), chain);
+      watch(polygraph.lastCommit(chain), chain);
+      watch(polygraph.end(chain), chain);
+    }
+  }
+
+  private void watch(int node, int chain) {
+    Ints chains = chainsAt[node];
+    if (chains == null) {
+      chains = new Ints();
+      chainsAt[node] = chains;
+    }
+    if (chains.isEmpty() || chains.get(chains.size() - 1) != chain) {
+      chains.add(chain);
+    }
+  }
+
+  /** Has to be called before nodes move. */
+  void moving(int[] nodes) {
+    for (int node : nodes) {
+      Ints chains = chainsAt[node];
+      for (int i = 0; chains != null && i < chains.size(); i++) {
+        int chain = chains.get(i);
+        if (!isMoved[chain]) {
+          allowance.spend(60);
+          isMoved[chain] = true;
+          moved.add(chain);
+          suspect(peers(chain).lower(chain));
+          peers(chain).remove(chain);
+        }
+      }
+    }
+  }
+
+  /** Returns an overlap, or null if there is none. */
+  @Nullable Overlap next() {
+    while (!moved.isEmpty()) {
+      int chain = moved.removeLast();
+      isMoved[chain] = false;
+      peers(chain).add(chain);
+      suspect(chain);
+      suspect(peers(chain).lower(chain));
+    }
+    while (!suspects.isEmpty()) {
+      allowance.spend(20);
+      int chain = suspects.get(suspects.size() - 1);
+      Integer next = peers(chain).higher(chain);
+      if (next != null
+          && !(order.isBefore(polygraph.end(chain), polygraph.firstCommit(next))
+              && order.isBefore(polygraph.lastCommit(chain), polygraph.firstBegin(next)))) {
+        return new Overlap(chain, next);
+      }
+      isSuspect[suspects.removeLast()] = false;
+    }
+    return null;
+  }
+
+  private NavigableSet<Integer> peers(int chain) {
+    return sorted.get(polygraph.item(chain));
+  }
+
+  private void suspect(@Nullable Integer chain) {
+    if (chain != null && !isSuspect[chain]) {
+      isSuspect[chain] = true;
+      suspects.add(chain);
+    }
+  }
+}

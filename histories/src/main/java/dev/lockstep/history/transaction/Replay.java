@@ -1,0 +1,113 @@
+package dev.lockstep.history.transaction;
+
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.transaction.Transaction.Step;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs the transactions in the order that was found, and sees that each reads what it read. This is
+ * the definition of the level and uses no dependency, so a fault in the inference or the search
+ * cannot make a history hold.
+ */
+final class Replay {
+
+  private final Rules rules;
+  private final boolean lists;
+
+  /** What was committed to each item. */
+  private final Map<Value, List<Value>> state = new HashMap<>();
+
+  /** For each item, the last transaction that began and writes it, until that commits. */
+  private final Map<Value, Transaction> writing = new HashMap<>();
+
+  /** The last invocation of those that have begun, for each process and of all. */
+  private final Map<Value, Integer> lastOfProcess = new HashMap<>();
+
+  private int lastInvoked = -1;
+
+  private Replay(Rules rules, boolean lists) {
+    this.rules = rules;
+    this.lists = lists;
+  }
+
+  /**
+   * Verifies an order of the nodes of a polygraph.
+   *
+   * @throws IllegalStateException if it does not explain the history
+   */
+  static void verify(Polygraph polygraph, int[] order, boolean lists, Allowance allowance) {
+    Replay replay = new Replay(polygraph.rules(), lists);
+    for (int node : order) {
+      int number = polygraph.transaction(node);
+      if (polygraph.isTransaction(node) && polygraph.dependencies().isCommitted(number)) {
+        Transaction transaction = polygraph.dependencies().transaction(number);
+        allowance.spend(10L * transaction.steps().size());
+        if (node == polygraph.begin(number)) {
+          replay.begin(transaction);
+        }
+        if (node == polygraph.commit(number)) {
+          replay.commit(transaction);
+        }
+      }
+    }
+  }
+
+  private void begin(Transaction transaction) {
+    Operation operation = transaction.operation();
+    lastInvoked = Math.max(lastInvoked, operation.invoked());
+    lastOfProcess.merge(operation.process(), operation.invoked(), Math::max);
+    Map<Value, List<Value>> own = new HashMap<>();
+    for (Step step : transaction.steps()) {
+      if (step.kind() != Step.Kind.READ) {
+        own.computeIfAbsent(step.key(), key -> new ArrayList<>()).add(step.value());
+      } else if (transaction.isCommitted()) {
+        require(
+            isRead(
+                step.value(),
+                state.getOrDefault(step.key(), List.of()),
+                own.getOrDefault(step.key(), List.of())),
+            transaction);
+      }
+    }
+    own.keySet().forEach(key -> require(writing.put(key, transaction) == null, transaction));
+  }
+
+  private boolean isRead(Value read, List<Value> committed, List<Value> own) {
+    if (!lists) {
+      List<Value> versions = own.isEmpty() ? committed : own;
+      return versions.isEmpty() ? read.isNil() : read.equals(versions.getLast());
+    }
+    List<Value> elements = read instanceof Value.Sequence list ? list.elements() : List.of();
+    return elements.size() == committed.size() + own.size()
+        && elements.subList(0, committed.size()).equals(committed)
+        && elements.subList(committed.size(), elements.size()).equals(own);
+  }
+
+  private void commit(Transaction transaction) {
+    Operation operation = transaction.operation();
+    if (transaction.isCommitted() && rules.counts(Edge.Type.PROCESS)) {
+      require(
+          lastOfProcess.getOrDefault(operation.process(), -1) == operation.invoked(), transaction);
+    }
+    if (transaction.isCommitted() && rules.counts(Edge.Type.REALTIME)) {
+      require(lastInvoked <= operation.returned(), transaction);
+    }
+    for (Step step : transaction.steps()) {
+      if (step.kind() != Step.Kind.READ) {
+        state.computeIfAbsent(step.key(), key -> new ArrayList<>()).add(step.value());
+        writing.remove(step.key());
+      }
+    }
+  }
+
+  private static void require(boolean condition, Transaction transaction) {
+    if (!condition) {
+      throw new IllegalStateException(
+          "the order that was found does not explain " + transaction.name());
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package dev.lockstep.history.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.history.Cases;
+import dev.lockstep.history.Histories;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.linearizability.Budget;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Histories whose reads leave the order of writes open. */
+class OrderOfWritesTest {
+
+  private static final List<String> HALF_OF_EACH =
+      List.of("[:w x 1] [:w y 1]", "[:w x 2] [:w y 2]", "[:r x 1] [:r y 2]");
+
+  /** Both readers of x follow both writers of y, and the other way round: no order is forced. */
+  private static final List<String> CROSSED =
+      List.of(
+          "[:w x 1] [:w a 1]",
+          "[:w x 2] [:w b 1]",
+          "[:w y 1] [:w c 1]",
+          "[:w y 2] [:w d 1]",
+          "[:r x 1] [:r c 1] [:r d 1]",
+          "[:r x 2] [:r c 1] [:r d 1]",
+          "[:r y 1] [:r a 1] [:r b 1]",
+          "[:r y 2] [:r a 1] [:r b 1]");
+
+  private static History history(List<String> transactions) throws HistoryException {
+    StringBuilder events = new StringBuilder();
+    for (int i = 0; i < transactions.size(); i++) {
+      events.append("%1$di txn [%2$s]; %1$do txn [%2$s]; ".formatted(i, transactions.get(i)));
+    }
+    return Histories.of(events.toString());
+  }
+
+  private static Isolation check(Consistency level, List<String> transactions)
+      throws HistoryException {
+    return new IsolationChecker(Items.REGISTERS, level).check(history(transactions));
+  }
+
+  @Test
+  void half_of_each_writer_is_read_skew_and_the_forced_order_has_a_reason() throws Exception {
+    Isolation found = check(Consistency.SERIALIZABLE, HALF_OF_EACH);
+
+    assertThat(found.excluded()).startsWith(Consistency.SNAPSHOT_ISOLATION);
+    assertThat(found.anomalies()).extracting(Anomaly::name).containsExactly("G-single");
+    assertThat(found.anomalies().getFirst().sentences().getLast()).contains(" is older than ");
+  }
+
+  @Test
+  void appends_that_nobody_read_need_an_order_too() throws Exception {
+    History history =
+        history(
+            List.of(
+                "[:r x []] [:append y 1] [:append z 1]", "[:r y []] [:append x 1] [:append z 2]"));
+
+    assertThat(
+            new IsolationChecker(Items.LISTS, Consistency.SNAPSHOT_ISOLATION)
+                .check(history)
+                .verdict())
+        .isEqualTo(HistoryVerdict.VIOLATED);
+  }
+
+  @Test
+  void what_only_the_search_shows_is_reduced_to_the_transactions_that_matter() throws Exception {
+    List<String> transactions = new ArrayList<>(CROSSED);
+    for (int i = 3; i < 40; i++) {
+      transactions.add("[:w x " + i + "]");
+      transactions.add("[:r x " + i + "]");
+    }
+    Collections.shuffle(transactions, new Random(1));
+
+    Isolation found = check(Consistency.SERIALIZABLE, transactions);
+
+    assertThat(found.anomalies()).extracting(Anomaly::name).containsExactly("no snapshots");
+    assertThat(found.anomalies().getFirst().transactions()).hasSize(CROSSED.size());
+  }
+
+  @Test
+  void a_serial_run_holds_in_whatever_order_it_is_logged() {
+    Cases.run(
+        "shuffled",
+        100,
+        seed -> {
+          Random random = new Random(seed);
+          String[] values = {"nil", "nil", "nil", "nil"};
+          List<String> transactions = new ArrayList<>();
+          for (int i = 0; i < 120; i += 3) {
+            StringBuilder steps = new StringBuilder();
+            for (int step = i; step < i + 3; step++) {
+              int key = random.nextInt(values.length);
+              boolean write = random.nextBoolean();
+              values[key] = write ? Integer.toString(step) : values[key];
+              steps.append("[%s k%s %s]".formatted(write ? ":w" : ":r", key, values[key]));
+            }
+            transactions.add(steps.toString());
+          }
+          Collections.shuffle(transactions, random);
+          for (Consistency level :
+              List.of(Consistency.SNAPSHOT_ISOLATION, Consistency.SERIALIZABLE)) {
+            assertThat(check(level, transactions).verdict()).isEqualTo(HistoryVerdict.HOLDS);
+          }
+        });
+  }
+
+  @Test
+  void a_budget_that_runs_out_is_inconclusive() throws Exception {
+    for (Budget budget :
+        List.of(new Budget(1, Duration.ofHours(1)), new Budget(100, Duration.ZERO))) {
+      Isolation found =
+          new IsolationChecker(Items.REGISTERS, Consistency.SERIALIZABLE, budget)
+              .check(history(CROSSED));
+
+      assertThat(found.verdict()).isEqualTo(HistoryVerdict.INCONCLUSIVE);
+      assertThat(found.exhausted().orElseThrow()).endsWith("ran out");
+    }
+  }
+
+  @Test
+  void an_interrupt_is_inconclusive_and_is_kept() throws Exception {
+    Thread.currentThread().interrupt();
+    Isolation found;
+    try {
+      found = check(Consistency.SERIALIZABLE, HALF_OF_EACH);
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
+
+    assertThat(found.verdict()).isEqualTo(HistoryVerdict.INCONCLUSIVE);
+  }
+}
