@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -134,6 +135,8 @@ final class Analyses {
           throw InputException.of("--engine tlc and --emit do not support hidden actions")
               .hint("Log them, or leave these options out.");
         }
+        // TLC keeps the budget of each run by itself.
+        output.phases().end();
         new TlcAnalysis(input, specs, emit, engine == Engine.TLC)
             .run(logs, validator, output, document);
       }
@@ -178,6 +181,7 @@ final class Analyses {
             done.name(),
             input.log(Path.of(done.name()), input.names()),
             (number, spec, header, events) -> {
+              output.phases().begin("a run was corrupted");
               if (runs.get(number - 1).validation().verdict() == Verdict.HOLDS) {
                 progress.show("corrupting " + done.name() + ", run " + number);
                 all[0] = all[0].and(new Corruption(spec, options, plan).corrupt(header, events));
@@ -206,6 +210,7 @@ final class Analyses {
           done.name(),
           input.log(Path.of(done.name()), input.names()),
           (number, spec, header, events) -> {
+            output.phases().begin("the run was shrunk");
             Verdict verdict = done.runs().get(number - 1).validation().verdict();
             if (verdict == Verdict.VIOLATED && found.isEmpty()) {
               Shrinker shrinker =
@@ -213,7 +218,10 @@ final class Analyses {
                       spec,
                       options,
                       sameReason(spec),
-                      Shrinker.Budget.DEFAULT,
+                      new Shrinker.Budget(
+                          Shrinker.Budget.DEFAULT.tries(),
+                          Collections.min(
+                              List.of(Shrinker.Budget.DEFAULT.time(), options.maxTime()))),
                       (tried, left) ->
                           progress.show(
                               "shrinking: %s tried, %s events left"

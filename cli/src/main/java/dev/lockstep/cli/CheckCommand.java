@@ -18,6 +18,7 @@ import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +35,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -138,6 +140,9 @@ final class CheckCommand implements Callable<Integer> {
     }
     try (Interruption watching = Interruption.watch()) {
       interruption = watching;
+      if (searching.checkpoint.isPresent() || searching.recover.isPresent()) {
+        watching.needsTime();
+      }
       return check();
     }
   }
@@ -194,6 +199,7 @@ final class CheckCommand implements Callable<Integer> {
     SearchResult found = search(name, source, workers.orElseGet(CheckCommand::processors), 0);
     Result result = strictly(found.result());
     found = found.with(result);
+    output.phases().found(result.verdict());
     ObjectNode document = output.document(result.verdict());
     if (output.isJson()) {
       document.setAll(about);
@@ -217,10 +223,18 @@ final class CheckCommand implements Callable<Integer> {
     try (Progress line = output.progress()) {
       Search search = searching.search(budgetSeconds.isPresent(), output);
       line.show("reading " + source.module());
-      return ModelChecker.search(
-          source,
-          options(threads).withProgress(p -> line.show(p.generated(), total, text(p))),
-          search);
+      output.phases().begin(Activity.LOADING);
+      if (searching.recover.isPresent()) {
+        // A large checkpoint takes long to read, and each run has to get further than the last.
+        output.phases().end();
+      }
+      Consumer<ModelChecker.Progress> progress =
+          p -> {
+            // Once the spec is loaded, the checker keeps the budget by itself.
+            output.phases().end();
+            line.show(p.generated(), total, text(p));
+          };
+      return ModelChecker.search(source, options(threads).withProgress(progress), search);
     } catch (CheckException e) {
       throw shown(name, e, source);
     }
@@ -234,6 +248,7 @@ final class CheckCommand implements Callable<Integer> {
     } else {
       new SearchReport(found).show(output);
     }
+    output.phases().begin(Phases.REPORTING);
     written.write(source, found.result(), output, document);
   }
 
@@ -279,6 +294,7 @@ final class CheckCommand implements Callable<Integer> {
     PinnedCheck check =
         strictly(PinnedCheck.of(chosen, found.result(), threads == 1 && searching.repeats()));
     found = found.with(check.result());
+    output.phases().found(check.verdict());
     ObjectNode document = output.document(check.verdict());
     if (output.isJson()) {
       document.put("protocol", files.protocol().name());
@@ -329,6 +345,7 @@ final class CheckCommand implements Callable<Integer> {
   private List<PinnedCheck> checkAtOnce(SpecFiles files, List<Model> models)
       throws SpecException, InterruptedException {
     int threads = Math.clamp(workers.orElseGet(CheckCommand::processors), 1, models.size() + 1);
+    output.phases().end();
     AtomicInteger done = new AtomicInteger();
     Workload workload = new Workload(models);
     Map<Model, Future<PinnedCheck>> futures = new HashMap<>();

@@ -23,6 +23,7 @@ import dev.lockstep.mutants.Mutant;
 import dev.lockstep.mutants.MutantSet;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -141,12 +142,19 @@ final class ConformCommand implements Callable<Integer> {
     if (step && replay.isEmpty()) {
       throw InputException.of("--step is for --replay, which is missing");
     }
+    if (step) {
+      output.phases().end();
+    }
     if (replay.isPresent()) {
       return replay(catalog, chosen, binding, replay.get());
     }
     List<Model> models = models(chosen);
     files.check(models.size());
     try (Interruption interruption = Interruption.watch()) {
+      output.phases().end();
+      if (files.checkpoint.isPresent() || files.resume.isPresent()) {
+        interruption.needsTime();
+      }
       ComparisonOptions options =
           files.applyTo(
               ComparisonOptions.DEFAULT
@@ -160,7 +168,9 @@ final class ConformCommand implements Callable<Integer> {
           if (interruption.isAsked()) {
             break;
           }
+          output.phases().begin(Activity.LOADING);
           ConformanceReport report = compare(extracted, next, binding, options);
+          output.phases().found(report.verdict());
           reports.add(report);
           if (!output.isJson()) {
             show(report, StepNames.of(extracted.model(next)));
@@ -301,6 +311,12 @@ final class ConformCommand implements Callable<Integer> {
       LoadedModel<M> loaded, Cluster<M> cluster, String code, ComparisonOptions options)
       throws SpecException, InputException, IOException {
     ConformanceReport report;
+    if (files.checkpoint.isPresent() || files.resume.isPresent()) {
+      // A checkpoint is written however long that takes.
+      output.phases().end();
+    } else {
+      output.phases().begin("code and spec were compared");
+    }
     try (Progress line = output.progress()) {
       line.show(loaded.model().name());
       report =

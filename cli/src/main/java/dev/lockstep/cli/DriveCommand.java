@@ -18,6 +18,7 @@ import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -182,6 +183,7 @@ final class DriveCommand implements Callable<Integer> {
     }
     OutputFile.check(scenario);
     TrialOptions options = options();
+    output.phases().begin(Activity.LOADING);
     try (Interruption interruption = Interruption.watch();
         BoundedModel model =
             input.load(first == 0 ? Optional.empty() : Optional.of(words.getFirst()));
@@ -234,6 +236,8 @@ final class DriveCommand implements Callable<Integer> {
   private int drive(BoundedModel model, Implementation code, TrialOptions options)
       throws DriverException, SpecException, InputException, IOException {
     TrialReport report;
+    Activity trial = output.phases().follow("the code was started");
+    output.phases().ifEndedEarly((cause, members) -> endedEarly(trial, model, cause, members));
     try (Progress line = output.progress()) {
       report =
           Trial.run(
@@ -244,6 +248,8 @@ final class DriveCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw InputException.of("--max-length: " + e.getMessage());
     }
+    output.phases().found(report.verdict());
+    output.phases().begin(Phases.REPORTING);
     List<Path> written = save(model, report.findings());
     Verdict verdict = verdict(report.verdict(), report.warnings());
     if (output.isJson()) {
@@ -267,6 +273,21 @@ final class DriveCommand implements Callable<Integer> {
               : "With --scenario FILE the run is written down, to replay it.");
     }
     return verdict.exitCode();
+  }
+
+  /** Shows a difference as it was found, if there was no time to look for a shorter run. */
+  private void endedEarly(Activity trial, BoundedModel model, String cause, ObjectNode members) {
+    members.put("reason", output.phases().where(cause));
+    Optional<Finding> found = trial.kept(Finding.class);
+    if (found.isEmpty()) {
+      return;
+    }
+    output.phases().found(Verdict.VIOLATED);
+    if (output.isJson()) {
+      members.set("divergence", DriveJson.finding(found.get()));
+    } else {
+      FindingText.lines(found.get(), output.columns(), model.stepNames()).forEach(output::line);
+    }
   }
 
   /** Returns the verdict after {@code --strict}. */
@@ -329,6 +350,10 @@ final class DriveCommand implements Callable<Integer> {
 
   private int replay(BoundedModel model, Implementation code, TrialOptions options)
       throws Exception {
+    output.phases().begin("the scenario was replayed");
+    if (step) {
+      output.phases().end();
+    }
     Scenario run = Scenario.read(replay.orElseThrow());
     Pause pause = new Pause(output, step);
     StepNames names = model.stepNames();

@@ -70,7 +70,7 @@ final class DriveJson {
     return document;
   }
 
-  private static ObjectNode finding(Finding found) {
+  static ObjectNode finding(Finding found) {
     ObjectNode node =
         JsonNodeFactory.instance
             .objectNode()

@@ -359,7 +359,7 @@ final class Failures {
     return options.contains("--format json ") || options.contains("--format=json ");
   }
 
-  private static Optional<Output> outputOf(CommandLine command) {
+  static Optional<Output> outputOf(CommandLine command) {
     return Optional.ofNullable(command.getMixins().get(OUTPUT))
         .filter(Output.class::isInstance)
         .map(Output.class::cast);

@@ -17,6 +17,7 @@ import dev.lockstep.history.session.VersionOrder;
 import dev.lockstep.history.transaction.Consistency;
 import dev.lockstep.history.transaction.IsolationChecker;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.WholeFile;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -193,6 +194,7 @@ final class HistoryCommand implements Callable<Integer> {
     List<HistoryReport> reports = Collections.synchronizedList(new ArrayList<>());
     List<InputException> errors = Collections.synchronizedList(new ArrayList<>());
     output.soFar(() -> document(output.document(), reports, errors));
+    output.phases().ifEndedEarly((cause, members) -> document(members, reports, errors));
     check(check, keys, reports, errors);
     draw(reports);
     if (junit.isPresent()) {
@@ -217,13 +219,18 @@ final class HistoryCommand implements Callable<Integer> {
             "%s, history %d of %d"
                 .formatted(file, reports.size() + errors.size() + 1, files.size()));
         long started = System.nanoTime();
+        Activity phase = output.phases().follow(file + " was read");
         History history = read(file, keys);
+        phase.prepared();
+        Activity.enter(file + " was checked");
         HistoryReport report = check.of(history, started);
         progress.clear();
         report.json().put("skipped", history.skipped());
         ArrayNode warnings = report.json().putArray("warnings");
         history.warnings().forEach(warnings::add);
         reports.add(report);
+        output.phases().found(report.verdict());
+        output.phases().begin(Phases.REPORTING);
         if (!output.isJson()) {
           print(report);
           history
@@ -240,6 +247,7 @@ final class HistoryCommand implements Callable<Integer> {
         throw error;
       }
       errors.add(error);
+      output.phases().foundBadInput();
       output.note(Failures.text(error));
     }
   }

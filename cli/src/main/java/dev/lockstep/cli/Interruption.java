@@ -1,7 +1,9 @@
 package dev.lockstep.cli;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -27,6 +29,13 @@ final class Interruption implements AutoCloseable {
 
   private static final Set<Interruption> WATCHING = ConcurrentHashMap.newKeySet();
 
+  /** More than the five seconds that a check gives TLC's threads. */
+  private static final Duration PATIENCE = Duration.ofSeconds(8);
+
+  /** A checkpoint waits 30 seconds for the states that are being looked at. */
+  private static final Duration PATIENCE_TO_SAVE = Duration.ofSeconds(45);
+
+  private volatile Duration patience = PATIENCE;
   private final List<Runnable> stops = new ArrayList<>();
   private volatile boolean asked;
 
@@ -40,11 +49,16 @@ final class Interruption implements AutoCloseable {
     return interruption;
   }
 
-  /** Asks all work that watches to stop; returns whether there is any. */
-  static boolean askAll() {
+  /** Asks all work that watches to stop; returns how long it may take, if there is any. */
+  static Optional<Duration> askAll() {
     List<Interruption> watching = List.copyOf(WATCHING);
     watching.forEach(Interruption::ask);
-    return !watching.isEmpty();
+    return watching.stream().map(work -> work.patience).max(Duration::compareTo);
+  }
+
+  /** Notes that the work has something to save when it stops, which is worth a longer wait. */
+  void needsTime() {
+    patience = PATIENCE_TO_SAVE;
   }
 
   /** Says whether the work should end. */

@@ -10,9 +10,11 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -88,6 +90,9 @@ public final class Main {
   private static final int NARROWEST_HELP = 60;
   private static final int WIDEST_HELP = 100;
 
+  /** Told the output of the verb that begins; only a process of its own can be ended. */
+  private Consumer<Output> watcher = output -> {};
+
   private Main() {}
 
   /** Runs one command and ends the JVM with its exit code. */
@@ -100,7 +105,9 @@ public final class Main {
         new StandardOutput(
             new FileOutputStream(FileDescriptor.out), () -> System.exit(ExitCode.CLOSED_PIPE));
     PrintWriter err = writer(new FileOutputStream(FileDescriptor.err));
-    int code = answer(words, writer(standard), err);
+    Watchdog watchdog = new Watchdog(standard::isWriting);
+    int code = answer(words, writer(standard), err, watchdog);
+    watchdog.release();
     if (standard.failure().isEmpty()) {
       return code;
     }
@@ -109,7 +116,8 @@ public final class Main {
     return code == ExitCode.OK ? ExitCode.BAD_INPUT : code;
   }
 
-  private static int answer(List<String> words, PrintWriter out, PrintWriter err) {
+  private static int answer(
+      List<String> words, PrintWriter out, PrintWriter err, Watchdog watchdog) {
     String launcher = System.getProperty("lockstep.terminal", "");
     Optional<WarmAnswer> warm = WarmClient.ask(words, launcher, System.getenv());
     if (warm.isPresent()) {
@@ -118,7 +126,10 @@ public final class Main {
     }
     Terminal terminal = Terminal.of(launcher, System.getenv());
     CommandLine command = verbs(terminal, words);
+    Main main = command.getCommand();
+    main.watcher = watchdog::watch;
     Signals.listen(
+        watchdog,
         () -> Failures.stopping(command, words),
         code -> Failures.interrupted(command, words, code));
     return run(command, terminal, out, err, words);
@@ -242,8 +253,26 @@ public final class Main {
     }
     if (parsed.asCommandLineList().stream().noneMatch(CommandLine::isUsageHelpRequested)) {
       chooseTlc(parsed);
+      watch(parsed);
     }
     return new CommandLine.RunLast().execute(parsed);
+  }
+
+  /** Only a budget that the user names limits the phases: a pipe may rightly be silent for long. */
+  private static void watch(ParseResult parsed) {
+    Main main = parsed.commandSpec().commandLine().getCommand();
+    CommandLine verb = parsed.asCommandLineList().getLast();
+    Optional<Output> output = Failures.outputOf(verb);
+    if (output.isEmpty()) {
+      return;
+    }
+    Object given = verb.getParseResult().<Object>matchedOptionValue("--budget-seconds", "");
+    Object value = given instanceof Optional<?> optional ? optional.orElse(null) : given;
+    if (value instanceof Long seconds && seconds > 0) {
+      output.get().phases().limit(Duration.ofSeconds(seconds));
+      output.get().phases().begin("the input was read");
+    }
+    main.watcher.accept(output.get());
   }
 
   /** Jars that cannot be used are refused before a verb begins. */

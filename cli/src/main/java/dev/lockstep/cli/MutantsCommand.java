@@ -21,6 +21,7 @@ import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -216,6 +217,7 @@ final class MutantsCommand implements Callable<Integer> {
     for (String word : operators) {
       operator(word);
     }
+    output.phases().begin(Activity.LOADING);
     try {
       return source.isPresent()
           ? ofOwn(source.get())
@@ -372,6 +374,7 @@ final class MutantsCommand implements Callable<Integer> {
   // What is done.
 
   private int run(Work work) throws Exception {
+    output.phases().begin(Phases.REPORTING);
     if (list) {
       if (output.isJson()) {
         output.print(MutantsJson.list(output.document(), work.plan().mutants()));
@@ -384,7 +387,12 @@ final class MutantsCommand implements Callable<Integer> {
       write(work, write.get());
       return ExitCode.OK;
     }
-    Outcome outcome = outcome(work);
+    Outcome outcome;
+    try {
+      outcome = outcome(work);
+    } catch (InterruptedException e) {
+      return output.phases().conclude(Phases.INTERRUPTED);
+    }
     MutationReport report = outcome.report();
     Verdict verdict = verdict(report);
     if (output.isJson()) {
@@ -406,8 +414,16 @@ final class MutantsCommand implements Callable<Integer> {
   private Outcome outcome(Work work) throws Exception {
     try (Interruption interruption = Interruption.watch();
         Progress line = output.progress()) {
+      // It comes first, and has no budget of its own as each mutant has.
+      Activity control = output.phases().begin("the spec as it is was checked");
       MutationRun.Listener listener =
-          (what, done, all) -> line.show(done, all, "%s: %d of %d".formatted(what, done, all));
+          (what, done, all) -> {
+            control.restart();
+            if (done == all) {
+              output.phases().end(control);
+            }
+            line.show(done, all, "%s: %d of %d".formatted(what, done, all));
+          };
       MutationReport report =
           MutationRun.run(
               work.models(),

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -88,6 +89,11 @@ final class Output {
   private @Nullable ObjectNode printed;
   private @Nullable Supplier<ObjectNode> soFar;
   private boolean finished;
+  private final Phases phases = new Phases(this);
+
+  /** The thread that has the last word, once there is one; all others print nothing more. */
+  private final AtomicReference<@Nullable Thread> speaker = new AtomicReference<>();
+
   private volatile @Nullable Progress progress;
   private volatile boolean isWaiting;
 
@@ -106,6 +112,34 @@ final class Output {
     return format == Format.JSON;
   }
 
+  /** Returns what the verb is doing, for the case that it has to be ended. */
+  Phases phases() {
+    return phases;
+  }
+
+  /** Takes the last word for the calling thread; returns false if another one has it. */
+  boolean claim() {
+    speaker.compareAndSet(null, Thread.currentThread());
+    return !isMuted();
+  }
+
+  /** Passes the last word on. */
+  void handOver(Thread next) {
+    speaker.set(next);
+  }
+
+  private boolean isMuted() {
+    Thread last = speaker.get();
+    return last != null && !last.equals(Thread.currentThread());
+  }
+
+  /** Takes back the document that waits for the end of the verb. */
+  synchronized Optional<ObjectNode> withdraw() {
+    Optional<ObjectNode> waiting = Optional.ofNullable(printed);
+    printed = null;
+    return waiting;
+  }
+
   /** Returns standard output. */
   PrintWriter out() {
     return verb.commandLine().getOut();
@@ -113,6 +147,9 @@ final class Output {
 
   /** Prints a line of text to standard output; who sits before it sees it at once. */
   void line(String text) {
+    if (isMuted()) {
+      return;
+    }
     out().println(text);
     if (isInteractive()) {
       out().flush();
@@ -232,6 +269,9 @@ final class Output {
 
   /** Prints the document to standard output, once the verb has ended. */
   synchronized void print(ObjectNode document) {
+    if (isMuted()) {
+      return;
+    }
     if (printed != null) {
       throw new IllegalStateException("a verb has one document, and this one has two");
     }
@@ -285,7 +325,7 @@ final class Output {
    * @return the exit code of the process
    */
   synchronized int finish(int code) {
-    if (finished) {
+    if (finished || !claim()) {
       return code;
     }
     if (isJson()) {

@@ -8,6 +8,7 @@ import dev.lockstep.paths.Explorer;
 import dev.lockstep.paths.PathFile;
 import dev.lockstep.paths.StateGraph;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,8 +83,10 @@ final class PathsCommand implements Callable<Integer> {
       throw InputException.of("--max-length must not be negative");
     }
     OutputFile.check(out);
+    output.phases().begin(Activity.LOADING);
     try (Interruption interruption = Interruption.watch();
         BoundedModel model = input.load(protocol)) {
+      output.phases().begin("the states were explored");
       StateGraph graph;
       Covering covering;
       try (Progress line = output.progress()) {
@@ -98,9 +101,12 @@ final class PathsCommand implements Callable<Integer> {
                                 model.name(),
                                 Output.number(progress.states()),
                                 Output.number(progress.edges()))));
+        interruption.needsTime();
+        output.phases().begin("the paths were chosen");
         line.show("finding paths");
         covering = covering(graph);
         if (out.isPresent()) {
+          output.phases().begin(Phases.REPORTING);
           line.show("writing " + out.get());
           isWritten =
               output.save(out.get(), () -> PathFile.write(out.get(), model, covering, seed));

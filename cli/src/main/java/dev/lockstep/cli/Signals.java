@@ -2,7 +2,9 @@ package dev.lockstep.cli;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /**
@@ -19,7 +21,9 @@ final class Signals {
   private static final Map<String, Integer> NUMBERS = Map.of("HUP", 1, "INT", 2, "TERM", 15);
 
   private static final int EXIT_CODE_OF_A_SIGNAL = 128;
-  private static final long PATIENCE_MILLIS = 30_000;
+
+  /** Nobody waits long for work that cannot hear the request. */
+  private static final Duration WHILE_LOADING = Duration.ofSeconds(2);
 
   /**
    * A terminal and a program between it and us, such as {@code timeout}, may both send a signal for
@@ -28,16 +32,18 @@ final class Signals {
   private static final long ONE_REQUEST_NANOS = 1_000_000_000;
 
   /** How long a last message may take: whoever reads standard output may have stopped to. */
-  private static final long LAST_WORDS_MILLIS = 10_000;
+  private static final long LAST_WORDS_MILLIS = 5_000;
 
   private static volatile boolean ignoresCtrlC;
 
+  private final Watchdog watchdog;
   private final Runnable stopping;
   private final IntConsumer lastWords;
   private int requests;
   private long firstAt;
 
-  private Signals(Runnable stopping, IntConsumer lastWords) {
+  private Signals(Watchdog watchdog, Runnable stopping, IntConsumer lastWords) {
+    this.watchdog = watchdog;
     this.stopping = stopping;
     this.lastWords = lastWords;
   }
@@ -46,11 +52,12 @@ final class Signals {
    * Begins to listen, where the system has signals. One that is ignored, as under {@code nohup},
    * stays so.
    *
+   * @param watchdog gives the verdict of work that does not stop in its time
    * @param stopping says that work was asked to stop, and may take a moment for it
    * @param lastWords says that the process ends without having said all, and is given the exit code
    */
-  static void listen(Runnable stopping, IntConsumer lastWords) {
-    Signals signals = new Signals(stopping, lastWords);
+  static void listen(Watchdog watchdog, Runnable stopping, IntConsumer lastWords) {
+    Signals signals = new Signals(watchdog, stopping, lastWords);
     NUMBERS.forEach((name, number) -> signals.listen(name, EXIT_CODE_OF_A_SIGNAL + number));
   }
 
@@ -102,9 +109,14 @@ final class Signals {
     if (number == 0) {
       return;
     }
-    if (number == 1 && Interruption.askAll()) {
+    Optional<Duration> patience = number == 1 ? Interruption.askAll() : Optional.empty();
+    if (patience.isPresent()) {
       stopping.run();
-      Thread.sleep(PATIENCE_MILLIS);
+      Thread.sleep(WHILE_LOADING);
+      if (!watchdog.isDeaf()) {
+        Thread.sleep(patience.get().minus(WHILE_LOADING));
+      }
+      watchdog.end(Phases.INTERRUPTED);
     } else if (number > 2) {
       Runtime.getRuntime().halt(exitCode);
     }

@@ -21,6 +21,7 @@ final class StandardOutput extends OutputStream {
   private final OutputStream to;
   private final Runnable unread;
   private volatile @Nullable IOException failure;
+  private volatile boolean isWriting;
 
   /**
    * Creates it.
@@ -44,6 +45,7 @@ final class StandardOutput extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
+    isWriting = true;
     try {
       to.write(bytes, offset, length);
     } catch (IOException e) {
@@ -54,7 +56,14 @@ final class StandardOutput extends OutputStream {
         unread.run();
       }
       throw e;
+    } finally {
+      isWriting = false;
     }
+  }
+
+  /** Says whether a write is under way, which lasts as long as the reader likes. */
+  boolean isWriting() {
+    return isWriting;
   }
 
   /** Only a reader that is gone makes writing to a pipe fail; the message has many languages. */

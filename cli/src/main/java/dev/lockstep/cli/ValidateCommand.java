@@ -12,6 +12,7 @@ import dev.lockstep.report.Report;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.Explanation;
 import dev.lockstep.validation.RunSpecs;
@@ -140,6 +141,9 @@ final class ValidateCommand implements Callable<Integer> {
 
   @Mixin Output output;
 
+  @SuppressWarnings("NullAway.Init") // set when the logs are validated
+  private LogsUnderWay underWay;
+
   @Override
   public Integer call() throws Exception {
     Jobs.check("--jobs", jobs);
@@ -188,17 +192,29 @@ final class ValidateCommand implements Callable<Integer> {
   private void validate(LogFiles files, RunSpecs specs, List<LogReport> reports) throws Exception {
     Mapping names = input.names();
     SearchOptions options = report.isPresent() ? input.search().withPaths() : input.search();
-    LogValidator validator = new LogValidator(specs, names, options, analyses.covering());
+    LogValidator validator =
+        new LogValidator(
+            specs,
+            names,
+            options.withProgress(matched -> Activity.note(activity -> activity.count(matched))),
+            analyses.covering());
+    underWay = new LogsUnderWay(output.phases());
+    output
+        .phases()
+        .ifEndedEarly((cause, members) -> endedEarly(files, specs, reports, cause, members));
     Report page = new Report(specs);
     if (merge) {
       LogReport merged = validateMerged(files, validator, names, page);
+      output.phases().begin(Phases.REPORTING);
       reports.add(merged);
+      found(merged);
       if (!output.isJson()) {
         new ValidationText(output, specs.stepNames()).print(merged);
       }
     } else {
       validate(files, validator, names, reports, page, specs.stepNames());
     }
+    output.phases().begin(Phases.REPORTING);
     boolean isWritten =
         report.isPresent() && output.save(report.get(), () -> page.write(report.get()));
     Optional<ObjectNode> document =
@@ -207,18 +223,22 @@ final class ValidateCommand implements Callable<Integer> {
       noteLeftOut(files);
       ValidationText.printTotal(reports, output);
     }
+    output.phases().begin("the runs were analysed");
     slice.run(
         reports,
-        (again, log, listener) ->
-            merge
-                ? again.validateMerged(
-                    logs(files, names), order.orElse(Order.AUTO), byNode, listener)
-                : again.validate(log, input.log(Path.of(log), names), listener),
+        (again, log, listener) -> {
+          output.phases().follow(Activity.READING);
+          return merge
+              ? again.validateMerged(logs(files, names), order.orElse(Order.AUTO), byNode, listener)
+              : again.validate(log, input.log(Path.of(log), names), listener);
+        },
         input,
         specs,
         output,
         document);
+    output.phases().begin("the runs were analysed");
     analyses.run(reports, validator, input, specs, output, document);
+    output.phases().begin(Phases.REPORTING);
     document.ifPresent(output::print);
     if (junit.isPresent()) {
       output.save(junit.get(), () -> JUnitXml.write(junit.get(), reports));
@@ -226,6 +246,27 @@ final class ValidateCommand implements Callable<Integer> {
     if (isWritten) {
       opening.show(report.get(), output);
     }
+  }
+
+  /** Gives each log that has no report yet the one that it has now. */
+  private void endedEarly(
+      LogFiles files, RunSpecs specs, List<LogReport> done, String cause, ObjectNode members) {
+    List<String> each = files.logs().stream().map(Path::toString).toList();
+    List<String> logs = merge ? List.of(String.join(" + ", each)) : each;
+    List<LogReport> reports = new ArrayList<>(done);
+    List<LogReport> rest =
+        logs.stream().skip(reports.size()).map(log -> underWay.report(log, cause)).toList();
+    rest.forEach(this::found);
+    reports.addAll(rest);
+    if (output.isJson()) {
+      ValidationJson.addTo(members, reports);
+    } else {
+      rest.forEach(new ValidationText(output, specs.stepNames())::print);
+    }
+  }
+
+  private void found(LogReport result) {
+    result.verdict().ifPresentOrElse(output.phases()::found, output.phases()::foundBadInput);
   }
 
   private static LogFiles logFiles(List<String> words) throws InputException {
@@ -246,13 +287,16 @@ final class ValidateCommand implements Callable<Integer> {
       throws SpecException, IOException, InterruptedException {
     ValidationText text = new ValidationText(output, steps);
     int logs = files.logs().size();
+    output.phases().end();
     try (Progress progress = output.progress()) {
       Corpus.validate(
           files.logs(),
           jobs,
           log -> validate(validator, log, names, page),
           result -> {
+            output.phases().begin(Phases.REPORTING);
             reports.add(result);
+            found(result);
             page.add(result);
             if (!output.isJson() && (all || logs <= MANY || exitCode(result) != ExitCode.OK)) {
               progress.clear();
@@ -262,6 +306,7 @@ final class ValidateCommand implements Callable<Integer> {
                 reports.size(),
                 logs,
                 Output.number(reports.size()) + " of " + Output.number(logs) + " logs");
+            output.phases().end();
           });
     }
   }
@@ -269,15 +314,21 @@ final class ValidateCommand implements Callable<Integer> {
   private LogReport validate(LogValidator validator, Path log, Mapping names, Report page)
       throws SpecException, IOException {
     String name = log.toString();
-    return report.isEmpty()
-        ? validator.validate(name, input.log(log, names))
-        : validator.validate(
-            name,
-            input.log(log, names),
-            run -> {
-              page.draw(name, run);
-              return true;
-            });
+    return underWay.validate(
+        name,
+        listener -> validator.validate(name, input.log(log, names), listener),
+        drawing(name, page));
+  }
+
+  private LogValidator.Listener drawing(String name, Report page) {
+    return run -> {
+      if (report.isPresent()) {
+        Activity.note(Activity::restart);
+        Activity.enter(Phases.REPORTING);
+        page.draw(name, run);
+      }
+      return true;
+    };
   }
 
   private SequencedMap<String, LogValidator.Log> logs(LogFiles files, Mapping names)
@@ -295,17 +346,12 @@ final class ValidateCommand implements Callable<Integer> {
       LogFiles files, LogValidator validator, Mapping names, Report page)
       throws InputException, SpecException, IOException {
     SequencedMap<String, LogValidator.Log> logs = logs(files, names);
+    String name = String.join(" + ", logs.keySet());
     LogReport result =
-        validator.validateMerged(
-            logs,
-            order.orElse(Order.AUTO),
-            byNode,
-            run -> {
-              if (report.isPresent()) {
-                page.draw(String.join(" + ", logs.keySet()), run);
-              }
-              return true;
-            });
+        underWay.validate(
+            name,
+            listener -> validator.validateMerged(logs, order.orElse(Order.AUTO), byNode, listener),
+            drawing(name, page));
     page.add(result);
     return result;
   }
@@ -323,6 +369,7 @@ final class ValidateCommand implements Callable<Integer> {
     long event = Long.parseLong(numbers.group("event"));
     Mapping names = input.names();
     try (RunSpecs specs = input.specs(words)) {
+      output.phases().follow(Activity.READING);
       List<Explanation> explanations =
           new LogValidator(specs, names, input.search())
               .explain(log.toString(), input.log(log, names), run, event);

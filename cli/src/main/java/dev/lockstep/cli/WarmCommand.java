@@ -80,6 +80,7 @@ final class WarmCommand implements Callable<Integer> {
     output.waiting();
     Signals.ignoreCtrlC(true);
     try (Interruption interruption = Interruption.watch()) {
+      interruption.needsTime();
       Process process = start(command);
       while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
         if (interruption.isAsked()) {

@@ -7,6 +7,7 @@ import dev.lockstep.corpus.RunReport;
 import dev.lockstep.mapping.Mapping;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.validation.RunSpecs;
@@ -96,11 +97,16 @@ final class WatchCommand implements Callable<Integer> {
           () ->
               progress.show(
                   name + ": " + Output.number(matched.get()) + " events match so far; waiting");
-      // A day is many runs: the time of a run that is still going on is no budget.
+      // A run may go on for days, so it has a budget only if the user names one.
       SearchOptions options =
           input
               .search()
-              .withBudget(input.budgetStates, Duration.ofSeconds(Long.MAX_VALUE / 2_000_000_000L))
+              .withBudget(
+                  input.budgetStates,
+                  output
+                      .phases()
+                      .budget()
+                      .orElse(Duration.ofSeconds(Long.MAX_VALUE / 2_000_000_000L)))
               .withoutLookAhead()
               .withProgress(
                   events -> {
@@ -112,6 +118,7 @@ final class WatchCommand implements Callable<Integer> {
       LogValidator validator = new LogValidator(specs, names, options);
       ValidationText text = new ValidationText(output, specs.stepNames());
       List<RunReport> runs = new ArrayList<>();
+      output.phases().follow(Activity.READING);
       LogReport read =
           validator.validate(
               name,
@@ -119,6 +126,7 @@ final class WatchCommand implements Callable<Integer> {
               found -> {
                 RunReport run = growing.map(file -> afterRotations(found, file)).orElse(found);
                 runs.add(run);
+                output.phases().found(run.validation().verdict());
                 if (!output.isJson()) {
                   progress.clear();
                   text.print(run.number() == 1 ? name : name + ", run " + run.number(), run);
@@ -144,7 +152,7 @@ final class WatchCommand implements Callable<Integer> {
       String log, String name, Mapping names, Runnable idle, Interruption interruption)
       throws TraceException {
     if (log.equals(STANDARD_INPUT)) {
-      return input.read(name, System.in, names);
+      return input.read(name, new StoppablePipe(System.in, interruption::isAsked), names);
     }
     Path file = Path.of(log);
     if (!Files.isRegularFile(file)) {

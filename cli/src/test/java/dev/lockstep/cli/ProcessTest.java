@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only a process of its own has: signals, and a standard output that fails. */
@@ -72,6 +73,64 @@ class ProcessTest {
       assertThat(document.at("/histories/0/verdict").asText()).isEqualTo("holds");
       assertThat(document.at("/error/message").asText()).startsWith("interrupted; it was at -");
     }
+  }
+
+  @Test
+  @Timeout(180)
+  void a_budget_ends_the_wait_for_a_silent_pipe_and_a_violation_stays() throws Exception {
+    Path wrong =
+        Files.writeString(
+            folder.resolve("wrong.ndjson"),
+            """
+            {"process":1,"type":"invoke","f":"read"}
+            {"process":1,"type":"ok","f":"read","value":7}
+            """);
+    Process checking =
+        start(
+            "history",
+            "--format=json",
+            "--budget-seconds=2",
+            "--model=register",
+            wrong.toString(),
+            "-");
+
+    JsonNode document = new ObjectMapper().readTree(checking.getInputStream());
+    assertThat(document.at("/verdict").asText()).isEqualTo("violated");
+    assertThat(document.at("/unfinished").asText()).endsWith("ran out while - was read");
+    assertThat(checking.waitFor()).isEqualTo(ExitCode.VIOLATED);
+  }
+
+  @Test
+  @Timeout(180)
+  void a_budget_ends_a_validation_whose_spec_never_loads() throws Exception {
+    Path spec =
+        Files.writeString(
+            folder.resolve("Endless.tla"),
+            """
+            ---- MODULE Endless ----
+            EXTENDS Integers
+            VARIABLE x
+            Never == \\E a, b, c \\in 1..100000 : a + b + c < 0
+            Init == x = Never
+            Next == x' = x
+            ====
+            """);
+    Files.writeString(folder.resolve("Endless.cfg"), "INIT Init NEXT Next");
+    Path log =
+        Files.writeString(
+            folder.resolve("run.ndjson"),
+            """
+            {"lockstep-trace":1,"spec":"Endless","constants":{}}
+            {"action":"Next"}
+            """);
+    Process validating =
+        start("validate", "--format=json", "--budget-seconds=1", "--spec=" + spec, log.toString());
+
+    JsonNode document = new ObjectMapper().readTree(validating.getInputStream());
+    assertThat(document.at("/verdict").asText()).isEqualTo("inconclusive");
+    assertThat(document.at("/files/0/runs/0/budget").asText())
+        .isEqualTo("the time of 1 s ran out while the spec was loaded");
+    assertThat(validating.waitFor()).isEqualTo(ExitCode.INCONCLUSIVE);
   }
 
   @Test

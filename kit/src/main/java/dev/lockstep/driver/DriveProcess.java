@@ -273,6 +273,18 @@ final class DriveProcess {
   }
 
   private void watch() {
+    // If the JVM is ended from outside, a command that does not read would stay.
+    Thread atExit = new Thread(this::kill, "lockstep-drive-end");
+    try {
+      Runtime.getRuntime().addShutdownHook(atExit);
+      watchAnswers();
+      Runtime.getRuntime().removeShutdownHook(atExit);
+    } catch (IllegalStateException shuttingDown) {
+      kill();
+    }
+  }
+
+  private void watchAnswers() {
     try {
       while (!process.waitFor(WATCH.toMillis(), TimeUnit.MILLISECONDS)) {
         if (deadline != NEVER && System.nanoTime() - deadline > 0) {

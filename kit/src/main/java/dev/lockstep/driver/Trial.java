@@ -10,6 +10,7 @@ import dev.lockstep.paths.Path;
 import dev.lockstep.paths.StateGraph;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.TraceHeader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,6 +104,7 @@ public final class Trial {
     this.code = code;
     this.options = options;
     this.listener = listener;
+    Activity.enter("the states were explored");
     this.whole =
         Explorer.explore(
             model.spec(),
@@ -168,6 +170,7 @@ public final class Trial {
   private TrialReport run() throws DriverException, SpecException {
     Names.check("what may be refused", options.freedom().mayRefuse().keySet(), model);
     Names.check("what may be accepted", options.freedom().mayAccept().keySet(), model);
+    Activity.enter("the code was driven");
     Covering covering = covering();
     try {
       for (Path path : covering.paths()) {
@@ -232,6 +235,7 @@ public final class Trial {
   private Finding shortest(Finding finding) throws DriverException, SpecException {
     listener.accept(new Progress("looking for a short run", steps, covered.taken.cardinality(), 0));
     String only = options.keepGoing() ? nameOf(finding) : "";
+    Activity.note(activity -> activity.keep(finding));
     long before = System.nanoTime();
     Finding shortest = new ShortRun(ground, code, only).of(walk, finding);
     notDriving += System.nanoTime() - before;

@@ -9,6 +9,7 @@ import dev.lockstep.mapping.SpecNames;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
@@ -103,7 +104,9 @@ public final class LogValidator {
                 runs.size() + 1, header.get(), validation, specs.warnings(header.get(), spec));
         boolean more = listener.goesOn(run);
         runs.add(run.withoutPaths());
+        Activity.enter(Activity.READING);
         header = more ? mapped.nextRun() : Optional.empty();
+        Activity.note(Activity::restart);
       }
       return new LogReport(name, runs, Optional.empty());
     } catch (TraceException e) {
@@ -170,7 +173,9 @@ public final class LogValidator {
                 reports.size() + 1, header.get(), validation, warnings, Optional.of(runs.order()));
         boolean more = listener.goesOn(run);
         reports.add(run.withoutPaths());
+        Activity.enter(Activity.READING);
         header = more ? runs.nextRun() : Optional.empty();
+        Activity.note(Activity::restart);
       }
     } catch (TraceException e) {
       error = Optional.of(e);
@@ -207,6 +212,8 @@ public final class LogValidator {
 
   private Spec prepare(TraceHeader header, String name, SpecNames[] names)
       throws TraceException, SpecException {
+    Activity.note(activity -> activity.keep(header));
+    Activity.enter(Activity.LOADING);
     Spec spec = specs.spec(header, name);
     names[0] = specs.names(spec);
     mapping.check(names[0]);
@@ -241,6 +248,7 @@ public final class LogValidator {
   private Validator validator(Spec spec) throws SpecException {
     Validator known = validators.get(spec);
     if (known == null) {
+      Activity.enter("the initial states were computed");
       known = new Validator(spec, options);
       validators.put(spec, known);
     }

@@ -2,6 +2,7 @@ package dev.lockstep.validation;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.Claim;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceEvent;
@@ -40,7 +41,9 @@ final class CheckedSource implements TraceSource {
 
   @Override
   public Optional<TraceEvent> nextEvent() throws TraceException {
+    Activity.enter(Activity.READING);
     Optional<TraceEvent> next = source.nextEvent();
+    Activity.enter("an event was validated");
     if (next.isPresent()) {
       TraceEvent event = next.get();
       check(event.line(), event.state().keySet());

@@ -134,6 +134,23 @@ final class Stops {
             prefix);
   }
 
+  /** No event can follow, and the spec is not asked why. */
+  Optional<Validation.Stop> withoutReason(Outcome outcome, Schedule schedule, List<String> logs)
+      throws TraceException {
+    Outcome.Reached shown = outcome.reached().getFirst();
+    TraceEvent event = schedule.next(shown.cut()).getFirst().event();
+    return Optional.of(
+        new Validation.Stop(
+            event,
+            outcome.matched() + 1,
+            unexplained(event).reason(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            true,
+            prefix(shown, outcome.reached().size() - 1, logs)));
+  }
+
   private static Validation.Prefix prefix(Outcome.Reached reached, long others, List<String> logs) {
     SequencedMap<String, Long> byLog = new LinkedHashMap<>();
     for (int log = 0; log < logs.size() && logs.size() > 1; log++) {

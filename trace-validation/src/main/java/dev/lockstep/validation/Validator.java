@@ -11,6 +11,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
@@ -131,6 +132,7 @@ public final class Validator {
     }
 
     Validation validate() throws TraceException, SpecException {
+      Activity.note(Activity::prepared);
       Stops stops = new Stops(spec, observations, search, options.maxTime());
       List<SpecState> starts = starts(sources.getFirst(), header);
       strangeStart = !header.start().isEmpty() && !new HashSet<>(initialStates).containsAll(starts);
@@ -186,6 +188,13 @@ public final class Validator {
 
     private Validation validation(Outcome outcome, Stops stops)
         throws TraceException, SpecException {
+      if (outcome.ending() == Outcome.Ending.BLOCKED
+          && sources.stream().allMatch(source -> source.whyNameless().isEmpty())) {
+        Validation unexplained =
+            result(Verdict.VIOLATED, outcome, stops.withoutReason(outcome, schedule, names()));
+        Activity.note(activity -> activity.keep(unexplained));
+      }
+      Activity.enter("the result was explained");
       return switch (outcome.ending()) {
         case EXHAUSTED ->
             result(Verdict.INCONCLUSIVE, outcome, stops.furthest(outcome, schedule, names()));

@@ -44,6 +44,7 @@ final class ModuleResolver implements FilenameToStream, Loading, AutoCloseable {
   private static final String MODULE = ".tla";
 
   private final List<Path> path;
+  private final TemporaryDirectory temporary;
   private final Path scratch;
   private final Path config;
   private final boolean isForSearch;
@@ -59,7 +60,8 @@ final class ModuleResolver implements FilenameToStream, Loading, AutoCloseable {
   ModuleResolver(SpecSource source, boolean isForSearch) throws IOException {
     this.isForSearch = isForSearch;
     this.path = source.directories();
-    this.scratch = Files.createTempDirectory("lockstep-spec-");
+    this.temporary = TemporaryDirectory.create("lockstep-spec-");
+    this.scratch = temporary.path();
     this.config = scratch.resolve(configFile(source));
     // TLC does not end a comment at the end of the file.
     Files.writeString(config, ConfigText.forTlc(source.config()) + "\n");
@@ -321,6 +323,6 @@ final class ModuleResolver implements FilenameToStream, Loading, AutoCloseable {
   /** Deletes what was unpacked; TLC has read it by then. */
   @Override
   public void close() throws IOException {
-    TemporaryDirectory.deleteAll(scratch);
+    temporary.close();
   }
 }
