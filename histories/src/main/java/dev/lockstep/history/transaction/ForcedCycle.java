@@ -112,7 +112,8 @@ final class ForcedCycle {
       return proof;
     }
     List<Reason> reasons = new ArrayList<>(proof.reasons());
-    reasons.set(0, new Reason(/* earlier= */ turned.later(), /* later= */ turned.earlier(), proof.cycle()));
+    reasons.set(
+        0, new Reason(/* earlier= */ turned.later(), /* later= */ turned.earlier(), proof.cycle()));
     return new Proof(turned.otherwise(), reasons);
   }
 
@@ -134,7 +135,10 @@ final class ForcedCycle {
       List<Integer> back = path(opposite[i + 1], opposite[i], arc);
       if (!back.isEmpty()) {
         open.addAll(back);
-        List<Edge> otherwise = edges(List.of(polygraph.edge(opposite[i], /* earlier= */ later, /* later= */ earlier)), back);
+        List<Edge> otherwise =
+            edges(
+                List.of(polygraph.edge(opposite[i], /* earlier= */ later, /* later= */ earlier)),
+                back);
         return new Reason(polygraph.chain(earlier), polygraph.chain(later), otherwise);
       }
     }
