@@ -27,6 +27,7 @@ final class Patches {
       List.of(
           "AppliedFunction",
           "ArgumentCache",
+          "ArgumentCount",
           "BagCounts",
           "CopiedFunction",
           "Division",
@@ -42,6 +43,7 @@ final class Patches {
           "KeySearch",
           "LambdaMode",
           "LargestInteger",
+          "LiteralOperator",
           "MixedSuccessors",
           "NestedSpec",
           "NoAction",

@@ -114,6 +114,78 @@ class TlcFaultsTest extends SmallModels {
   }
 
   @Test
+  @Patch("ArgumentCount")
+  void a_tuple_of_another_length_is_no_key_of_a_function_with_two_parameters() throws Exception {
+    areTrue(
+        """
+        [[a, b \\in {1} |-> 0] EXCEPT ![<<1>>] = 5][1, 1] = 0
+        [[a, b \\in {1} |-> <<0>>] EXCEPT ![<<>>][1] = 5][1, 1] = <<0>>
+        [[a, b \\in {1} |-> 0] EXCEPT ![1, 1, 1] = 1 \\div @][1, 1] = 0
+        [[a, b \\in {1} |-> 0] EXCEPT ![1, 1] = 5][1, 1] = 5
+        [[a \\in {1}, <<b, c>> \\in {<<2, 3>>} |-> 0] EXCEPT ![1, <<2, 3>>] = 5][1, <<2, 3>>] = 5
+        """);
+    for (String key : new String[] {"<<1>>", "<<1, 1, 1>>"}) {
+      assertThatThrownBy(() -> areTrue("[a, b \\in {1} |-> TRUE][" + key + "]"))
+          .isInstanceOf(SpecException.class)
+          .hasMessageContaining("domain");
+    }
+  }
+
+  @Test
+  @Patch("LiteralOperator")
+  void an_operator_whose_body_is_a_literal_can_be_an_argument() throws Exception {
+    module("Other", "CONSTANT N\nSeven(v) == 7");
+    holds(
+        """
+        B == SetToBag({1, 2})
+        One(v) == 1
+        Passed(op(_)) == BagOfAll(op, B)
+        I == INSTANCE Other WITH N <- 0
+        S == INSTANCE SequencesExt
+        F == INSTANCE FiniteSetsExt
+        G == INSTANCE Functions
+        H == INSTANCE Folds
+        E == INSTANCE BagsExt
+        ASSUME BagOfAll(LAMBDA v : "c", B) = ("c" :> 2)
+        ASSUME BagOfAll(One, B) = (1 :> 2) /\\ One(5) = 1
+        ASSUME Passed(LAMBDA v : 3) = (3 :> 2)
+        ASSUME BagOfAll(I!Seven, B) = (7 :> 2)
+        ASSUME SelectSeq(<<>>, One) = <<>> /\\ SelectSeq(<<4>>, LAMBDA v : TRUE) = <<4>>
+        ASSUME SortSeq(<<4>>, LAMBDA v, w : 0) = <<4>>
+        ASSUME S!FoldLeft(LAMBDA v, w : "c", "b", <<1>>) = "c"
+        ASSUME S!FoldRight(LAMBDA v, w : 3, <<1>>, 0) = 3
+        ASSUME F!MapThenSumSet(One, {4, 5}) = 2 /\\ F!FoldSet(LAMBDA v, w : 3, 0, {1}) = 3
+        ASSUME G!FoldFunction(LAMBDA v, w : 3, 0, <<1>>) = 3
+        ASSUME G!Pointwise(<<1>>, <<2>>, LAMBDA v, w : "c") = <<"c">>
+        ASSUME H!MapThenFoldSet(+, 0, LAMBDA v : 3, One, {1}) = 3
+        ASSUME E!FoldBag(LAMBDA v, w : 3, 0, B) = 3
+        """,
+        "");
+  }
+
+  @Test
+  void a_warning_is_no_part_of_a_later_error() {
+    String model =
+        """
+        VARIABLE x
+        Init == x = <<0>>
+        Next == /\\ x' = [x EXCEPT ![2] = 1]
+                /\\ UNCHANGED x
+        Small == x[1] = 0 /\\ [x EXCEPT ![3] = 1] = x
+        Broken == 1 \\div x[1] = 0
+        """;
+
+    assertThatThrownBy(() -> check(model, STEPS + "INVARIANT Small Broken"))
+        .hasMessageNotContaining("EXCEPT")
+        .isInstanceOfSatisfying(
+            CheckException.class,
+            failure -> {
+              assertThat(failure.line()).isEqualTo(8);
+              assertThat(failure.warnings()).anyMatch(warning -> warning.contains("EXCEPT"));
+            });
+  }
+
+  @Test
   @Patch("UnlikeFields")
   void records_and_functions_with_other_keys_differ() throws Exception {
     areTrue(

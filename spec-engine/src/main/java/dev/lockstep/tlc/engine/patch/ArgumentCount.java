@@ -1,0 +1,45 @@
+package dev.lockstep.tlc.engine.patch;
+
+import org.jspecify.annotations.Nullable;
+import tlc2.value.Values;
+import tlc2.value.impl.Applicable;
+import tlc2.value.impl.FcnLambdaValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
+import util.Assert;
+
+/**
+ * A tuple of another length is not in the domain of {@code [a \in S, b \in T |-> e]}. While TLC
+ * keeps such a function as a formula, it reads past the end of a shorter tuple, and ignores the
+ * rest of a longer one.
+ */
+@Only17
+final class ArgumentCount {
+
+  private ArgumentCount() {}
+
+  /** Follows the path of an {@code EXCEPT}; null stands for a key outside of the domain. */
+  @Redirect(instruction = "select(Value)", in = "tlc2.value.impl.Value.select(Value[])")
+  static @Nullable Value select(Applicable function, Value key) {
+    return function instanceof FcnLambdaValue formula && hasOtherLength(formula, key)
+        ? null
+        : function.select(key);
+  }
+
+  @Before("tlc2.value.impl.FcnLambdaValue.apply(Value, int)")
+  static void apply(FcnLambdaValue function, Value key) {
+    if (hasOtherLength(function, key)) {
+      Assert.fail(
+          "In applying the function\n%s,\nthe argument list is:\n%s\nwhich is not in its domain.\n"
+              .formatted(Values.ppr(function.toString()), Values.ppr(key.toString())));
+    }
+  }
+
+  private static boolean hasOtherLength(FcnLambdaValue function, Value key) {
+    int parameters = function.params.length();
+    return parameters > 1
+        && function.fcnRcd == null
+        && key.toTuple() instanceof TupleValue tuple
+        && tuple.size() != parameters;
+  }
+}
