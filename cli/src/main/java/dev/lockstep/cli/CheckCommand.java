@@ -30,12 +30,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -173,7 +175,7 @@ final class CheckCommand implements Callable<Integer> {
     check.output = output;
     check.workers = Optional.of(jobs);
     check.interruption = interruption;
-    return check.checkAtOnce(files, models);
+    return check.checkAtOnce(files, models, checked -> {});
   }
 
   // A model of the user's own.
@@ -196,7 +198,8 @@ final class CheckCommand implements Callable<Integer> {
   private int checkAsItIs(
       String name, SpecSource source, ObjectNode about, Optional<Diagram> diagram)
       throws InputException, SpecException, InterruptedException {
-    SearchResult found = search(name, source, workers.orElseGet(CheckCommand::processors), 0);
+    int threads = workers.orElseGet(CheckCommand::processors);
+    SearchResult found = search(name, source, threads, 0, Result::verdict);
     Result result = strictly(found.result());
     found = found.with(result);
     output.phases().found(result.verdict());
@@ -217,26 +220,49 @@ final class CheckCommand implements Callable<Integer> {
    * Goes through the states of one model.
    *
    * @param total how many there are; 0 if that is not known
+   * @param verdict what a result of TLC means for the verb
    */
-  private SearchResult search(String name, SpecSource source, int threads, long total)
+  private SearchResult search(
+      String name, SpecSource source, int threads, long total, Function<Result, Verdict> verdict)
       throws InputException, SpecException, InterruptedException {
     try (Progress line = output.progress()) {
       Search search = searching.search(budgetSeconds.isPresent(), output);
       line.show("reading " + source.module());
-      output.phases().begin(Activity.LOADING);
-      if (searching.recover.isPresent()) {
-        // A large checkpoint takes long to read, and each run has to get further than the last.
-        output.phases().end();
-      }
-      Consumer<ModelChecker.Progress> progress =
-          p -> {
-            // Once the spec is loaded, the checker keeps the budget by itself.
-            output.phases().end();
-            line.show(p.generated(), total, text(p));
-          };
+      Activity check = output.phases().follow("the model was checked");
+      // The checker keeps the budget by itself, and knows what of its work does not count.
+      output.phases().end(check);
+      output
+          .phases()
+          .ifEndedEarly((cause, members) -> endedEarly(name, check, verdict, cause, members));
+      Consumer<ModelChecker.Progress> progress = p -> line.show(p.generated(), total, text(p));
       return ModelChecker.search(source, options(threads).withProgress(progress), search);
     } catch (CheckException e) {
       throw shown(name, e, source);
+    } finally {
+      output.phases().begin(Phases.REPORTING);
+    }
+  }
+
+  /** Names a violation that was found; its run may be what the verb is stuck at. */
+  private void endedEarly(
+      String name,
+      Activity check,
+      Function<Result, Verdict> verdict,
+      String cause,
+      ObjectNode members) {
+    members.put("reason", output.phases().where(cause));
+    Optional<Result> found =
+        check.kept(Result.class).filter(result -> result.violation().isPresent());
+    if (found.isEmpty()) {
+      return;
+    }
+    output.phases().found(verdict.apply(found.get()));
+    if (output.isJson()) {
+      CheckJson.addResult(members, found.get());
+    } else {
+      SearchResult plain = new SearchResult(found.get(), List.of(), Optional.empty());
+      output.line(
+          "%s  %s".formatted(output.paint().strong(name), new CheckText(output).verdict(plain)));
     }
   }
 
@@ -290,9 +316,16 @@ final class CheckCommand implements Callable<Integer> {
       return checkAsItIs(name, source, about, files.protocol().diagram());
     }
     int threads = workers.orElseGet(() -> chosen.verdict() == Verdict.HOLDS ? processors() : 1);
-    SearchResult found = search(chosen.name(), source, threads, chosen.total().orElse(0));
-    PinnedCheck check =
-        strictly(PinnedCheck.of(chosen, found.result(), threads == 1 && searching.repeats()));
+    Function<Result, PinnedCheck> pinned =
+        result -> PinnedCheck.of(chosen, result, threads == 1 && searching.repeats());
+    SearchResult found =
+        search(
+            chosen.name(),
+            source,
+            threads,
+            chosen.total().orElse(0),
+            pinned.andThen(PinnedCheck::verdict));
+    PinnedCheck check = strictly(pinned.apply(found.result()));
     found = found.with(check.result());
     output.phases().found(check.verdict());
     ObjectNode document = output.document(check.verdict());
@@ -323,26 +356,44 @@ final class CheckCommand implements Callable<Integer> {
         files.protocol().models().stream()
             .filter(candidate -> nightly || candidate.time() == Model.Time.CI)
             .toList();
-    List<PinnedCheck> checks = checkAtOnce(files, models);
+    List<PinnedCheck> finished = new CopyOnWriteArrayList<>();
+    output
+        .phases()
+        .ifEndedEarly((cause, members) -> report(files.protocol(), List.copyOf(finished), members));
+    List<PinnedCheck> checks = checkAtOnce(files, models, finished::add);
     Verdict verdict = together(checks);
+    ObjectNode document = output.document(verdict);
+    report(files.protocol(), checks, document);
     if (output.isJson()) {
-      ObjectNode document = output.document(verdict);
-      document.put("protocol", files.protocol().name());
-      for (PinnedCheck check : checks) {
-        CheckJson.add(document.withArray("models").addObject(), check, /* withTrace= */ false);
-      }
       output.print(document);
     } else {
-      show(files.protocol(), checks, verdict);
+      long expected = checks.stream().filter(c -> c.verdict() == Verdict.HOLDS).count();
+      output.line(
+          "%s: %d of %d models as expected"
+              .formatted(output.paint().verdict(verdict), expected, checks.size()));
     }
     return verdict.exitCode();
+  }
+
+  /** Prints what is known of each model, or adds it to {@code members}. */
+  private void report(Protocol checked, List<PinnedCheck> checks, ObjectNode members) {
+    checks.forEach(check -> output.phases().found(check.verdict()));
+    if (!output.isJson()) {
+      show(checked, checks);
+      return;
+    }
+    members.put("protocol", checked.name());
+    for (PinnedCheck check : checks) {
+      CheckJson.add(members.withArray("models").addObject(), check, /* withTrace= */ false);
+    }
   }
 
   /**
    * Every model has one worker, so that every run is the same as the last time. The largest starts
    * first, so that it is not the one that all others have to wait for.
    */
-  private List<PinnedCheck> checkAtOnce(SpecFiles files, List<Model> models)
+  private List<PinnedCheck> checkAtOnce(
+      SpecFiles files, List<Model> models, Consumer<PinnedCheck> finished)
       throws SpecException, InterruptedException {
     int threads = Math.clamp(workers.orElseGet(CheckCommand::processors), 1, models.size() + 1);
     output.phases().end();
@@ -372,6 +423,7 @@ final class CheckCommand implements Callable<Integer> {
         Callable<PinnedCheck> check =
             () -> {
               PinnedCheck checked = strictly(named(files, next, options));
+              finished.accept(checked);
               done.incrementAndGet();
               workload.done(next);
               return checked;
@@ -417,7 +469,7 @@ final class CheckCommand implements Callable<Integer> {
     return Verdict.worstOf(checks.stream().map(PinnedCheck::verdict).toList());
   }
 
-  private void show(Protocol checked, List<PinnedCheck> checks, Verdict verdict) {
+  private void show(Protocol checked, List<PinnedCheck> checks) {
     Paint paint = output.paint();
     output.line(
         "%s  %s (chapter %d, %s)"
@@ -450,10 +502,6 @@ final class CheckCommand implements Callable<Integer> {
       }
       text.warnings(check.model().name() + ": ", check.result().warnings());
     }
-    long expected = checks.stream().filter(c -> c.verdict() == Verdict.HOLDS).count();
-    output.line(
-        "%s: %d of %d models as expected"
-            .formatted(paint.verdict(verdict), expected, checks.size()));
   }
 
   private String mark(PinnedCheck check) {

@@ -85,7 +85,7 @@ final class CheckJson {
     }
   }
 
-  private static void addResult(ObjectNode document, Result result) {
+  static void addResult(ObjectNode document, Result result) {
     result
         .violation()
         .ifPresent(

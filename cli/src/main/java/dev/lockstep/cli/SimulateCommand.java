@@ -11,15 +11,18 @@ import dev.lockstep.mutants.MutantSet;
 import dev.lockstep.simulation.Campaign;
 import dev.lockstep.simulation.Property;
 import dev.lockstep.simulation.RunResult;
+import dev.lockstep.simulation.ShortestRun;
 import dev.lockstep.simulation.Shrinker;
 import dev.lockstep.simulation.Simulation;
 import dev.lockstep.simulation.Subject;
 import dev.lockstep.simulation.Subjects;
 import dev.lockstep.simulation.Summary;
+import dev.lockstep.simulation.Violation;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Background;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -220,13 +223,16 @@ final class SimulateCommand implements Callable<Integer> {
       if (show) {
         return show(simulation, known, spec).exitCode();
       }
-      SimulationReport<M> report = report(simulation, spec, unchecked(files, simulation));
-      if (output.isJson()) {
-        output.print(SimulationJson.document(output.document(report.verdict()), report));
-      } else {
-        new SimulationText(output).show(report);
+      try (Interruption interruption = Interruption.watch()) {
+        SimulationReport<M> report =
+            report(simulation, spec, unchecked(files, simulation), interruption);
+        if (output.isJson()) {
+          output.print(SimulationJson.document(output.document(report.verdict()), report));
+        } else {
+          new SimulationText(output).show(report);
+        }
+        return report.verdict().exitCode();
       }
-      return report.verdict().exitCode();
     }
   }
 
@@ -262,7 +268,8 @@ final class SimulateCommand implements Callable<Integer> {
   }
 
   private <M> SimulationReport<M> report(
-      Simulation<M> simulation, Spec spec, List<String> unchecked) throws InterruptedException {
+      Simulation<M> simulation, Spec spec, List<String> unchecked, Interruption interruption)
+      throws InterruptedException {
     long usedSeed = seed();
     Campaign<M> campaign =
         new Campaign<>(
@@ -276,11 +283,21 @@ final class SimulateCommand implements Callable<Integer> {
             /* histories= */ true);
     long start = System.nanoTime();
     Summary<M> summary;
-    boolean interrupted;
-    try (Interruption interruption = Interruption.watch();
-        Progress progress = output.progress()) {
+    Duration elapsed;
+    Optional<ShortestRun<M>> shortest = Optional.empty();
+    try (Progress progress = output.progress()) {
       summary = campaign.run(new Watcher(interruption, progress, campaign.runs()));
-      interrupted = interruption.isAsked();
+      elapsed = Duration.ofNanos(System.nanoTime() - start);
+      summary.first().ifPresent(first -> output.phases().found(Verdict.VIOLATED));
+      Optional<Violation<M>> violation = summary.first().flatMap(RunResult::violation);
+      if (violation.isPresent() && !interruption.isAsked()) {
+        progress.clear();
+        progress.show("looking for a shorter run with the violation");
+        shortest =
+            Background.await(
+                    () -> new Shrinker<>(simulation).shrink(violation.get()), interruption::isAsked)
+                .flatMap(run -> run);
+      }
     }
     return new SimulationReport<>(
         protocol,
@@ -288,17 +305,13 @@ final class SimulateCommand implements Callable<Integer> {
         Optional.ofNullable(mutant),
         campaign,
         summary,
-        Duration.ofNanos(System.nanoTime() - start),
+        elapsed,
         spec.actionLabels().stream()
             .filter(action -> !summary.actions().containsKey(action))
             .sorted()
             .toList(),
         unchecked,
-        summary
-            .first()
-            .flatMap(RunResult::violation)
-            .filter(violation -> !interrupted)
-            .flatMap(violation -> new Shrinker<>(simulation).shrink(violation)),
+        shortest,
         summary.first().map(first -> again(usedSeed, first.run())).orElse(""));
   }
 

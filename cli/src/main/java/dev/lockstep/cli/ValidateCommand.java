@@ -240,11 +240,15 @@ final class ValidateCommand implements Callable<Integer> {
     analyses.run(reports, validator, input, specs, output, document);
     output.phases().begin(Phases.REPORTING);
     document.ifPresent(output::print);
-    if (junit.isPresent()) {
-      output.save(junit.get(), () -> JUnitXml.write(junit.get(), reports));
-    }
+    writeJUnit(reports);
     if (isWritten) {
       opening.show(report.get(), output);
+    }
+  }
+
+  private void writeJUnit(List<LogReport> reports) {
+    if (junit.isPresent()) {
+      output.save(junit.get(), () -> JUnitXml.write(junit.get(), reports));
     }
   }
 
@@ -263,6 +267,7 @@ final class ValidateCommand implements Callable<Integer> {
     } else {
       rest.forEach(new ValidationText(output, specs.stepNames())::print);
     }
+    writeJUnit(reports);
   }
 
   private void found(LogReport result) {
@@ -369,18 +374,18 @@ final class ValidateCommand implements Callable<Integer> {
     long event = Long.parseLong(numbers.group("event"));
     Mapping names = input.names();
     try (RunSpecs specs = input.specs(words)) {
-      output.phases().follow(Activity.READING);
+      Activity activity = output.phases().follow(Activity.READING);
       List<Explanation> explanations =
           new LogValidator(specs, names, input.search())
               .explain(log.toString(), input.log(log, names), run, event);
+      Optional<Activity.Exhausted> exhausted = activity.kept(Activity.Exhausted.class);
+      if (explanations.isEmpty() && exhausted.isPresent()) {
+        output.line(output.paint().verdict(Verdict.INCONCLUSIVE) + ": " + exhausted.get().reason());
+        return ExitCode.INCONCLUSIVE;
+      }
       if (explanations.isEmpty()) {
         throw InputException.in(
-            log,
-            "run "
-                + run
-                + " does not get to event "
-                + event
-                + ": it stops or ends before it, or a budget runs out");
+            log, "run " + run + " does not get to event " + event + ": it stops or ends before it");
       }
       ExplanationText text = new ExplanationText(output, specs.stepNames());
       explanations.forEach(found -> text.print(log.toString(), found));

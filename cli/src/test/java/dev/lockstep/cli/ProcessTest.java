@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
@@ -11,8 +12,10 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,14 +126,154 @@ class ProcessTest {
             {"lockstep-trace":1,"spec":"Endless","constants":{}}
             {"action":"Next"}
             """);
+    Path junit = folder.resolve("junit.xml");
     Process validating =
-        start("validate", "--format=json", "--budget-seconds=1", "--spec=" + spec, log.toString());
+        start(
+            "validate",
+            "--format=json",
+            "--budget-seconds=1",
+            "--junit=" + junit,
+            "--spec=" + spec,
+            log.toString());
 
     JsonNode document = new ObjectMapper().readTree(validating.getInputStream());
     assertThat(document.at("/verdict").asText()).isEqualTo("inconclusive");
     assertThat(document.at("/files/0/runs/0/budget").asText())
         .isEqualTo("the time of 1 s ran out while the spec was loaded");
     assertThat(validating.waitFor()).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(junit).content().contains("errors=\"1\"", "ran out while the spec was loaded");
+  }
+
+  @Test
+  @Timeout(180)
+  void a_budget_ends_a_recovery_whose_spec_sorts_a_huge_set() throws Exception {
+    Path spec =
+        spec(
+            """
+            Many == Cardinality({-i : i \\in 1 .. 990000} \\cup {-990000 - i : i \\in 1 .. 990000})
+            Next == x' = Many
+            """);
+    Process checking =
+        start(
+            "check",
+            "--format=json",
+            "--budget-seconds=1",
+            "--spec=" + spec,
+            "--recover=" + folder);
+
+    JsonNode document = new ObjectMapper().readTree(checking.getInputStream());
+    assertThat(document.at("/reason").asText())
+        .isEqualTo("the time of 1 s ran out while the spec was loaded");
+    assertThat(checking.waitFor()).isEqualTo(ExitCode.INCONCLUSIVE);
+  }
+
+  @Test
+  @Timeout(180)
+  void a_check_that_is_ended_while_tlc_looks_for_the_counterexample_is_violated() throws Exception {
+    // TLC comes to the second choice only when it lists all steps, to print the first.
+    Path spec =
+        spec(
+            """
+            Endless == \\E a, b, c \\in 1 .. 100000 : a + b + c + x < 0
+            Next == x >= 0 /\\ \\E a \\in 1 .. 2 : (a = 1 \\/ Endless) /\\ x' = x + a
+            """);
+    Process checking = start("check", "--format=json", "--spec=" + spec);
+    try (BufferedReader progress = checking.errorReader(StandardCharsets.UTF_8)) {
+      readUntil(progress, "2 distinct");
+      checking.toHandle().destroy();
+
+      JsonNode document = new ObjectMapper().readTree(checking.getInputStream());
+      assertThat(document.at("/verdict").asText()).isEqualTo("violated");
+      assertThat(document.at("/property").asText()).isEqualTo("Small");
+      assertThat(checking.waitFor()).isEqualTo(ExitCode.VIOLATED);
+    }
+  }
+
+  @Test
+  @Timeout(180)
+  void a_simulation_that_is_ended_while_it_shrinks_shows_its_violation() throws Exception {
+    Process simulating =
+        start(
+            "simulate",
+            "two-phase-commit",
+            "--mutant=presumes-abort",
+            "--seed=1",
+            "--run=1",
+            "--nodes=30");
+    try (BufferedReader progress = simulating.errorReader(StandardCharsets.UTF_8)) {
+      readUntil(progress, "looking for a shorter run");
+      simulating.toHandle().destroy();
+
+      assertThat(new String(simulating.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+          .contains("OneDecision is violated in run 1", "Again: ");
+      assertThat(simulating.waitFor()).isEqualTo(ExitCode.VIOLATED);
+    }
+  }
+
+  @Test
+  @Timeout(180)
+  void a_budget_ends_a_pattern_that_backtracks() throws Exception {
+    Path mapping =
+        Files.writeString(
+            folder.resolve("mapping.json"),
+            """
+            {"lockstep-mapping": 1,
+             "layout": {"format": {"pattern": "^(?<op>(.*a){25})$"}, "name": "op"}}
+            """);
+    Path log = Files.writeString(folder.resolve("run.log"), "a".repeat(60) + "b\n");
+    Process validating =
+        start(
+            "validate",
+            "--format=json",
+            "--budget-seconds=1",
+            "--spec=" + spec("Next == x' = x\n"),
+            "--mapping=" + mapping,
+            log.toString());
+
+    JsonNode document = document(validating);
+    assertThat(document.at("/verdict").asText()).isEqualTo("inconclusive");
+    assertThat(document.at("/unfinished").asText()).startsWith("the time of 1 s ran out");
+    assertThat(validating.waitFor()).isEqualTo(ExitCode.INCONCLUSIVE);
+  }
+
+  @Test
+  @Timeout(180)
+  void a_command_that_never_answers_does_not_outlive_drive() throws Exception {
+    Process driving =
+        start("drive", "--format=json", "--spec=" + spec("Next == x' = x\n"), "--", "sleep", "170");
+    List<ProcessHandle> commands = List.of();
+    while (commands.isEmpty()) {
+      assertThat(driving.waitFor(50, TimeUnit.MILLISECONDS)).as("it has ended").isFalse();
+      commands = driving.descendants().toList();
+    }
+    driving.toHandle().destroy();
+
+    assertThat(document(driving).at("/verdict").asText()).isEqualTo("inconclusive");
+    assertThat(driving.waitFor()).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(commands.getFirst().onExit()).succeedsWithin(Duration.ofSeconds(60));
+  }
+
+  /** Reads all of standard output, which has to be one document. */
+  private static JsonNode document(Process process) throws IOException {
+    return new ObjectMapper()
+        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+        .readTree(process.getInputStream());
+  }
+
+  /** Writes a spec in which x begins at 0 and should stay there. */
+  private Path spec(String next) throws IOException {
+    Files.writeString(folder.resolve("Model.cfg"), "INIT Init NEXT Next INVARIANT Small");
+    return Files.writeString(
+        folder.resolve("Model.tla"),
+        """
+        ---- MODULE Model ----
+        EXTENDS Integers, FiniteSets
+        VARIABLE x
+        Init == x = 0
+        Small == x = 0
+        %s====
+        """
+            .formatted(next));
   }
 
   @Test

@@ -685,6 +685,25 @@ class ValidateCommandTest {
   }
 
   @Test
+  void an_explanation_whose_budget_runs_out_is_inconclusive() throws IOException {
+    String log =
+        log(
+            "a",
+            HEADER
+                + """
+                {"action":"TMPrepare"}
+                {"action":"RMPrepare"}
+                {"action":"TMAbort"}
+                """);
+
+    CommandRun run =
+        CommandRun.of("validate", "two-phase-commit", log, "--budget-states=1", "--explain=3");
+
+    assertThat(run.out()).startsWith("inconclusive: the spec can be in more than 1 states");
+    assertThat(run.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
+  }
+
+  @Test
   void constants_that_the_spec_cannot_have_are_bad_input_of_that_log_alone() throws IOException {
     CommandRun run =
         CommandRun.of(

@@ -1,10 +1,10 @@
 package dev.lockstep.tlc;
 
-import dev.lockstep.tlc.internal.TimeLimit;
+import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.Background;
 import dev.lockstep.value.TlaValue;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -327,6 +328,14 @@ public final class ModelChecker {
     /** Asks it to end soon; may be called by any thread at any time. */
     void cancel();
 
+    /**
+     * Returns the violation that it has found and is still putting together, as far as it is known;
+     * may be called by any thread at any time.
+     */
+    default Optional<Result> found() {
+      return Optional.empty();
+    }
+
     /** Returns the warnings so far; may be called by any thread at any time. */
     default List<String> warnings() {
       return List.of();
@@ -359,7 +368,8 @@ public final class ModelChecker {
   /**
    * Checks a model.
    *
-   * @return the result; inconclusive if the budget or the memory ran out, or it was stopped
+   * @return the result; inconclusive if the budget or the memory ran out, or it was stopped, before
+   *     a violation was found. If that was right afterwards, the counterexample may be missing
    * @throws CheckException if TLC cannot go on, for example because an expression cannot be
    *     evaluated
    * @throws SpecException if TLC cannot begin: a module is missing or does not parse, or the
@@ -368,7 +378,7 @@ public final class ModelChecker {
    */
   public static Result check(SpecSource source, Options options)
       throws SpecException, InterruptedException {
-    return check(source, options, TlcWorld.take(), TlcWorld::giveBack);
+    return search(source, options, Search.PLAIN).result();
   }
 
   /**
@@ -380,6 +390,10 @@ public final class ModelChecker {
    */
   public static SearchResult search(SpecSource source, Options options, Search search)
       throws SpecException, InterruptedException {
+    // Before a world is made, which takes a while: many checks may be waiting for their turn.
+    if (options.stop().getAsBoolean()) {
+      return notBegun(INTERRUPTED, Duration.ZERO);
+    }
     return search(source, options, search, TlcWorld.take(), TlcWorld::giveBack);
   }
 
@@ -402,16 +416,11 @@ public final class ModelChecker {
       Consumer<TlcWorld> reusable)
       throws SpecException, InterruptedException {
     long start = System.nanoTime();
-    if (options.stop().getAsBoolean()) {
-      return notBegun(INTERRUPTED, Duration.ZERO);
-    }
     try (TemporaryDirectory states = TemporaryDirectory.create("lockstep-check-")) {
       Optional<Run> loaded;
       try {
         loaded =
-            TimeLimit.within(
-                options.budget().orElse(ChronoUnit.FOREVER.getDuration()),
-                LOADING_GRACE,
+            Background.await(
                 () ->
                     (Run)
                         world.load(
@@ -422,18 +431,20 @@ public final class ModelChecker {
                             states.path(),
                             options.workers(),
                             options.fingerprintBytes(),
-                            search));
+                            search),
+                () -> spent(options, since(start).minus(LOADING_GRACE)).isPresent());
       } catch (SpecException e) {
         throw TlcWorld.refused(e, () -> reusable.accept(world));
       }
       if (loaded.isEmpty()) {
-        return notBegun(
-            ranOut(options.budget().orElseThrow()) + " while the spec was loaded", since(start));
+        String cause = spent(options, since(start)).orElse(INTERRUPTED);
+        return notBegun(cause + " while " + Activity.LOADING, since(start));
       }
       Run run = loaded.get();
       Attempt attempt = new Attempt(run, options, start);
       Result result = attempt.await();
-      SearchResult found = run.with(result.after(since(start), run.warnings(), run.printed()));
+      Activity.note(activity -> activity.keep(attempt.complete(result)));
+      SearchResult found = run.with(attempt.complete(result));
       if ((result.verdict() != Verdict.INCONCLUSIVE || run.cameToItsEnd())
           && attempt.leavesNoThread()) {
         reusable.accept(world);
@@ -447,8 +458,14 @@ public final class ModelChecker {
     return new SearchResult(none, List.of(), Optional.empty());
   }
 
-  private static String ranOut(Duration time) {
-    return "the time of %d s ran out".formatted(time.toSeconds());
+  /** Says why a run has to end after so much time, if it has to. */
+  private static Optional<String> spent(Options options, Duration elapsed) {
+    return options.stop().getAsBoolean()
+        ? Optional.of(INTERRUPTED)
+        : options
+            .budget()
+            .filter(time -> elapsed.compareTo(time) > 0)
+            .map(time -> "the time of %d s ran out".formatted(time.toSeconds()));
   }
 
   private static String bridge(Search search) {
@@ -499,6 +516,9 @@ public final class ModelChecker {
     /** What has ended one of TLC's threads without TLC's knowledge. */
     private volatile @Nullable Throwable lost;
 
+    /** Whether it has not ended when it was asked to. */
+    private boolean wasLeft;
+
     Attempt(Run run, Options options, long start) {
       this.run = run;
       this.options = options;
@@ -516,6 +536,7 @@ public final class ModelChecker {
             // No checkpoint: the states that the thread had would be missing from it.
             return endEarly(thread, loss.get());
           }
+          Activity.note(activity -> run.found().map(this::complete).ifPresent(activity::keep));
           options.progress().accept(progress());
           run.look();
           Optional<String> spent = spent();
@@ -532,8 +553,18 @@ public final class ModelChecker {
       return outcome();
     }
 
+    /** Adds the time, the warnings and what was printed. */
+    Result complete(Result found) {
+      List<String> warnings =
+          Stream.concat(run.warnings().stream(), found.warnings().stream()).toList();
+      return found.after(since(start), warnings, run.printed());
+    }
+
     /** Waits for the threads of a run that is over; returns whether all of them have ended. */
     boolean leavesNoThread() throws InterruptedException {
+      if (wasLeft) {
+        return false;
+      }
       long end = System.nanoTime() + GRACE.toNanos();
       Thread[] alive = new Thread[threads.activeCount() + 16];
       for (int i = 0, found = threads.enumerate(alive); i < found; i++) {
@@ -567,7 +598,9 @@ public final class ModelChecker {
       if (found == null) {
         throw new IllegalStateException("TLC ended without a word", thrown);
       }
-      return unlessLost(found);
+      return found.verdict() == Verdict.INCONCLUSIVE
+          ? run.found().orElse(found)
+          : unlessLost(found);
     }
 
     private Result unlessLost(Result found) {
@@ -588,12 +621,9 @@ public final class ModelChecker {
 
     /** Says why the run has to end early, if it has to. */
     private Optional<String> spent() {
-      if (options.stop().getAsBoolean()) {
-        return Optional.of(INTERRUPTED);
-      }
-      Optional<Duration> time = options.budget();
-      if (time.isPresent() && since(start).compareTo(time.get()) > 0) {
-        return Optional.of(ranOut(time.get()));
+      Optional<String> cause = ModelChecker.spent(options, since(start));
+      if (cause.isPresent()) {
+        return cause;
       }
       OptionalLong most = options.mostStates();
       return most.isPresent() && progress().generated() > most.getAsLong()
@@ -612,12 +642,14 @@ public final class ModelChecker {
       if (found != null && found.verdict() != Verdict.INCONCLUSIVE) {
         return unlessLost(found);
       }
-      return unfinished(reason, last);
+      return run.found().orElseGet(() -> unfinished(reason, last));
     }
 
     private void end(Thread thread) throws InterruptedException {
-      run.cancel();
+      // That needs a lock which TLC holds while it evaluates the steps of a counterexample anew.
+      Thread.ofPlatform().daemon().name("tlc-cancel").start(run::cancel);
       if (!done.await(GRACE.toMillis(), TimeUnit.MILLISECONDS)) {
+        wasLeft = true;
         thread.interrupt();
       }
     }

@@ -420,11 +420,13 @@ final class CheckRemarksTest {
 
   @Test
   void who_asks_it_to_stop_gets_what_was_found_so_far() throws Exception {
-    AtomicInteger asked = new AtomicInteger();
+    AtomicInteger told = new AtomicInteger();
     Result stopped =
         ModelChecker.check(
             source("SPECIFICATION Spec INVARIANT Loud"),
-            Options.deterministic().withStop(() -> asked.incrementAndGet() > 5));
+            Options.deterministic()
+                .withProgress(progress -> told.incrementAndGet())
+                .withStop(() -> told.get() > 4));
     Result never =
         ModelChecker.check(source("INIT Nothing"), Options.deterministic().withStop(() -> true));
 

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** A run as a numbered table: the step, the action, and what it changed. */
 public final class ChangeTable {
@@ -110,8 +111,10 @@ public final class ChangeTable {
   private static List<String> names(List<TraceStep> steps, int room, StepNames naming) {
     List<ActionCall> actions = steps.stream().flatMap(step -> step.action().stream()).toList();
     Iterator<String> names = naming.of(actions, room).iterator();
-    return steps.stream()
-        .map(step -> step.action().isPresent() ? names.next() : "(start)")
+    return IntStream.range(0, steps.size())
+        .mapToObj(
+            i ->
+                steps.get(i).action().isPresent() ? names.next() : i == 0 ? "(start)" : "(unnamed)")
         .toList();
   }
 

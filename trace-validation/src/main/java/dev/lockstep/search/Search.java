@@ -5,6 +5,7 @@ import dev.lockstep.symmetry.Symmetry;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
@@ -86,7 +87,14 @@ public final class Search {
   /** Searches the first {@code events} events of the run. */
   public Outcome upTo(long events, Schedule schedule, Collection<SpecState> initialStates)
       throws TraceException, SpecException {
-    return new Attempt(schedule).run(initialStates, events);
+    Outcome outcome = new Attempt(schedule).run(initialStates, events);
+    outcome.budget().ifPresent(Search::noteExhausted);
+    return outcome;
+  }
+
+  /** For whoever asks for an explanation, and gets none. */
+  private static void noteExhausted(String reason) {
+    Activity.note(activity -> activity.keep(new Activity.Exhausted(reason)));
   }
 
   /**
@@ -136,6 +144,7 @@ public final class Search {
       expander.expand(expander.withHidden(nodes, event, number), event, number, frontier::add);
       return Optional.of(List.copyOf(frontier.nodes()));
     } catch (OutOfBudgetException e) {
+      noteExhausted(String.valueOf(e.getMessage()));
       return Optional.empty();
     }
   }

@@ -4,7 +4,9 @@ import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.value.TlaValue;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,13 +85,13 @@ final class Alias {
     IdThread.setCurrentState(current);
     String why = "does not give a record";
     try {
-      Object meaning = spec.tool().lookup(definition, Context.Empty, false);
-      if (meaning instanceof OpDefNode formula) {
-        meaning =
-            spec.tool().eval(formula.getBody(), Context.Empty, current, next, EvalControl.Clear);
-      }
-      if (((Value) meaning).toRcd() instanceof RecordValue record && record.size() > 0) {
-        return Optional.of(fields(record, spec.values()));
+      Optional<Map<String, TlaValue>> fields =
+          TimeLimit.within(
+              Duration.ofSeconds(ActionNames.PATIENCE_SECONDS), () -> evaluate(current, next));
+      if (fields.isEmpty()) {
+        why = "takes more than %d s in state %d".formatted(ActionNames.PATIENCE_SECONDS, level);
+      } else if (!fields.get().isEmpty()) {
+        return fields;
       }
     } catch (RuntimeException | StackOverflowError e) {
       why =
@@ -100,6 +102,18 @@ final class Alias {
     }
     spec.diagnosis().warn(useless(definition.getName().toString(), why));
     return Optional.empty();
+  }
+
+  /** Returns no fields for what is no record. */
+  private Map<String, TlaValue> evaluate(TLCState current, TLCState next) {
+    Object meaning = spec.tool().lookup(definition, Context.Empty, false);
+    if (meaning instanceof OpDefNode formula) {
+      meaning =
+          spec.tool().eval(formula.getBody(), Context.Empty, current, next, EvalControl.Clear);
+    }
+    return ((Value) meaning).toRcd() instanceof RecordValue record
+        ? fields(record, spec.values())
+        : Map.of();
   }
 
   /** Returns the warning about an alias that is of no use. */

@@ -2,7 +2,6 @@ package dev.lockstep.tlc.engine;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 
@@ -18,22 +17,22 @@ final class CheckAlias {
    *
    * @param printed the states that TLC has printed; an initial state that violates is not among
    *     them
-   * @param error the state that TLC stumbled over, if it did
    */
   static List<TLCStateInfo> shown(
-      SpecEngine spec, List<TLCStateInfo> printed, @Nullable TLCState error) {
-    List<TLCStateInfo> shown = new ArrayList<>(printed);
+      SpecEngine spec, List<TLCStateInfo> printed, CheckedModel checked) {
+    TLCState error = checked.errorState();
     List<String> alias = Releases.names(spec.tool().getModelConfig(), "getAlias");
     if (error != null
         && !alias.isEmpty()
         && !error.isInitial()
-        && shown.size() < error.getLevel()) {
+        && printed.size() < error.getLevel()) {
       spec.diagnosis()
           .warn(
               "only the end of the run is shown, because TLC failed in the ALIAS %s: check without it"
                   .formatted(alias.getFirst()));
       return new ArrayList<>(List.of(new TLCStateInfo(error)));
     }
+    List<TLCStateInfo> shown = new ArrayList<>(checked.whole(printed));
     if (shown.isEmpty() && error != null) {
       if (!error.isInitial()) {
         spec.diagnosis().warn(CheckFailure.ONLY_THE_END);

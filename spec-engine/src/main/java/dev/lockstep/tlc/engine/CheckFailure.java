@@ -77,6 +77,10 @@ final class CheckFailure {
   static final String ONLY_THE_END =
       "only the end of the run is shown: TLC cannot put it together again";
 
+  /** The warning for a violation without a run. */
+  static final String NO_RUN =
+      "no run is shown: the check ended before TLC had put the counterexample together";
+
   private CheckFailure() {}
 
   /**

@@ -6,6 +6,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.CheckpointFolder.Unusable;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.internal.Background;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -124,6 +125,8 @@ final class CheckKeeper {
           "what _POSSIBLE has seen is in no checkpoint: check without one of the two",
           null);
     }
+    // The folder has to be given up, and each recovered run has to get further than the last.
+    Background.insist();
     try {
       CheckpointFolder folder = CheckpointFolder.open(plan.directory(), plan.recover());
       try {

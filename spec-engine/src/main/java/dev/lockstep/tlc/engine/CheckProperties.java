@@ -6,6 +6,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import tla2sany.semantic.AssumeNode;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
@@ -18,6 +20,7 @@ import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
+import tlc2.output.EC;
 import tlc2.tool.Action;
 import tlc2.tool.BuiltInOPs;
 import tlc2.tool.TLCState;
@@ -52,14 +55,50 @@ final class CheckProperties {
     }
   }
 
+  /**
+   * Names what fell during the search by what TLC says alone, and evaluates nothing. Returns
+   * nothing for the other findings, after which TLC has no run to put together.
+   */
+  Optional<Violation> unevaluated(CheckRecorder.Finding finding) {
+    return switch (finding.code()) {
+      case EC.TLC_INVARIANT_VIOLATED_BEHAVIOR ->
+          Optional.of(invariant(finding.name(), conjunct -> true));
+      case EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR ->
+          Optional.of(step(finding.name(), conjunct -> true));
+      case EC.TLC_TEMPORAL_PROPERTY_VIOLATED -> Optional.of(anyTemporal());
+      case EC.TLC_DEADLOCK_REACHED -> Optional.of(deadlock());
+      default -> Optional.empty();
+    };
+  }
+
+  /** A state has no next step. */
+  static Violation deadlock() {
+    return new Violation(Kind.DEADLOCK, "deadlock", "");
+  }
+
+  private static Violation oneOfSeveral() {
+    return new Violation(Kind.TEMPORAL_PROPERTY, "", "one of several temporal properties");
+  }
+
+  private Violation anyTemporal() {
+    List<Violation> possible =
+        IntStream.range(0, tool.getImpliedTemporals().length)
+            .mapToObj(this::temporal)
+            .distinct()
+            .toList();
+    return possible.size() == 1 ? possible.getFirst() : oneOfSeveral();
+  }
+
   /** The invariant {@code name} fell; it may be a property of the form {@code []P}. */
   Violation invariant(String name, TLCState state) {
+    return invariant(name, (Action conjunct) -> !tool.isValid(conjunct, state));
+  }
+
+  private Violation invariant(String name, Predicate<Action> isFalse) {
     int fallen =
         first(
             tool.getInvariants().length,
-            i ->
-                tool.getInvNames()[i].equals(name)
-                    && !tool.isValid(tool.getInvariants()[i], state));
+            i -> tool.getInvNames()[i].equals(name) && isFalse.test(tool.getInvariants()[i]));
     if (fallen < 0) {
       return new Violation(Kind.INVARIANT, name, "");
     }
@@ -94,12 +133,16 @@ final class CheckProperties {
 
   /** A property's conjunct on steps fell. */
   Violation step(String name, TLCState before, TLCState after) {
+    return step(name, conjunct -> !tool.isValid(conjunct, before, after));
+  }
+
+  private Violation step(String name, Predicate<Action> isFalse) {
     int fallen =
         first(
             tool.getImpliedActions().length,
             i ->
                 tool.getImpliedActNames()[i].equals(name)
-                    && !tool.isValid(tool.getImpliedActions()[i], before, after));
+                    && isFalse.test(tool.getImpliedActions()[i]));
     return fallen < 0
         ? new Violation(Kind.ACTION_PROPERTY, name, "")
         : violation(
@@ -116,13 +159,15 @@ final class CheckProperties {
       return new Violation(Kind.TEMPORAL_PROPERTY, "", "");
     }
     int fallen = temporals.length == 1 ? 0 : fallen(states, loopsBackTo);
-    return fallen < 0
-        ? new Violation(Kind.TEMPORAL_PROPERTY, "", "one of several temporal properties")
-        : violation(
-            temporals[fallen],
-            tool.getImpliedTemporalNames()[fallen],
-            Kind.TEMPORAL_PROPERTY,
-            "the run breaks its fairness");
+    return fallen < 0 ? oneOfSeveral() : temporal(fallen);
+  }
+
+  private Violation temporal(int fallen) {
+    return violation(
+        tool.getImpliedTemporals()[fallen],
+        tool.getImpliedTemporalNames()[fallen],
+        Kind.TEMPORAL_PROPERTY,
+        "the run breaks its fairness");
   }
 
   /**

@@ -14,7 +14,6 @@ import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.value.TlaValue;
 import java.io.OutputStream;
@@ -57,6 +56,7 @@ public final class CheckRun implements ModelChecker.Run {
   private final CheckExtras extras;
   private final CheckRecorder recorder = new CheckRecorder();
   private volatile @Nullable CheckedModel model;
+  private volatile @Nullable Result unexplained;
   private volatile boolean cancelled;
 
   private CheckRun(
@@ -189,7 +189,7 @@ public final class CheckRun implements ModelChecker.Run {
         checked.getStatesGenerated(),
         distinct,
         checked.getStateQueueSize(),
-        Math.max(0, checked.getProgress()),
+        checked.depth(),
         recorder.checksLiveness(),
         Duration.ZERO);
   }
@@ -204,6 +204,40 @@ public final class CheckRun implements ModelChecker.Run {
   }
 
   @Override
+  public Optional<Result> found() {
+    return Optional.ofNullable(unexplained).or(this::reported);
+  }
+
+  /**
+   * Returns the violation that TLC has reported, while it has not come to its end: it evaluates the
+   * steps of the run anew, and waits for all its workers. Either may take for ever.
+   */
+  private Optional<Result> reported() {
+    CheckedModel checked = model;
+    if (checked == null) {
+      return Optional.empty();
+    }
+    return recorder
+        .finding()
+        .flatMap(finding -> new CheckProperties(tool).unevaluated(finding))
+        .or(() -> checked.errorState() == null ? Optional.empty() : assertion())
+        .filter(
+            violation ->
+                violation.kind() == Kind.TEMPORAL_PROPERTY || new SafetyConjuncts(spec).areAbsent())
+        .map(
+            violation ->
+                checked.hasPrintedError()
+                    ? violated(
+                        violation, plain(checked.whole(recorder.states())), OptionalInt.empty())
+                    : CheckSteps.withoutRun(violation, progress()));
+  }
+
+  private Optional<Violation> assertion() {
+    return CheckFailure.asserted(recorder.errors())
+        .map(said -> new Violation(Kind.ASSERTION, "Assert", said));
+  }
+
+  @Override
   public List<String> warnings() {
     return spec.diagnosis().warnings();
   }
@@ -215,14 +249,20 @@ public final class CheckRun implements ModelChecker.Run {
 
   @Override
   public void look() {
-    extras.keeper().ifPresent(CheckKeeper::look);
+    keeperInUse().ifPresent(CheckKeeper::look);
   }
 
   @Override
   public void keep() throws InterruptedException {
-    if (extras.keeper().isPresent()) {
-      extras.keeper().get().keep();
+    Optional<CheckKeeper> keeper = keeperInUse();
+    if (keeper.isPresent()) {
+      keeper.get().keep();
     }
+  }
+
+  /** After a finding, a checkpoint is of no use, and TLC may not get to it. */
+  private Optional<CheckKeeper> keeperInUse() {
+    return extras.keeper().filter(keeper -> recorder.finding().isEmpty());
   }
 
   @Override
@@ -269,7 +309,7 @@ public final class CheckRun implements ModelChecker.Run {
   private Result violated(CheckRecorder.Finding finding, CheckedModel checked)
       throws SpecException {
     CheckProperties properties = new CheckProperties(tool);
-    List<TLCStateInfo> shown = CheckAlias.shown(spec, recorder.states(), checked.errorState());
+    List<TLCStateInfo> shown = CheckAlias.shown(spec, recorder.states(), checked);
     OptionalInt loop = recorder.loopsBackTo();
     if (recorder.stutters() && loop.getAsInt() < shown.size() - 1) {
       // A loop that TLC wrote out in full: its first state comes twice.
@@ -293,7 +333,7 @@ public final class CheckRun implements ModelChecker.Run {
           case EC.TLC_ASSUMPTION_FALSE -> properties.assumption(finding.name());
           case Releases.POSTCONDITION_FALSE ->
               new Violation(Kind.POSTCONDITION, finding.name(), "");
-          case EC.TLC_DEADLOCK_REACHED -> new Violation(Kind.DEADLOCK, "deadlock", "");
+          case EC.TLC_DEADLOCK_REACHED -> CheckProperties.deadlock();
           default -> throw new IllegalStateException("not a violation: " + finding);
         };
     if (finding.code() == EC.TLC_TEMPORAL_PROPERTY_VIOLATED
@@ -305,9 +345,10 @@ public final class CheckRun implements ModelChecker.Run {
                   + " run that does goes on for ever, but closed the loop too early when it wrote"
                   + " one down");
     }
-    List<TraceStep> trace = trace(shown, loop);
-    loop.ifPresent(index -> CheckReductions.comesBack(spec, index + 1, trace.size()));
-    return violated(violation, trace, loop);
+    List<TraceStep> plain = plain(shown);
+    loop.ifPresent(index -> CheckReductions.comesBack(spec, index + 1, plain.size()));
+    unexplained = violated(violation, plain, loop);
+    return violated(violation, explained(plain, shown, loop), loop);
   }
 
   private Result violated(Violation violation, List<TraceStep> trace, OptionalInt loop) {
@@ -324,38 +365,38 @@ public final class CheckRun implements ModelChecker.Run {
         Duration.ZERO);
   }
 
-  /**
-   * Names the actions as everybody else here does, with their arguments. TLC itself knows only the
-   * name of the definition, or nothing but a line.
-   */
-  private List<TraceStep> trace(List<TLCStateInfo> printed, OptionalInt loop) {
+  /** Returns a run as TLC has printed it: of an action it knows only the name, or not even that. */
+  private List<TraceStep> plain(List<TLCStateInfo> printed) {
     List<TraceStep> trace = new ArrayList<>();
     for (TLCStateInfo info : printed) {
-      Map<String, TlaValue> values = values(info);
+      Matcher name = ACTION.matcher(String.valueOf(info.info));
       Optional<ActionCall> action =
-          trace.isEmpty() ? Optional.empty() : action(trace.getLast().state(), values, info);
+          !trace.isEmpty() && name.find()
+              ? Optional.of(new ActionCall(name.group(1), List.of()))
+              : Optional.empty();
       Map<String, TlaValue> alias =
           Releases.alias(info).map(shown -> Alias.fields(shown, spec.values())).orElse(Map.of());
-      trace.add(new TraceStep(action, values, alias));
+      trace.add(new TraceStep(action, values(info), alias));
+    }
+    return trace;
+  }
+
+  /** Names the actions as everybody else here does, with their arguments, and adds the alias. */
+  private List<TraceStep> explained(
+      List<TraceStep> plain, List<TLCStateInfo> printed, OptionalInt loop) {
+    ActionNames names = new ActionNames(spec);
+    List<TraceStep> trace = new ArrayList<>();
+    for (TraceStep step : plain) {
+      Optional<ActionCall> action =
+          trace.isEmpty()
+              ? Optional.empty()
+              : names.of(
+                  spec.state(trace.getLast().state()), to -> to.values().equals(step.state()));
+      trace.add(new TraceStep(action.or(step::action), step.state(), step.alias()));
     }
     return Releases.keywords().contains("ALIAS")
         ? trace
         : spec.aliased(trace, printed.stream().map(Releases::state).toList(), loop);
-  }
-
-  private Optional<ActionCall> action(
-      Map<String, TlaValue> from, Map<String, TlaValue> to, TLCStateInfo info) {
-    try {
-      for (SpecStep step : spec.successors(spec.state(from))) {
-        if (step.target().values().equals(to)) {
-          return Optional.of(step.action());
-        }
-      }
-    } catch (SpecException e) {
-      // TLC took this step before it came to one that cannot be evaluated.
-    }
-    Matcher name = ACTION.matcher(String.valueOf(info.info));
-    return name.find() ? Optional.of(new ActionCall(name.group(1), List.of())) : Optional.empty();
   }
 
   private Map<String, TlaValue> values(TLCStateInfo info) {
@@ -436,7 +477,7 @@ public final class CheckRun implements ModelChecker.Run {
             errors.isEmpty() ? reasons : errors,
             evaluating,
             cause),
-        trace(run, OptionalInt.empty()),
+        explained(plain(run), run, OptionalInt.empty()),
         evaluating,
         warnings(),
         printed());

@@ -224,7 +224,7 @@ final class CheckSteps {
    */
   void noStep() {
     if (tool.getModelConfig().getCheckDeadlock()) {
-      throw new Finding(new Violation(Kind.DEADLOCK, "deadlock", ""), null, null);
+      throw new Finding(CheckProperties.deadlock(), null, null);
     }
   }
 
@@ -272,6 +272,29 @@ final class CheckSteps {
     Place place = new Place(failure.file(), failure.line(), failure.column());
     Violation violation = new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place);
     return result(Optional.of(violation), trace(run, action), counts);
+  }
+
+  /** Returns the verdict on a finding without its run, if it is a violation whatever the run is. */
+  Optional<Result> withoutRun(Finding finding, Progress counts) {
+    return Optional.ofNullable(finding.violation)
+        .filter(violation -> new SafetyConjuncts(spec).areAbsent())
+        .map(violation -> withoutRun(violation, counts));
+  }
+
+  /** Returns the result of a search that was ended before it had the run to its violation. */
+  static Result withoutRun(Violation violation, Progress counts) {
+    return new Result(
+        Verdict.VIOLATED,
+        Optional.of(violation),
+        List.of(),
+        OptionalInt.empty(),
+        "",
+        counts.generated(),
+        counts.distinct(),
+        counts.depth(),
+        Duration.ZERO,
+        List.of(CheckFailure.NO_RUN),
+        Printed.NOTHING);
   }
 
   /** Returns what TLC said, without what was wrapped around it. */

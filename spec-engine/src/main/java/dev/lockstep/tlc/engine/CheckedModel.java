@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.output.EC;
 import tlc2.tool.AbstractChecker;
@@ -36,6 +37,8 @@ public final class CheckedModel extends ModelChecker {
 
   private final CheckExtras extras;
   private boolean cancelled;
+  private volatile boolean hasPrintedError;
+  private volatile int statesBeforeError;
   private List<TLCStateInfo> runToError = List.of();
 
   CheckedModel(
@@ -90,6 +93,18 @@ public final class CheckedModel extends ModelChecker {
         + extras.keeper().map(CheckKeeper::generatedBefore).orElse(0L);
   }
 
+  /** Returns the depth so far; TLC's own method waits while a counterexample is put together. */
+  int depth() {
+    return Arrays.stream(workers)
+        .mapToInt(one -> ((Worker) one).getMaxLevel())
+        .reduce(1, Math::max);
+  }
+
+  /** Says whether the run to the {@link #errorState} was printed in full before {@link #cancel}. */
+  boolean hasPrintedError() {
+    return hasPrintedError;
+  }
+
   /** Says whether there are states left to look at. */
   synchronized boolean explores() {
     return !done && !cancelled;
@@ -116,11 +131,27 @@ public final class CheckedModel extends ModelChecker {
     return runToError;
   }
 
+  /**
+   * Returns the run to the {@link #errorState}, or no state if its middle is missing. TLC lists all
+   * steps of an action to print one, and breaks off if these are too many or cannot be evaluated.
+   */
+  List<TLCStateInfo> whole(List<TLCStateInfo> printed) {
+    if (statesBeforeError == 0 || printed.size() > statesBeforeError) {
+      return printed;
+    }
+    return printed.size() == statesBeforeError
+        ? Stream.concat(printed.stream(), Stream.of(new TLCStateInfo(errState))).toList()
+        : List.of();
+  }
+
   /** Called by TLC where it can go no further, with the monitor of this object held. */
   @Override
   public synchronized boolean setErrState(
       TLCState state, @Nullable TLCState next, boolean keep, int code) {
     boolean first = super.setErrState(state, next, keep, code);
+    if (first && next != null) {
+      statesBeforeError = state.getLevel();
+    }
     if (first && code == EC.GENERAL) {
       try {
         List<TLCStateInfo> run = new ArrayList<>();
@@ -140,6 +171,8 @@ public final class CheckedModel extends ModelChecker {
   /** Asks the run to end. It ends soon if it explores states, later if it does something else. */
   synchronized void cancel() {
     cancelled = true;
+    // TLC holds this monitor from when it sets that state until it has printed the run to it.
+    hasPrintedError = errState != null;
     theStateQueue.finishAll();
     notifyAll();
   }

@@ -35,6 +35,11 @@ final class SafetyConjuncts {
     this.tool = spec.tool();
   }
 
+  /** Says whether there is none, so that each counterexample is a run of the spec. */
+  boolean areAbsent() {
+    return Arrays.stream(tool.getTemporals()).allMatch(conjunct -> isLiveness(conjunct.pred, true));
+  }
+
   /** Refuses a spec that has one, for those who take all steps of {@code Next} for allowed. */
   void refuseAny() throws SpecException {
     for (Action conjunct : tool.getTemporals()) {

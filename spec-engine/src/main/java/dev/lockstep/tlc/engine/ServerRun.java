@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine;
 
-import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
@@ -9,7 +8,6 @@ import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.engine.CheckSteps.Finding;
 import dev.lockstep.tlc.engine.ServerWorker.Suspect;
 import java.io.IOException;
@@ -255,25 +253,17 @@ public final class ServerRun implements ModelChecker.Run {
 
   private Result result(Finding finding, List<TLCState> before) throws SpecException {
     List<TLCState> run = finding.after(before);
+    ActionNames names = new ActionNames(spec);
     return steps.result(
         finding,
         before,
-        index -> action(run.get(index - 1), run.get(index)),
+        index -> names.of(state(run.get(index - 1)), state(run.get(index))::equals),
         progress(),
         printed());
   }
 
-  private Optional<ActionCall> action(TLCState from, TLCState to) {
-    EngineState target = new EngineState(spec, Behaviour.settled(spec, to));
-    try {
-      return spec.successors(new EngineState(spec, Behaviour.settled(spec, from))).stream()
-          .filter(step -> step.target().equals(target))
-          .map(SpecStep::action)
-          .findFirst();
-    } catch (SpecException e) {
-      // Another step from there cannot be evaluated.
-      return Optional.empty();
-    }
+  private EngineState state(TLCState state) {
+    return new EngineState(spec, Behaviour.settled(spec, state));
   }
 
   private Result unanswered() {

@@ -230,6 +230,12 @@ public final class SimulationRun implements ModelChecker.Run {
   }
 
   @Override
+  public Optional<Result> found() {
+    return Optional.ofNullable(found)
+        .flatMap(first -> steps.withoutRun(first.finding(), progress()));
+  }
+
+  @Override
   public boolean cameToItsEnd() {
     return !cancelled;
   }

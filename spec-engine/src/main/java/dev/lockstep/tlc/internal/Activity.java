@@ -23,6 +23,13 @@ public final class Activity {
 
   private static final ThreadLocal<Activity> CURRENT = new ThreadLocal<>();
 
+  /**
+   * The provisional result of a search that has used up a budget.
+   *
+   * @param reason which one, in a sentence for the user
+   */
+  public record Exhausted(String reason) {}
+
   private final Map<Class<?>, Object> kept = new ConcurrentHashMap<>();
   private volatile String phase;
   private volatile long start = System.nanoTime();

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.internal;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -48,6 +49,7 @@ public final class TimeLimit {
 
   private final long start;
   private final Duration time;
+  private volatile boolean isEnded;
   private volatile boolean isOver;
   private boolean hasEndedWork;
 
@@ -65,22 +67,36 @@ public final class TimeLimit {
   /** The same with a little more than {@code time}, which may be the longest that there is. */
   public static <T, E extends Exception, F extends Exception> Optional<T> within(
       Duration time, Duration grace, Work<T, E, F> work) throws E, F {
-    TimeLimit limit = new TimeLimit(System.nanoTime() + grace.toNanos(), time);
+    return new TimeLimit(System.nanoTime() + grace.toNanos(), time).run(work);
+  }
+
+  /** Returns a limit that is over only after {@link #end}. */
+  static TimeLimit untilEnded() {
+    return new TimeLimit(System.nanoTime(), ChronoUnit.FOREVER.getDuration());
+  }
+
+  /** Makes it be over soon; may be called by any thread. */
+  void end() {
+    isEnded = true;
+  }
+
+  /** Returns the result of {@code work}, or nothing if this limit has ended it; called once. */
+  <T, E extends Exception, F extends Exception> Optional<T> run(Work<T, E, F> work) throws E, F {
     TimeLimit outer = CURRENT.get();
-    CURRENT.set(limit);
-    limit.open();
+    CURRENT.set(this);
+    open();
     try {
       T result = work.run();
       // In some places TLC catches everything, and goes on: what comes of that means nothing.
-      return limit.hasEndedWork ? Optional.empty() : Optional.of(result);
+      return hasEndedWork ? Optional.empty() : Optional.of(result);
     } catch (Exceeded | Exception e) {
-      if (!limit.hasEndedWork) {
+      if (!hasEndedWork) {
         throw e;
       }
       return Optional.empty();
     } finally {
       CURRENT.set(outer);
-      limit.close();
+      close();
     }
   }
 
@@ -99,12 +115,22 @@ public final class TimeLimit {
     synchronized (OPEN) {
       OPEN.add(this);
       if (!isPolled) {
-        Thread clock = new Thread(TimeLimit::pollWhileOpen, "lockstep-time-limit");
+        Thread clock =
+            new Thread(outermostGroup(), TimeLimit::pollWhileOpen, "lockstep-time-limit");
         clock.setDaemon(true);
         clock.start();
         isPolled = true;
       }
     }
+  }
+
+  /** A check waits for all threads of its group, and the clock may serve others for longer. */
+  private static ThreadGroup outermostGroup() {
+    ThreadGroup group = Thread.currentThread().getThreadGroup();
+    while (group.getParent() != null) {
+      group = group.getParent();
+    }
+    return group;
   }
 
   private void close() {
@@ -129,7 +155,9 @@ public final class TimeLimit {
     synchronized (OPEN) {
       boolean any = false;
       for (TimeLimit limit : OPEN) {
-        boolean over = Duration.ofNanos(System.nanoTime() - limit.start).compareTo(limit.time) > 0;
+        boolean over =
+            limit.isEnded
+                || Duration.ofNanos(System.nanoTime() - limit.start).compareTo(limit.time) > 0;
         limit.isOver = over;
         any |= over;
       }

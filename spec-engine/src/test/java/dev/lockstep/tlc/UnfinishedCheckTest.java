@@ -1,0 +1,57 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.value.TlaValue;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** A violation stays one if what comes after it does not end. */
+@Execution(ExecutionMode.CONCURRENT)
+@Timeout(180)
+class UnfinishedCheckTest extends SmallModels {
+
+  private static final String STEPS = "INIT Init NEXT Next INVARIANT Small ";
+
+  private static final String COUNTER =
+      """
+      VARIABLE x
+      Endless(n) == \\E a, b, c \\in 1 .. 100000 : a + b + c + n < 0
+      Init == x = 0
+      Small == x < 1
+      """;
+
+  @Test
+  void an_action_has_the_name_that_tlc_gives_it_if_another_one_never_ends() throws Exception {
+    Result result =
+        check(COUNTER + "Step == x' = x + 1\nNext == Step \\/ (Endless(x) /\\ x' = 0)", STEPS);
+
+    assertThat(result.property()).contains("Small");
+    assertThat(result.trace().getLast().action()).contains(new ActionCall("Step", List.of()));
+    assertThat(result.warnings()).singleElement().asString().startsWith("not all actions");
+  }
+
+  @Test
+  void the_variables_are_shown_if_the_alias_never_ends() throws Exception {
+    Result result =
+        check(COUNTER + "Next == x' = x + 1\nShown == [e |-> Endless(x)]", STEPS + "ALIAS Shown");
+
+    assertThat(result.trace()).hasSize(2).allMatch(step -> step.alias().isEmpty());
+    assertThat(result.warnings()).singleElement().asString().contains("ALIAS Shown takes more");
+  }
+
+  @Test
+  void a_run_has_its_last_state_if_tlc_cannot_find_the_step_again() throws Exception {
+    Result result =
+        check(COUNTER + "Next == x >= 0 /\\ \\E a \\in 1 .. 2 : x' = 1 \\div (2 - a)", STEPS);
+
+    assertThat(result.property()).contains("Small");
+    assertThat(result.trace())
+        .map(step -> step.state().get("x"))
+        .containsExactly(TlaValue.of(0), TlaValue.of(1));
+  }
+}

@@ -1,0 +1,85 @@
+package dev.lockstep.tlc.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class BackgroundTest {
+
+  @Test
+  void the_caller_gets_what_the_work_returns_or_throws() throws Exception {
+    assertThat(Background.await(() -> "done", () -> false)).contains("done");
+    assertThatThrownBy(
+            () ->
+                Background.await(
+                    () -> {
+                      throw new IOException("full");
+                    },
+                    () -> false))
+        .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void work_that_looks_at_no_limit_is_given_up() throws Exception {
+    CountDownLatch released = new CountDownLatch(1);
+    Optional<String> result =
+        Background.await(
+            () -> {
+              released.await();
+              return "late";
+            },
+            () -> true);
+    released.countDown();
+
+    assertThat(result).isEmpty();
+  }
+
+  @Test
+  void work_that_is_given_up_ends_at_its_next_look_at_the_limit() throws Exception {
+    CountDownLatch ended = new CountDownLatch(1);
+    Optional<String> result =
+        Background.await(
+            () -> {
+              try {
+                while (true) {
+                  TimeLimit.check();
+                }
+              } finally {
+                ended.countDown();
+              }
+            },
+            () -> true);
+    ended.await();
+
+    assertThat(result).isEmpty();
+  }
+
+  @Test
+  void work_that_insists_is_waited_for() throws Exception {
+    CountDownLatch insisted = new CountDownLatch(1);
+    CountDownLatch refused = new CountDownLatch(2);
+    Optional<String> result =
+        Background.await(
+            () -> {
+              Background.insist();
+              insisted.countDown();
+              refused.await();
+              return "whole";
+            },
+            () -> {
+              if (insisted.getCount() > 0) {
+                return false;
+              }
+              refused.countDown();
+              return true;
+            });
+
+    assertThat(result).contains("whole");
+  }
+}
