@@ -151,8 +151,9 @@ final class HistoryCommand implements Callable<Integer> {
       names = "--budget-states",
       paramLabel = "N",
       description =
-          "Stop when the search keeps N more configurations than there are operations; the result"
-              + " is then inconclusive (default: ${DEFAULT-VALUE}).")
+          "Stop when the search keeps N more configurations than there are operations, or N orders"
+              + " between transactions; the result is then inconclusive (default:"
+              + " ${DEFAULT-VALUE}).")
   long budgetStates = Budget.DEFAULT.configurations();
 
   @Option(

@@ -122,12 +122,12 @@ final class TransactionChecks {
     }
     ArrayNode transactions = node.putArray("transactions");
     for (Transaction transaction : anomaly.transactions()) {
-      transactions
-          .addObject()
-          .put("name", transaction.name())
+      ObjectNode one = transactions.addObject();
+      one.put("name", transaction.name())
           .put("process", transaction.operation().process().plain())
           .put("line", transaction.operation().invokedLine())
           .put("returnedLine", transaction.operation().returnedLine());
+      HistoryChecks.putIndexes(one, transaction.operation());
     }
     ArrayNode sentences = node.putArray("sentences");
     anomaly.sentences().forEach(sentences::add);

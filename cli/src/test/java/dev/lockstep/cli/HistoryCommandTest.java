@@ -10,7 +10,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,35 @@ class HistoryCommandTest {
 
   private static String text(CommandRun run) {
     return SECONDS.matcher(run.out()).replaceAll("0.0 s)").replace(EXAMPLES + "/", "");
+  }
+
+  @Test
+  void half_of_each_of_two_long_transactions_is_shown_with_the_steps_that_matter()
+      throws IOException {
+    List<String> events = new ArrayList<>();
+    for (String type : List.of("invoke", "ok")) {
+      for (int process = 1; process <= 3; process++) {
+        List<String> steps = new ArrayList<>();
+        for (int key = 0; key < (process == 3 ? 2 : 50); key++) {
+          String read = type.equals("ok") ? Integer.toString(key + 1) : "null";
+          steps.add(
+              process == 3
+                  ? "['r','k%d',%s]".formatted(key, read)
+                  : "['w','k%d',%d]".formatted(key, process));
+        }
+        events.add(
+            "{'process':%d,'type':'%s','f':'txn','value':%s}".formatted(process, type, steps));
+      }
+    }
+    String oneLine = log("pages.json", events.toString().replace('\'', '"')).toString();
+
+    CommandRun run = CommandRun.of("history", "--model", "rw-register", oneLine);
+    CommandRun json = CommandRun.of("history", "--json", "--model", "rw-register", oneLine);
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(run.out()).contains("[w k0 1] [w k1 1]", "2 of its 50 steps").doesNotContain("k7");
+    assertThat(new ObjectMapper().readTree(json.out()).findValuesAsText("returnedIndex"))
+        .contains("3", "4", "5");
   }
 
   @Test

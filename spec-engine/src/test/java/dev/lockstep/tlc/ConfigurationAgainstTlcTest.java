@@ -48,7 +48,10 @@ class ConfigurationAgainstTlcTest {
 
   private static final int QUICK = 60 * Integer.getInteger("lockstep.runs", 1);
 
-  /** What the grammar knows, what it nearly knows, and what people write by mistake. */
+  /**
+   * What the grammar knows, what it nearly knows, and what people write by mistake. TLC as it comes
+   * has no ALIAS, so {@link AliasTest} has that word.
+   */
   private static final List<String> WORDS =
       List.of(
           "CONSTANT",
@@ -71,7 +74,6 @@ class ConfigurationAgainstTlcTest {
           "TYPE",
           "TYPE_CONSTRAINT",
           "POSTCONDITION",
-          "ALIAS",
           "a",
           "b1",
           "N_N",
@@ -285,7 +287,7 @@ class ConfigurationAgainstTlcTest {
   void is_read_as_tlc_reads_it_whatever_is_written() throws Exception {
     Optional<Duration> time =
         Optional.ofNullable(Long.getLong("lockstep.config.seconds")).map(Duration::ofSeconds);
-    long seed = Long.getLong("lockstep.config.seed", System.nanoTime());
+    long seed = Long.getLong("lockstep.config.seed", time.isPresent() ? System.nanoTime() : 1);
     Random random = new Random(seed);
     long start = System.nanoTime();
     long files = 0;

@@ -26,7 +26,7 @@ class ModulesInJavaTest {
   private static final List<String> MODULES = List.of("Sets", "Sequences");
   private static final String PAIR = "LAMBDA a, b : <<a, b>>";
 
-  private final long seed = Long.getLong("lockstep.seed", System.nanoTime());
+  private final long seed = Long.getLong("lockstep.seed", 1);
   private final Random random = new Random(seed);
 
   private int names;

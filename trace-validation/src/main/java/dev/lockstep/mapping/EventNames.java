@@ -4,11 +4,14 @@ import dev.lockstep.catalog.Nearest;
 import dev.lockstep.formats.internal.Embedded;
 import dev.lockstep.formats.internal.Json;
 import dev.lockstep.formats.internal.Shape;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.TraceException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +29,8 @@ final class EventNames {
   private static final int MAX_SEARCHES = 20;
 
   private static final int MAX_DEPTH = 8;
+
+  private static final Pattern PUNCTUATION = Pattern.compile("[\\p{Cntrl},;'\"]");
 
   private final Optional<FieldPath> name;
   private final Tally fields = new Tally();
@@ -49,6 +54,22 @@ final class EventNames {
     known |= isKnown;
     if (!known) {
       unknown.add(event);
+    }
+  }
+
+  /**
+   * Refuses a known name to which separators or quotes stick, as in {@code op=Take, by=ann}. The
+   * line is not in the format in which it was read, which is no fault of the system.
+   */
+  void checkClean(String event, LineFields line, Translator translator) throws TraceException {
+    if (!translator.isMentioned(event)
+        && line.part("name").orElse(null) instanceof Json.Untyped
+        && PUNCTUATION.splitAsStream(event).anyMatch(translator::isMentioned)) {
+      throw line.fail(
+          "the name of this event is read as "
+              + new LoggedValue.Text(Nearest.shortened(event))
+              + "; if the log has other separators or quotes than logfmt and CSV, give the layout"
+              + " a \"format\" with a pattern (docs/logs/formats.md)");
     }
   }
 

@@ -47,7 +47,11 @@ final class Filling {
         template instanceof Template.Of of
             && !of.values().containsKey("null")
             && translator.find(of.reference(), fields).orElse(null) instanceof LoggedValue.Nothing;
-    return isNull ? ValuePattern.any() : of(template);
+    if (isNull) {
+      translator.anyValue(what + " is null", fields.origin());
+      return ValuePattern.any();
+    }
+    return of(template);
   }
 
   ValuePattern of(Template template) throws TraceException {

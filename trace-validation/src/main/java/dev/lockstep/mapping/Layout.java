@@ -87,7 +87,17 @@ record Layout(
       }
     }
     translator.references().forEach(path -> paths.add(resolve(path)));
+    if (!at.containsKey("state")) {
+      mappedByPath(translator).forEach(path -> paths.add(resolve(path)));
+    }
     return paths;
+  }
+
+  /** Returns the fields that have a place in the spec, but no name in {@link #state}. */
+  List<FieldPath> mappedByPath(Translator translator) {
+    return translator.rules().mapped().stream()
+        .filter(path -> !state.containsKey(path.keys().getFirst()))
+        .toList();
   }
 
   /** Returns what records have to look like. An event is known by its name, or by its values. */

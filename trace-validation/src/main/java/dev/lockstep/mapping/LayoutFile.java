@@ -1,5 +1,6 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.catalog.Nearest;
 import dev.lockstep.formats.internal.FieldType;
 import dev.lockstep.formats.internal.Format;
 import dev.lockstep.trace.JsonLine;
@@ -19,7 +20,7 @@ final class LayoutFile {
   private List<Condition> where = List.of();
   private final SortedMap<String, FieldPath> at = new TreeMap<>();
   private SortedMap<String, FieldPath> arguments = new TreeMap<>();
-  private SortedMap<String, FieldPath> state = new TreeMap<>();
+  private final SortedMap<String, FieldPath> state = new TreeMap<>();
   private Optional<Layout.Runs> runs = Optional.empty();
   private Format format = Format.UNKNOWN;
   private final List<Layout.Typed> types = new ArrayList<>();
@@ -68,7 +69,7 @@ final class LayoutFile {
       }
       case "state" -> {
         if (json.atObject()) {
-          state = paths(field);
+          json.object(field, name -> state.put(nameOfValue(name), MappingFile.path(json, name)));
         } else {
           at.put(field, MappingFile.path(json, field));
         }
@@ -82,6 +83,19 @@ final class LayoutFile {
         at.put(field, MappingFile.path(json, field));
       }
     }
+  }
+
+  /** Here a dollar sign would be taken as it stands, and agree with no state. */
+  private String nameOfValue(String name) throws TraceException {
+    if (name.contains("/$")) {
+      throw json.failAtLast(
+          "a place with a key from the event belongs in \"variables\" of the mapping: {\"FIELD\":"
+              + " \""
+              + Nearest.shortened(name)
+              + "\"}",
+          null);
+    }
+    return name;
   }
 
   private Layout.Typed typed(String name) throws TraceException {

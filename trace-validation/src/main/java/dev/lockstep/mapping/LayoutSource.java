@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads a log that others write, by a {@link Layout}. A header of trace format v1 may stand before
@@ -36,6 +37,7 @@ final class LayoutSource implements TraceSource {
   private final JsonValues values;
   private final UnnamedLines unnamed;
   private final UsedFields used;
+  private final StateFields state;
   private final EventNames names;
   private Optional<TraceHeader> pendingRun = Optional.empty();
   private final Deque<LineFields> pendingEvents = new ArrayDeque<>();
@@ -51,7 +53,8 @@ final class LayoutSource implements TraceSource {
     this.values = new JsonValues(lines.name(), translator);
     this.used = new UsedFields(layout.paths(translator));
     this.names = new EventNames(layout);
-    this.unnamed = new UnnamedLines(layout, translator, used, names, lines.leavesOutText());
+    this.state = new StateFields(layout, translator, values);
+    this.unnamed = new UnnamedLines(layout, translator, used, names, state, lines.leavesOutText());
     FieldPath name = layout.oneOfBatch() ? null : layout.at().get("name");
     this.records =
         new RecordReader(
@@ -105,7 +108,8 @@ final class LayoutSource implements TraceSource {
 
   @Override
   public List<String> warnings() {
-    return translator.notes().warnings();
+    return Stream.concat(translator.notes().warnings().stream(), state.warnings().stream())
+        .toList();
   }
 
   @Override
@@ -356,6 +360,7 @@ final class LayoutSource implements TraceSource {
       }
     } else {
       names.named(name.get(), translator.knows(name.get()));
+      names.checkClean(name.get(), line, translator);
       Optional<Meaning> found = translator.meaning(name.get(), line);
       if (found.isEmpty()) {
         translator.leftOut(name.get());
@@ -365,7 +370,7 @@ final class LayoutSource implements TraceSource {
     }
     Observed observed = new Observed(translator, line);
     if (meaning.withState()) {
-      line.observe(observed);
+      state.observe(line, observed);
     }
     return Optional.of(
         meaning.addTo(

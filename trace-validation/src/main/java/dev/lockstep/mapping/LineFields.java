@@ -3,10 +3,8 @@ package dev.lockstep.mapping;
 import dev.lockstep.formats.internal.Json;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Origin;
-import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,6 +110,8 @@ final class LineFields implements LoggedFields {
       if (value.isEmpty() && !layout.preset()) {
         translator.anyValue(
             "\"" + named + "\", the argument " + parameter + ", is missing", origin);
+      } else if (value.orElse(null) instanceof LoggedValue.Nothing) {
+        translator.anyValue("\"" + named + "\", the argument " + parameter + ", is null", origin);
       }
       return value;
     }
@@ -124,7 +124,7 @@ final class LineFields implements LoggedFields {
   }
 
   /** Returns what is at {@code path}, and keeps in mind whether the log ever had it. */
-  private Optional<Json> at(FieldPath path, FieldPath asked) {
+  Optional<Json> at(FieldPath path, FieldPath asked) {
     Optional<Json> value = line.at(path.keys()).filter(found -> !values.isAbsent(found));
     if (!layout.preset()) {
       translator.asked(asked);
@@ -136,7 +136,7 @@ final class LineFields implements LoggedFields {
   }
 
   /** Returns one of the layout's parts, unless it is absent or null. */
-  private Optional<Json> part(String name) {
+  Optional<Json> part(String name) {
     FieldPath path = layout.at().get(name);
     return path == null
         ? Optional.empty()
@@ -197,76 +197,5 @@ final class LineFields implements LoggedFields {
       texts.add(values.text(item, name));
     }
     return texts;
-  }
-
-  /** Says whether it shows any value of the spec; before that is known, whether it may. */
-  boolean observes() {
-    Map<String, Json> shown = new LinkedHashMap<>();
-    layout.state().forEach((name, path) -> line.at(path.keys()).ifPresent(v -> shown.put(name, v)));
-    if (hasPart("state")) {
-      if (!(part("state").orElseThrow() instanceof Json.Fields fields)) {
-        return true;
-      }
-      shown.putAll(fields.values());
-    }
-    shown.values().removeIf(values::isAbsent);
-    Observed observed = new Observed(translator, this);
-    return shown.keySet().stream()
-        .anyMatch(name -> !translator.hasSpec() || !observed.leavesOut(name));
-  }
-
-  /** Adds the values that this line shows. */
-  void observe(Observed observed) throws TraceException {
-    Optional<Json> all = part("state");
-    if (all.isPresent()) {
-      if (!(all.get() instanceof Json.Fields fields)) {
-        throw values.mustBe(all.get(), "the state must be an object: a value a field");
-      }
-      for (Map.Entry<String, Json> field : fields.values().entrySet()) {
-        if (!values.isAbsent(field.getValue())) {
-          String name = field.getKey();
-          observe(name, pathOf("state") + "." + name, field.getValue(), observed);
-        }
-      }
-    }
-    for (Map.Entry<String, FieldPath> field : layout.state().entrySet()) {
-      Optional<Json> value = at(field.getValue(), field.getValue());
-      if (value.isPresent()) {
-        observe(field.getKey(), field.getKey(), value.get(), observed);
-      }
-    }
-  }
-
-  private void observe(String name, String path, Json value, Observed observed)
-      throws TraceException {
-    if (observed.leavesOut(name)) {
-      translator.unused(name);
-      return;
-    }
-    Optional<RuleTree> rules = translator.rules().inner(name);
-    Json wanted = rules.isPresent() ? wanted(value, rules.get(), false, name) : value;
-    observed.add(Place.of(name), values.logged(wanted, path), true);
-  }
-
-  /** Drops what is not mapped to any place, which may be anything. */
-  private Json wanted(Json value, RuleTree rules, boolean outerIsWanted, String name) {
-    if (!rules.hasInner() || !(value instanceof Json.Fields fields)) {
-      return value;
-    }
-    boolean isWanted = rules.rule().map(rule -> rule.target().isPresent()).orElse(outerIsWanted);
-    Map<String, Json> kept = new LinkedHashMap<>();
-    for (Map.Entry<String, Json> field : fields.values().entrySet()) {
-      Optional<RuleTree> inner = rules.inner(field.getKey());
-      String path = name + "/" + field.getKey();
-      if (inner.isPresent() && !inner.get().leavesOut()) {
-        kept.put(field.getKey(), wanted(field.getValue(), inner.get(), isWanted, path));
-      } else if (inner.isEmpty() && isWanted) {
-        kept.put(field.getKey(), field.getValue());
-      } else {
-        inner.flatMap(RuleTree::rule).ifPresent(rule -> translator.found(rule.field()));
-        translator.unused(path);
-      }
-    }
-    return new Json.Fields(kept, fields.position());
   }
 }

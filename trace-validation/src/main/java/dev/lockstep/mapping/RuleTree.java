@@ -28,6 +28,23 @@ final class RuleTree {
     return Optional.ofNullable(inner.get(key));
   }
 
+  /** Returns the rules for the field at {@code path}, which one of them names. */
+  RuleTree at(FieldPath path) {
+    RuleTree node = this;
+    for (String key : path.keys()) {
+      node = node.inner(key).orElseThrow();
+    }
+    return node;
+  }
+
+  /** Returns the outermost fields with a rule, without those that have no part in the verdict. */
+  List<FieldPath> mapped() {
+    if (rule != null) {
+      return leavesOut() ? List.of() : List.of(rule.field());
+    }
+    return inner.values().stream().flatMap(node -> node.mapped().stream()).sorted().toList();
+  }
+
   boolean hasInner() {
     return !inner.isEmpty();
   }

@@ -120,11 +120,14 @@ final class Translator {
     return !parts.actions.isEmpty();
   }
 
-  /** Says whether the mapping or the spec has an event of this name. */
+  /** Says whether an event of this name is not one of the others, which are left out. */
   boolean knows(String name) {
-    return !parts.othersNotModelled
-        || parts.actions.containsKey(name)
-        || spec().actions().containsKey(name);
+    return !parts.othersNotModelled || isMentioned(name);
+  }
+
+  /** Says whether the mapping or the spec has an event of this name. */
+  boolean isMentioned(String name) {
+    return parts.actions.containsKey(name) || spec().actions().containsKey(name);
   }
 
   /** Says whether the mapping or the spec says what an event of this name is. */

@@ -26,6 +26,7 @@ final class UnnamedLines {
   private final Translator translator;
   private final UsedFields used;
   private final EventNames names;
+  private final StateFields state;
   private final boolean isMixed;
 
   /**
@@ -34,7 +35,13 @@ final class UnnamedLines {
    * @param isMixed whether the user has said that not all lines are events
    */
   UnnamedLines(
-      Layout layout, Translator translator, UsedFields used, EventNames names, boolean isMixed) {
+      Layout layout,
+      Translator translator,
+      UsedFields used,
+      EventNames names,
+      StateFields state,
+      boolean isMixed) {
+    this.state = state;
     this.names = names;
     this.layout = layout;
     this.translator = translator;
@@ -90,7 +97,7 @@ final class UnnamedLines {
   }
 
   private boolean observes(LineFields line) {
-    return line.observes() || translator.startFields().stream().anyMatch(line::has);
+    return state.anyIn(line) || translator.startFields().stream().anyMatch(line::has);
   }
 
   private boolean hasAny(LineFields line, List<String> parts) {

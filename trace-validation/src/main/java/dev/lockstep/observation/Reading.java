@@ -50,7 +50,11 @@ record Reading(Optional<TlaValue> value, String problem) {
 
   private static String problem(Place.Segment segment, Place way, TlaValue value) {
     return switch (segment) {
-      case Place.Key key -> "nothing: there is no such place";
+      case Place.Key key ->
+          "nothing: there is no such place, as "
+              + way
+              + " has no key "
+              + Observations.cut(key.text());
       case Projection projection ->
           "nothing: "
               + projection.word()

@@ -24,6 +24,10 @@ public final class Advice {
       case Reason.UnknownArgument ignored ->
           "log the values of the spec's constants, or translate them with --mapping, or add the"
               + " value to the constant in the configuration.";
+      case Reason.NotEnabled step when Offer.isIn(step.note()) ->
+          "either the implementation took this step too early or with a wrong argument, or an event"
+              + " before it is missing from the log, or a constant in the configuration is too"
+              + " small.";
       case Reason.NotEnabled ignored ->
           "either the implementation took this step too early, or an event before it is missing"
               + " from the log, or the spec asks for more than the design does.";

@@ -58,6 +58,11 @@ final class Offer {
         : new Offer(spec, logged, nodes).note(instances, isSample);
   }
 
+  /** Says whether {@code note} offers other arguments than the logged ones. */
+  static boolean isIn(String note) {
+    return note.contains("is there now");
+  }
+
   private String note(List<ActionCall> instances, boolean isSample) {
     List<ActionCall> enabled = new ArrayList<>();
     int tried = 0;

@@ -424,6 +424,8 @@ class FormatsTest {
     }
     read("'name':'body'", batch, batch);
     assertThat(warnings).singleElement().asString().contains("is older than one before it");
+    read("'name':'body'", batch.replace("'2'", "'1'"));
+    assertThat(warnings).singleElement().asString().contains("have the same time");
     assertRefused("log:1:", "'scopeLogs'", "'name':'body'", "{'resourceLogs':[{'scope_logs':[]}]}");
   }
 
@@ -436,6 +438,66 @@ class FormatsTest {
 
     assertThat(read(PARTS, "{'resourceLogs':[{'scopeLogs':[" + scope(body) + "]}]}"))
         .containsExactly("1 Take {job=[1,\"1\",true,[]]}");
+  }
+
+  @Test
+  void a_field_that_has_a_place_is_observed_without_a_name_in_the_layout() throws Exception {
+    String layout = "'name':'op','args':{'w':'who'}},'variables':{'left.n':'job','left.ms':null";
+
+    assertThat(read(layout, "{'op':'Take','who':'ann','left':{'n':1,'ms':0.5}}", "{'left.n':2}"))
+        .containsExactly("1 " + TAKE, "2 a step without a name {job=2}");
+    assertThat(read(layout, "op=Take who=ann left.n=1")).containsExactly("1 " + TAKE);
+    read("'name':'op','state':'now'},'variables':{'n':'job'", "{'op':'Take','n':1,'now':{}}");
+    assertThat(warnings).singleElement().asString().contains("\"n\" of the log was not compared");
+    assertRefused("m:1:", "belongs in 'variables'", "'name':'op','state':{'job/$who':'n'}");
+  }
+
+  @Test
+  void an_argument_that_is_null_is_named() throws Exception {
+    for (String layout :
+        List.of(PARTS, "'name':'op'},'actions':{'Take':{'action':'Take','args':{'w':'who'}}")) {
+      read(layout, "op=Take who=null");
+
+      assertThat(warnings).singleElement().asString().endsWith("is null, so any value is accepted");
+    }
+  }
+
+  @Test
+  void an_event_that_a_pattern_names_needs_no_fields() throws Exception {
+    String layout = "'format':[{'pattern':'^(?<op>[A-Z][a-z]+):'},'logfmt']," + PARTS;
+
+    assertThat(read(layout, "Take: who=ann job=1", "Finish:", "Take: at last"))
+        .containsExactly("1 " + TAKE, "2 Finish {}", "3 Take {}");
+  }
+
+  @Test
+  void other_separators_and_quotes_are_no_part_of_a_name() throws Exception {
+    assertRefused("log:1:", "read as 'Take,'", PARTS, "op=Take, who=ann, job=1");
+    assertRefused("log:2:", "read as", PARTS, "op,who,job", "50%\rTake,ann,1");
+    assertThat(read(PARTS, "| op | who | job |", "|:--|--|--|", "| Take | ann | 1 |"))
+        .containsExactly("3 " + TAKE);
+    read(PARTS, "op,who,job,note", "Take,ann,1,'big", "Finish,ann,1,5 inch'");
+    assertThat(warnings).singleElement().asString().startsWith("line 3: looks like a row");
+  }
+
+  @Test
+  void a_damaged_event_is_not_left_out_as_text() throws Exception {
+    String cri = "2026-03-04T10:00:00.120Z stdout F " + TAKE_JSON;
+    String batch = "{'resourceLogs':[{'scopeLogs':[" + scope(logRecord("A", 1)) + "]}]}";
+    assertRefused("log:2:", "zero bytes", PARTS, cri, "\0\0" + cri);
+    mixed = true;
+
+    assertThat(read(PARTS, cri, "\0\0" + cri)).containsExactly("1 " + TAKE, "2 " + TAKE);
+    assertThat(warnings).singleElement().asString().startsWith("line 2: zero bytes");
+    assertRefused("log:2:", "mend or remove", PARTS, cri, "50%\r" + cri);
+    assertRefused("log:2:", "UTF-16", PARTS, TAKE_JSON, TAKE_JSON.replaceAll("(.)", "$1\0"));
+    assertRefused("log:2:", "ends inside", "'name':'body'", batch, batch.substring(0, 50));
+    assertRefused("log:1:", "ends inside", "'name':'message.op'", "{'message':'op=Take who=a");
+    assertRefused(
+        "log:1:", "no whole line", PARTS, "': 'op=Take job=1\\n','stream':'stdout','time':'1'}");
+    assertRefused("log:1:", "twice", BY_PATTERN.replace("+)'", "+)$'"), "Take ann 1Finish ann 1");
+    read(PARTS, "[", TAKE_JSON + ",");
+    assertThat(warnings).singleElement().asString().contains("never closed");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.lockstep.history.transaction;
 
+import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -120,12 +121,12 @@ final class Explanation {
       case PROCESS -> "process " + to.operation().process().plain() + " did one after the other";
       case REALTIME ->
           from.name()
-              + " had returned (line "
-              + from.operation().returnedLine()
+              + " had returned ("
+              + Place.ofAnswer(from.operation())
               + ") when "
               + to.name()
-              + " was invoked (line "
-              + to.operation().invokedLine()
+              + " was invoked ("
+              + Place.ofInvocation(to.operation())
               + ")";
     };
   }

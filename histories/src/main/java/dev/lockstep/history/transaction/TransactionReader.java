@@ -4,6 +4,7 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
+import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.transaction.Transaction.Step;
 import java.util.ArrayList;
@@ -141,16 +142,16 @@ final class TransactionReader {
   private void refuse(Operation operation, Step step) throws HistoryException {
     Write before = writes.getOrDefault(step.key(), Map.of()).get(step.value());
     if (before != null) {
-      throw new HistoryException(
-          history.name(),
-          operation.invokedLine(),
-          step.value()
-              + " is written to "
-              + step.key().plain()
-              + " a second time; the first is in line "
-              + transactions.get(before.transaction()).operation().invokedLine(),
-          "Write every value to an item once, for example by counting up: only then a read tells"
-              + " whose write it saw.");
+      throw Place.ofInvocation(operation)
+          .problem(
+              history.name(),
+              step.value()
+                  + " is written to "
+                  + step.key().plain()
+                  + " a second time; the first is in "
+                  + Place.ofInvocation(transactions.get(before.transaction()).operation()),
+              "Write every value to an item once, for example by counting up: only then a read"
+                  + " tells whose write it saw.");
     }
   }
 
@@ -166,11 +167,11 @@ final class TransactionReader {
               && (a.kind() == Step.Kind.READ || a.value().equals(b.value()));
     }
     if (!same) {
-      throw new HistoryException(
-          history.name(),
-          operation.returnedLine(),
-          "the answer has other steps than the invocation of line " + operation.invokedLine(),
-          "An answer repeats the steps of its invocation and fills in what was read.");
+      throw Place.ofAnswer(operation)
+          .problem(
+              history.name(),
+              "the answer has other steps than the invocation of " + Place.ofInvocation(operation),
+              "An answer repeats the steps of its invocation and fills in what was read.");
     }
   }
 
@@ -214,14 +215,14 @@ final class TransactionReader {
   }
 
   private HistoryException problem(Operation operation, String problem) {
-    return new HistoryException(
-        history.name(),
-        operation.invokedLine(),
-        problem,
-        lists
-            ? "A transaction is {\"f\": \"txn\", \"value\": [[\"append\", \"x\", 1], [\"r\", \"y\","
-                + " null]]}."
-            : "A transaction is {\"f\": \"txn\", \"value\": [[\"w\", \"x\", 1], [\"r\", \"y\","
-                + " null]]}.");
+    return Place.ofInvocation(operation)
+        .problem(
+            history.name(),
+            problem,
+            lists
+                ? "A transaction is {\"f\": \"txn\", \"value\": [[\"append\", \"x\", 1], [\"r\","
+                    + " \"y\", null]]}."
+                : "A transaction is {\"f\": \"txn\", \"value\": [[\"w\", \"x\", 1], [\"r\", \"y\","
+                    + " null]]}.");
   }
 }

@@ -22,19 +22,14 @@ final class Batches {
   /** A value with one element of each array on the way, and the line of the innermost. */
   private record Part(Json value, int line) {}
 
-  /**
-   * Creates it.
-   *
-   * @param name the path that has to reach every record; empty for none
-   */
-  Batches(Reading reading, List<String> name) {
+  Batches(Reading reading) {
     this.reading = reading;
     this.each =
         reading.shape().paths().stream()
             .map(path -> path.subList(0, path.lastIndexOf(Shape.EACH) + 1))
             .max(Comparator.comparingInt(List::size))
             .orElse(List.of());
-    this.name = name;
+    this.name = reading.name();
   }
 
   /** Adds the records of {@code batch} to {@code records}; without elements, the batch is one. */

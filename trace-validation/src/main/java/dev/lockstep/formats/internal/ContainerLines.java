@@ -25,7 +25,11 @@ final class ContainerLines implements Source<Line> {
 
   private static final Pattern CRI =
       Pattern.compile(
-          "(?<time>\\d{4}-\\S++) (?<stream>stdout|stderr) (?<tag>[PF])(?::\\S*+)?(?: |$)");
+          "(?<time>\\d{4}-\\S{1,40}+) (?<stream>stdout|stderr) (?<tag>[PF])(?::\\S*+)?(?: |$)");
+
+  /** How a line of Docker goes on behind the program's text. */
+  private static final Pattern DOCKER_REST =
+      Pattern.compile("\",\\s?\"stream\":\\s?\"std(?:out|err)\",\\s?\"(?:time|attrs)\":");
 
   /** The parts so far of a line. */
   private record Begun(Line first, StringBuilder text) {}
@@ -45,6 +49,10 @@ final class ContainerLines implements Source<Line> {
   static Optional<Format.Named> runtimeOf(Line line) {
     if (cri(line).isPresent()) {
       return Optional.of(Format.Named.CRI);
+    }
+    // What is left of a line whose beginning was cut off would be read as logfmt.
+    if (DOCKER_REST.matcher(line.text()).find() && !line.text().contains("{\"")) {
+      return Optional.of(Format.Named.DOCKER);
     }
     return docker(line)
         .filter(part -> part.around().containsKey("stream"))
@@ -73,8 +81,10 @@ final class ContainerLines implements Source<Line> {
           isDocker
               ? "this is no whole line of Docker's json-file, an object with a text in \"log\""
               : "this is no line of the CRI format: a time, stdout or stderr, P or F, and a text";
-      if (line.text().contains("{\"log\"")) {
-        throw reading.fail(line.position(0), problem + "; if it was cut off, remove it");
+      if (line.text().contains("{\"log\"")
+          || (isDocker ? DOCKER_REST : CRI).matcher(line.text()).find()) {
+        throw reading.fail(
+            line.position(0), problem + "; if it was cut off or changed, mend or remove it");
       }
       reading.text(line.position(0), problem + "; " + Reading.ONLY_EVENTS);
     }

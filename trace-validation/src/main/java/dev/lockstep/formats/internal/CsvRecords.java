@@ -17,11 +17,15 @@ final class CsvRecords implements Source<LogRecord> {
 
   private static final String SEPARATORS = ",;\t|";
 
+  /** What Markdown and the shells of databases draw below a header. */
+  private static final Pattern RULE = Pattern.compile("[+|: \\t]*+--[-+|: \\t]*+");
+
   private final PushbackLines lines;
   private final Reading reading;
   private final boolean hasHeader;
   private char separator;
   private List<String> columns;
+  private boolean isBelowHeader;
 
   /** Creates the reader; without a separator or columns, it takes them from the header. */
   CsvRecords(PushbackLines lines, Format.Csv format, Reading reading) {
@@ -69,11 +73,14 @@ final class CsvRecords implements Source<LogRecord> {
     }
     List<Json.Untyped> cells = new Row(line).cells();
     List<String> texts = cells.stream().map(Json.Untyped::text).toList();
-    if (texts.stream().allMatch(String::isEmpty)) {
+    boolean isRule = isBelowHeader && RULE.matcher(line.text()).matches();
+    isBelowHeader = false;
+    if (isRule || texts.stream().allMatch(String::isEmpty)) {
       return Optional.empty();
     }
     if (columns.isEmpty() || isHeaderAgain(texts)) {
       columns = texts;
+      isBelowHeader = true;
       return Optional.empty();
     }
     if (cells.size() != columns.size()) {
@@ -182,6 +189,7 @@ final class CsvRecords implements Source<LogRecord> {
           reading.checkLength(first, length);
           line = lines.next().orElseThrow(() -> reading.fail(start, "this quote is never closed"));
           at = 0;
+          checkNoRow();
           continue;
         }
         content.append(line.text(), at, quote);
@@ -199,6 +207,18 @@ final class CsvRecords implements Source<LogRecord> {
             "this cell goes on behind its quotes; inside of quotes, a quote is written twice");
       }
       return content.toString();
+    }
+
+    /** Two quotes that a program did not escape make one cell of all rows between them. */
+    private void checkNoRow() {
+      long cells = line.text().chars().filter(c -> c == separator).count() + 1;
+      if (cells > 1 && cells == columns.size()) {
+        reading
+            .notes()
+            .add(
+                "looks like a row, but is part of a cell, whose quote opens on an earlier line",
+                line.number());
+      }
     }
 
     private void skipSpaces() {

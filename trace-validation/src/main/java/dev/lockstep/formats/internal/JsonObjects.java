@@ -49,9 +49,15 @@ final class JsonObjects {
 
   /** Checks that the log may end here. */
   void end() throws TraceException {
-    if (openArray.isPresent() && !reading.isMixed()) {
-      throw reading.fail(openArray.get(), "this array is never closed; the log was cut off");
+    if (openArray.isEmpty()) {
+      return;
     }
+    String problem = "this array is never closed; the log was cut off";
+    if (!reading.isMixed()) {
+      throw reading.fail(openArray.get(), problem);
+    }
+    reading.notes().add(problem, openArray.get().line());
+    openArray = Optional.empty();
   }
 
   /** Returns the objects that begin on {@code line}, which is not blank. */
@@ -145,7 +151,7 @@ final class JsonObjects {
 
   private void checkNoEvent(Line line, String text, Optional<JsonParser.Broken> broken)
       throws TraceException {
-    if (reading.shape().mentionsAnchor(text)) {
+    if (reading.shape().mentionsAnchor(text) || Otlp.isPartOfBatch(text)) {
       throw broken
           .map(e -> reading.fail(e.position, e.problem()))
           .orElseGet(

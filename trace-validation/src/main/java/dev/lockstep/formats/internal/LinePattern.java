@@ -24,6 +24,7 @@ public final class LinePattern {
   private static final long MAX_STEPS = 200_000_000;
 
   private final Pattern pattern;
+  private final Pattern unanchored;
   private final List<String> names = new ArrayList<>();
 
   /**
@@ -32,8 +33,12 @@ public final class LinePattern {
    * @throws java.util.regex.PatternSyntaxException if it is none
    */
   public LinePattern(String expression) {
-    pattern =
-        Pattern.compile(TOKEN.matcher(expression).replaceAll(this::rename), Pattern.UNIX_LINES);
+    String renamed = TOKEN.matcher(expression).replaceAll(this::rename);
+    pattern = Pattern.compile(renamed, Pattern.UNIX_LINES);
+    unanchored =
+        renamed.endsWith("$") && !renamed.endsWith("\\$")
+            ? Pattern.compile(renamed.substring(0, renamed.length() - 1), Pattern.UNIX_LINES)
+            : pattern;
   }
 
   private String rename(MatchResult token) {
@@ -53,6 +58,23 @@ public final class LinePattern {
 
   /** Returns the first match in {@code line} that begins at {@code from} or later. */
   Optional<MatchResult> find(Line line, int from, Reading reading) throws TraceException {
+    return find(pattern, line, from, reading);
+  }
+
+  /** Says whether {@code line} has a further match, as where a line end was lost. */
+  boolean matchesBeside(MatchResult match, Line line, Reading reading) throws TraceException {
+    if (match.end() < line.text().length()) {
+      return find(line, match.end(), reading).filter(m -> m.end() > m.start()).isPresent();
+    }
+    // A pattern that ends with the line finds only the last of two events.
+    return match.start() > 0
+        && find(unanchored, line, 0, reading)
+            .filter(m -> m.end() > m.start() && m.end() <= match.start())
+            .isPresent();
+  }
+
+  private static Optional<MatchResult> find(Pattern pattern, Line line, int from, Reading reading)
+      throws TraceException {
     try {
       Matcher matcher = pattern.matcher(new Counted(line.text()));
       return matcher.find(from) ? Optional.of(matcher) : Optional.empty();

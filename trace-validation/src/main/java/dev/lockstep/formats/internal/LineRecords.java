@@ -52,13 +52,15 @@ final class LineRecords implements Source<LogRecord> {
       if (table != null) {
         return table.next();
       }
-      Optional<Line> line = lines.nextNotBlank();
+      Optional<Line> line = lines.next();
       if (line.isEmpty()) {
         objects.end();
         return Optional.empty();
       }
-      read(line.get());
-      isFirst = false;
+      if (isNamed(line.get()) || !line.get().text().isBlank()) {
+        read(line.get());
+        isFirst = false;
+      }
     }
     return Optional.of(ready.remove());
   }
@@ -71,7 +73,10 @@ final class LineRecords implements Source<LogRecord> {
     }
     Line line = Prefix.remove(whole);
     if (line.text().isBlank()) {
-      if (whole.text().startsWith("[") && whole.text().indexOf(']') == whole.text().length() - 1) {
+      if (isNamed(line)) {
+        text(line);
+      } else if (whole.text().startsWith("[")
+          && whole.text().indexOf(']') == whole.text().length() - 1) {
         reading.text(whole.position(0), "each record must be a JSON object, not an array");
       } else {
         // An empty line of a program has a prefix, too.
@@ -175,7 +180,16 @@ final class LineRecords implements Source<LogRecord> {
     ready.add(line.record(logfmt.fields(), ""));
   }
 
+  /** Says whether a pattern before this stage has found the name, so that no field need follow. */
+  private boolean isNamed(Line line) {
+    return line.around().containsKey(String.join(".", reading.name()));
+  }
+
   private void text(Line line) throws TraceException {
+    if (isNamed(line) && !line.text().contains("{\"") && line.text().indexOf('=') < 0) {
+      ready.add(line.record(Json.Fields.empty(line.position(0)), ""));
+      return;
+    }
     String problem;
     if (syntax == Format.Named.LOGFMT) {
       problem = "this is not logfmt, as the log's events are; " + Reading.ONLY_EVENTS;

@@ -57,6 +57,11 @@ final class Otlp {
         && (spelledOut.isEmpty() || leadsToRecords(spelledOut));
   }
 
+  /** Says whether {@code text}, which is broken JSON, has names that only a batch has. */
+  static boolean isPartOfBatch(String text) {
+    return LEVELS.stream().anyMatch(level -> Shape.mentions(text, level));
+  }
+
   private static boolean leadsToRecords(List<String> path) {
     return path.size() > 2 * LEVELS.size()
         && IntStream.range(0, LEVELS.size())
@@ -88,6 +93,16 @@ final class Otlp {
       Entry entry = group.entries().remove();
       int line = entry.way().getLast().position().line();
       checkOrder(entry, line, groups.size());
+      if (entry.time().isPresent()
+          && !next.isEmpty()
+          && next.element().time() == entry.time().get()) {
+        reading
+            .notes()
+            .add(
+                "records of different resources or scopes have the same time, so their order is"
+                    + " taken from the file",
+                line);
+      }
       records.add(new LogRecord(line, spelledOut.isEmpty() ? plain(entry) : alone(entry), ""));
       if (!group.entries().isEmpty()) {
         next.add(group);

@@ -77,15 +77,11 @@ final class PatternLines implements Source<Line> {
     int length = line.text().length();
     if (isLast) {
       reading.checkEnded(line);
-      if (match.end() < length
-          && pattern
-              .find(line, match.end(), reading)
-              .filter(m -> m.end() > m.start())
-              .isPresent()) {
+      if (pattern.matchesBeside(match, line, reading)) {
         throw reading.fail(
             line.position(match.end()),
             "the mapping's pattern matches this line twice; each event must be on a line of its"
-                + " own. If the first match is meant, begin the pattern with ^.*?");
+                + " own. If only one match is meant, begin the pattern with ^.*?");
       }
     } else if (fields.get(MESSAGE) instanceof Json.Untyped message) {
       fields.remove(MESSAGE);

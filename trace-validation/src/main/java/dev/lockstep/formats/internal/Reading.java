@@ -2,17 +2,61 @@ package dev.lockstep.formats.internal;
 
 import dev.lockstep.trace.LineReader;
 import dev.lockstep.trace.TraceException;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** What the stages that read one log share. */
-record Reading(LineReader file, Shape shape, Notes notes) {
+/**
+ * What the stages that read one log share.
+ *
+ * @param name the path of an event's name, which has to reach every record; empty for none
+ */
+record Reading(LineReader file, Shape shape, List<String> name, Notes notes) {
+
+  /** A word in UTF-16 or UTF-32, read byte by byte. */
+  private static final Pattern WIDE = Pattern.compile("(?:[ -~]\\x00{1,3}+){6}");
 
   static final String ONLY_EVENTS =
       "if the log is mixed with other text, --only-events leaves that out";
 
   /** Returns the lines of the file as they stand there. */
   Source<Line> lines() {
-    return () -> file.nextAsWritten().map(text -> Line.of(file.lineNumber(), text, 0, Map.of()));
+    return () -> {
+      Optional<String> text = file.nextAsWritten();
+      return text.isEmpty()
+          ? Optional.empty()
+          : Optional.of(withoutZeros(Line.of(file.lineNumber(), text.get(), 0, Map.of())));
+    };
+  }
+
+  /** Zero bytes hide a record from every format, which would then be left out as text. */
+  private Line withoutZeros(Line line) throws TraceException {
+    String text = line.text();
+    if (text.indexOf('\0') < 0) {
+      return line;
+    }
+    Matcher wide = WIDE.matcher(text);
+    if (wide.find()) {
+      throw fail(
+          line.position(wide.start()),
+          "this text is UTF-32, or UTF-16 in a file that begins in another encoding; convert it to"
+              + " UTF-8");
+    }
+    int start = 0;
+    while (text.startsWith("\0", start)) {
+      start++;
+    }
+    if (start == 0) {
+      return line;
+    }
+    String cause = "zero bytes stand here, as after a crash or a truncation, so lines may be lost";
+    if (!isMixed()) {
+      throw fail(line.position(0), cause + "; --only-events reads on behind them");
+    }
+    notes.add(cause, line.number());
+    return line.part(start, text.length(), Map.of());
   }
 
   /** Says whether lines that hold no record are left out. */

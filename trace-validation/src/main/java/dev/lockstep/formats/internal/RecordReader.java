@@ -50,9 +50,9 @@ public final class RecordReader {
       EventTest events,
       Notes notes) {
     this.format = format;
-    this.reading = new Reading(lines, shape, notes);
+    this.reading = new Reading(lines, shape, name, notes);
     this.events = events;
-    this.batches = new Batches(reading, name);
+    this.batches = new Batches(reading);
     this.otlp =
         format.stages().contains(Format.Named.JSON)
             ? Optional.empty()

@@ -95,7 +95,15 @@ public final class Shape {
         .anyMatch(
             anchor ->
                 mentions(text, String.join(".", anchor))
-                    || (mentions(text, anchor.getFirst()) && mentions(text, anchor.getLast())));
+                    || (mentions(text, anchor.getFirst())
+                        && mentionsInside(text, anchor.getLast())));
+  }
+
+  /** A path may lead into a text, in which the record is escaped JSON, or logfmt. */
+  private static boolean mentionsInside(String text, String name) {
+    return mentions(text, name)
+        || text.contains("\\\"" + name + "\\\"")
+        || text.contains(name + "=");
   }
 
   static boolean mentions(String text, String name) {

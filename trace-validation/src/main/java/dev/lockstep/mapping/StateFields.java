@@ -1,0 +1,156 @@
+package dev.lockstep.mapping;
+
+import dev.lockstep.formats.internal.Json;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.TraceException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the values of the spec in the lines of one foreign log: those that {@code state} of the
+ * layout names, and those that {@code variables} names by their path.
+ */
+final class StateFields {
+
+  private final Layout layout;
+  private final Translator translator;
+  private final JsonValues values;
+  private final Optional<FieldPath> object;
+  private final List<FieldPath> byPath;
+  private final Set<FieldPath> inObject = new HashSet<>();
+  private final Set<FieldPath> besideObject = new HashSet<>();
+
+  StateFields(Layout layout, Translator translator, JsonValues values) {
+    this.layout = layout;
+    this.translator = translator;
+    this.values = values;
+    this.object = Optional.ofNullable(layout.at().get("state"));
+    this.byPath = layout.mappedByPath(translator);
+  }
+
+  /**
+   * Says whether {@code line} shows any value of the spec; before that is known, whether it may.
+   */
+  boolean anyIn(LineFields line) {
+    Map<String, Json> shown = new LinkedHashMap<>();
+    layout
+        .state()
+        .forEach((name, path) -> line.line().at(path.keys()).ifPresent(v -> shown.put(name, v)));
+    if (line.hasPart("state")) {
+      if (!(line.part("state").orElseThrow() instanceof Json.Fields fields)) {
+        return true;
+      }
+      shown.putAll(fields.values());
+    }
+    shown.values().removeIf(values::isAbsent);
+    Observed observed = new Observed(translator, line);
+    return shown.keySet().stream()
+            .anyMatch(name -> !translator.hasSpec() || !observed.leavesOut(name))
+        || (object.isEmpty() && byPath.stream().anyMatch(line::has));
+  }
+
+  /** Adds the values that {@code line} shows. */
+  void observe(LineFields line, Observed observed) throws TraceException {
+    if (object.isPresent()) {
+      observeObject(line, object.get(), observed);
+      return;
+    }
+    for (Map.Entry<String, FieldPath> field : layout.state().entrySet()) {
+      Optional<Json> value = line.at(field.getValue(), field.getValue());
+      if (value.isPresent()) {
+        observe(field.getKey(), field.getKey(), value.get(), observed);
+      }
+    }
+    for (FieldPath path : byPath) {
+      Optional<Json> value = line.at(layout.resolve(path), path);
+      if (value.isPresent()) {
+        Place place = Place.of(path.keys().getFirst());
+        for (String key : path.keys().subList(1, path.keys().size())) {
+          place = place.then(new Place.Key(key));
+        }
+        Json wanted = wanted(value.get(), translator.rules().at(path), false, place.toString());
+        observed.add(place, values.logged(wanted, path.toString()), true);
+      }
+    }
+  }
+
+  private void observeObject(LineFields line, FieldPath path, Observed observed)
+      throws TraceException {
+    Optional<Json> all = line.part("state");
+    for (FieldPath mapped : byPath) {
+      if (all.flatMap(state -> state.at(mapped.keys().subList(0, 1))).isPresent()) {
+        inObject.add(mapped);
+      } else if (line.has(mapped)) {
+        besideObject.add(mapped);
+      }
+    }
+    if (all.isEmpty()) {
+      return;
+    }
+    if (!(all.get() instanceof Json.Fields fields)) {
+      throw values.mustBe(
+          all.get(),
+          "the state must be an object: a value a field. For single fields, give \"state\" in the"
+              + " layout an object: {\"NAME\": \""
+              + path
+              + "\"}");
+    }
+    for (Map.Entry<String, Json> field : fields.values().entrySet()) {
+      if (!values.isAbsent(field.getValue())) {
+        observe(field.getKey(), path + "." + field.getKey(), field.getValue(), observed);
+      }
+    }
+  }
+
+  /** Returns a sentence for each mapped field that lines had only outside of their state. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    for (FieldPath path : byPath) {
+      if (besideObject.contains(path) && !inObject.contains(path)) {
+        warnings.add(
+            ("the field \"%s\" of the log was not compared: \"variables\" names fields inside of"
+                    + " \"%s\", the \"state\" of the layout")
+                .formatted(path, object.orElseThrow()));
+      }
+    }
+    return warnings;
+  }
+
+  private void observe(String name, String path, Json value, Observed observed)
+      throws TraceException {
+    if (observed.leavesOut(name)) {
+      translator.unused(name);
+      return;
+    }
+    Optional<RuleTree> rules = translator.rules().inner(name);
+    Json wanted = rules.isPresent() ? wanted(value, rules.get(), false, name) : value;
+    observed.add(Place.of(name), values.logged(wanted, path), true);
+  }
+
+  /** Drops what is not mapped to any place, which may be anything. */
+  private Json wanted(Json value, RuleTree rules, boolean outerIsWanted, String name) {
+    if (!rules.hasInner() || !(value instanceof Json.Fields fields)) {
+      return value;
+    }
+    boolean isWanted = rules.rule().map(rule -> rule.target().isPresent()).orElse(outerIsWanted);
+    Map<String, Json> kept = new LinkedHashMap<>();
+    for (Map.Entry<String, Json> field : fields.values().entrySet()) {
+      Optional<RuleTree> inner = rules.inner(field.getKey());
+      String path = name + "/" + field.getKey();
+      if (inner.isPresent() && !inner.get().leavesOut()) {
+        kept.put(field.getKey(), wanted(field.getValue(), inner.get(), isWanted, path));
+      } else if (inner.isEmpty() && isWanted) {
+        kept.put(field.getKey(), field.getValue());
+      } else {
+        inner.flatMap(RuleTree::rule).ifPresent(rule -> translator.found(rule.field()));
+        translator.unused(path);
+      }
+    }
+    return new Json.Fields(kept, fields.position());
+  }
+}
