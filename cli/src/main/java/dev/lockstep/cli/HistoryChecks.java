@@ -118,7 +118,7 @@ final class HistoryChecks {
         .forEach(operation -> lines.add("      " + Words.line(operation)));
     if (failure.window().size() > 1) {
       lines.add(
-          "    Whatever state they begin in, these "
+          "    From any state that it can have had, these "
               + Output.number(failure.window().size())
               + " operations have no order:");
     } else {

@@ -89,7 +89,7 @@ class HistoryCommandTest {
                   put("3.2")  (process 3, lines 9 and 10)
                   get -> "3.2"  (process 3, lines 17 and 18)
                   put("2.2")  (process 2, lines 27 and 28)
-                Whatever state they begin in, these 2 operations have no order:
+                From any state that it can have had, these 2 operations have no order:
                   put("2.2")  (process 2, lines 27 and 28)
                   get -> "3.2"  (process 3, lines 33 and 34)
             """);

@@ -105,6 +105,16 @@ final class ClojureText implements Parseable {
     return c;
   }
 
+  /** Returns all that was not read yet, as it is written. */
+  String rest() throws IOException {
+    StringBuilder rest = new StringBuilder();
+    for (int c = back == NONE ? take() : back; c != END_OF_INPUT; c = take()) {
+      rest.append((char) c);
+    }
+    back = NONE;
+    return rest.toString();
+  }
+
   private int peek() throws IOException {
     if (at == filled) {
       filled = Math.max(0, reader.read(buffer));

@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.zip.GZIPInputStream;
+import java.util.regex.Pattern;
 import java.util.zip.ZipException;
 
 /**
@@ -37,11 +37,17 @@ public final class HistoryReader {
           "377abcaf", "7z",
           "04224d18", "lz4");
 
+  /** First bytes with more zeros than UTF-16 has. */
+  private static final Pattern WIDE = Pattern.compile("0000....|....0000");
+
   /** What some editors put before a text. */
   private static final char MARK = '\uFEFF';
 
   /** Enough to get past blank lines and comments at the start. */
   private static final int LOOK_AHEAD = 1 << 16;
+
+  /** How a line of a console begins that has a colour, or the name of a thread. */
+  private static final Pattern PREFIXED = Pattern.compile("\\e|\\[\\w");
 
   private HistoryReader() {}
 
@@ -82,7 +88,7 @@ public final class HistoryReader {
         }
       }
       if (start.startsWith(GZIP_MAGIC)) {
-        text = new BufferedInputStream(new GZIPInputStream(text, LOOK_AHEAD), LOOK_AHEAD);
+        text = new BufferedInputStream(new WholeGzip(text, LOOK_AHEAD), LOOK_AHEAD);
       }
       read(name, text, builder);
     } catch (EOFException e) {
@@ -103,6 +109,13 @@ public final class HistoryReader {
 
   private static void read(String name, BufferedInputStream input, HistoryBuilder builder)
       throws HistoryException, IOException {
+    if (WIDE.matcher(HexFormat.of().formatHex(start(input, 4))).matches()) {
+      throw new HistoryException(
+          name,
+          0,
+          "this file is UTF-32, or begins with zero bytes as after a truncation",
+          "Logs are UTF-8 or UTF-16, or that in gzip.");
+    }
     Charset charset = charset(start(input, 4));
     String start = new String(start(input, LOOK_AHEAD - 1), charset);
     boolean marked = !start.isEmpty() && start.charAt(0) == MARK;
@@ -173,6 +186,9 @@ public final class HistoryReader {
   /** What Jepsen prints begins with a process, or with a word of its log. */
   private static boolean isPrinted(String start) {
     String text = start.stripLeading();
-    return !text.isEmpty() && (text.charAt(0) == ':' || Character.isLetterOrDigit(text.charAt(0)));
+    return !text.isEmpty()
+        && (text.charAt(0) == ':'
+            || Character.isLetterOrDigit(text.charAt(0))
+            || (PREFIXED.matcher(text).lookingAt() && LogLines.hasEvent(text)));
   }
 }

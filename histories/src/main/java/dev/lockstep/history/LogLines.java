@@ -1,7 +1,9 @@
 package dev.lockstep.history;
 
 import java.io.BufferedReader;
+import java.io.FilterReader;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.StringReader;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +26,11 @@ final class LogLines {
       Pattern.compile(
           "\\s*(?:\\d{4}-\\d\\d-\\d\\d[ T]\\S+\\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\\b.*");
 
+  /** What is left of an event whose line was joined to the one before. */
+  private static final Pattern JOINED = Pattern.compile("\\s:(?:invoke|ok|fail|info)\\s+:\\w");
+
+  private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*+m");
+
   private static final String HINT =
       "A line has process, type, f and value, 0 :invoke :read nil, as in Jepsen's history.txt;"
           + " docs/histories.md describes other formats.";
@@ -44,21 +51,35 @@ final class LogLines {
 
   static void read(String file, BufferedReader reader, HistoryBuilder builder)
       throws HistoryException, IOException {
-    new LogLines(file, builder).lines(reader);
+    LastCharacter end = new LastCharacter(reader);
+    boolean endsWithValue = new LogLines(file, builder).lines(new BufferedReader(end));
+    // Unlike a text or a list, a number or a word does not show whether it is whole.
+    if (endsWithValue && Character.isLetterOrDigit(end.last)) {
+      builder.warn("the last line has no line end, so its value may have been cut off");
+    }
   }
 
-  private void lines(BufferedReader reader) throws HistoryException, IOException {
+  /** Says whether {@code text} has an event as Jepsen prints it. */
+  static boolean hasEvent(String text) {
+    return EVENT.matcher(text).find();
+  }
+
+  /** Returns whether the last line is an event that does not end with nil. */
+  private boolean lines(BufferedReader reader) throws HistoryException, IOException {
     boolean isLog = false;
     int events = 0;
     int others = 0;
     int firstOther = 0;
     int number = 1;
-    for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+    int lastEvent = 0;
+    for (String read = reader.readLine(); read != null; read = reader.readLine()) {
+      String line = read.indexOf('\033') < 0 ? read : COLOUR.matcher(read).replaceAll("");
       Matcher event = EVENT.matcher(line);
       isLog |= LOGGED.matcher(line).matches();
       if (event.find() && (isLog || line.substring(0, event.start()).isBlank())) {
         builder.add(event(number, event, line.substring(event.end()), reader));
         events++;
+        lastEvent = line.endsWith("nil") ? 0 : number;
       } else if (!line.isBlank()) {
         firstOther = others++ == 0 ? number : firstOther;
       }
@@ -77,6 +98,7 @@ final class LogLines {
               ? "one line of the log is no operation and was skipped"
               : "%,d lines of the log are no operations and were skipped".formatted(others));
     }
+    return lastEvent == number - 1;
   }
 
   private Event event(int number, Matcher event, String rest, BufferedReader reader)
@@ -88,6 +110,7 @@ final class LogLines {
       Object function = parser.nextValue(text);
       Object value = parser.nextValue(text);
       if (!Parser.END_OF_INPUT.equals(function) && !Parser.END_OF_INPUT.equals(value)) {
+        checkRest(number, event.group(2), text);
         return new Event(
             number,
             process.startsWith(":")
@@ -114,5 +137,39 @@ final class LogLines {
             ? "the log ends inside this line; if it was cut off while it was written, remove it"
             : "the line ends before the value of its operation does",
         HINT);
+  }
+
+  /** Only an error may follow the value: behind a tab, or in an event that is no success. */
+  private void checkRest(int number, String type, ClojureText text)
+      throws HistoryException, IOException {
+    String rest = text.rest();
+    if (JOINED.matcher(rest).find()) {
+      throw new HistoryException(
+          file, number, "this line has two events", "Put each on a line of its own.");
+    }
+    if (!rest.isBlank() && !rest.startsWith("\t") && (type.equals("invoke") || type.equals("ok"))) {
+      throw new HistoryException(
+          file,
+          number,
+          "more follows the value of this operation",
+          "A value is EDN: put a text in double quotes.");
+    }
+  }
+
+  /** Remembers the last character that was read. */
+  private static final class LastCharacter extends FilterReader {
+
+    private char last;
+
+    LastCharacter(Reader reader) {
+      super(reader);
+    }
+
+    @Override
+    public int read(char[] target, int offset, int length) throws IOException {
+      int count = super.read(target, offset, length);
+      last = count > 0 ? target[offset + count - 1] : last;
+      return count;
+    }
   }
 }

@@ -91,6 +91,46 @@ class HistoryFormatsTest {
     }
   }
 
+  @Test
+  void nothing_behind_a_compressed_log_is_lost() throws Exception {
+    byte[] first = compressed(JSON.substring(0, 20));
+    byte[] second = compressed(JSON.substring(20));
+    ByteArrayOutputStream both = new ByteArrayOutputStream();
+    both.write(first);
+    both.write(second);
+
+    assertSame(read(both.toByteArray()));
+    assertSame(read(Arrays.copyOf(both.toByteArray(), both.size() + 100)));
+    both.write(JSON.getBytes(StandardCharsets.UTF_8));
+    assertThat(refused(both.toByteArray()).problem()).contains("is at its end");
+  }
+
+  @Test
+  void a_console_may_have_colours_and_begin_with_another_logger() throws Exception {
+    String coloured = TABLE.replaceAll("(?m)^(.+)$", "\033[32mINFO jepsen.util - $1\033[0m");
+
+    assertSame(read(coloured));
+    assertThat(read("[main] INFO starting\n" + coloured).operations()).hasSize(2);
+    assertThat(refused(JSON.getBytes("UTF-32LE")).problem()).contains("UTF-32");
+  }
+
+  @Test
+  void a_printed_value_is_never_read_in_part() throws Exception {
+    assertThat(refused("1\t:invoke\t:read\tnil1\t:ok\t:read\t7\n").problem())
+        .isEqualTo("this line has two events");
+    assertThat(refused("0 :invoke :write hello world\n").problem()).startsWith("more follows");
+    assertThat(read("1\t:invoke\t:read\tnil\n1\t:ok\t:read\t1").warnings())
+        .containsExactly("the last line has no line end, so its value may have been cut off");
+  }
+
+  @Test
+  void an_answer_that_looks_like_a_refusal_is_told() throws Exception {
+    assertThat(read("0 :invoke :acquire nil\n0 :ok :acquire 0\n").warnings())
+        .singleElement()
+        .asString()
+        .contains("counts as success");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void texts_have_any_line_ends_and_a_mark_or_none(String name) throws Exception {

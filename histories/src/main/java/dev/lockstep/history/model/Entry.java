@@ -40,8 +40,11 @@ final class Entry implements SequentialObject<Value> {
         if (operation.isPending()) {
           yield same ? pair.getLast() : state;
         }
-        boolean done = !operation.result().equals(FALSE);
-        yield same == done ? (done ? pair.getLast() : state) : null;
+        if (operation.result().equals(FALSE)) {
+          // Only some stores take an empty text for nothing.
+          yield state.equals(pair.getFirst()) ? null : state;
+        }
+        yield same ? pair.getLast() : null;
       }
     };
   }

@@ -45,6 +45,12 @@ final class Written {
       case "write", "put" -> add(operation.argument(), operation);
       case "cas" -> add(((Value.Sequence) operation.argument()).elements().getLast(), operation);
       case "delete" -> add(Value.Nil.NIL, operation);
+      case "append" -> {
+        // It leaves every text as it is, like a put of the text's empty beginning and the rest.
+        if (operation.argument().equals(new Value.Text(""))) {
+          add(operation.argument(), operation);
+        }
+      }
       default -> {}
     }
   }

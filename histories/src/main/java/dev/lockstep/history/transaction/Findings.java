@@ -37,11 +37,11 @@ final class Findings {
           other.name()
               + " and "
               + transaction.name()
-              + " both read "
+              + " both found "
               + key.plain()
               + " as "
               + Transaction.shown(version)
-              + " and then wrote it: one of them did not see the other");
+              + " when they wrote it: one of them did not see the other");
     }
   }
 

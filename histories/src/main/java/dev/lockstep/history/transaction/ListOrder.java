@@ -37,6 +37,7 @@ record ListOrder(
             : reads.stream().map(read -> only(read.elements(), answered)).toList();
     List<Value> order = longest(certain);
     if (!certain.stream().allMatch(read -> order.subList(0, read.size()).equals(read))) {
+      followEach(certain);
       return;
     }
     End end = follow(order, answered, Edge.Type.WW);
@@ -48,6 +49,20 @@ record ListOrder(
       end = follow(only(all, graph::isCommitted), graph::isCommitted, Edge.Type.WW_SEEN);
     }
     overwrite(all, end);
+  }
+
+  /** Reads that disagree about what is there still show what was written after what. */
+  private void followEach(List<List<Value>> lists) {
+    Set<List<Value>> drawn = new HashSet<>();
+    for (List<Value> list : lists) {
+      for (int i = 1; i < list.size(); i++) {
+        Value before = list.get(i - 1);
+        Value after = list.get(i);
+        if (drawn.add(List.of(before, after))) {
+          graph.add(writer(before), writer(after), Edge.Type.WW, key, before, after);
+        }
+      }
+    }
   }
 
   private boolean isSeenOnly(int node) {
@@ -129,7 +144,10 @@ record ListOrder(
       }
       if (next[length] < order.size()) {
         Value after = order.get(next[length]);
-        graph.add(read.reader(), writer(after), Edge.Type.RW, key, version, after);
+        // An element that is there twice is an anomaly of its own.
+        if (!after.equals(version)) {
+          graph.add(read.reader(), writer(after), Edge.Type.RW, key, version, after);
+        }
       } else {
         graph.addBeforeAll(read.reader(), end.join(), end.writers(), key, version);
       }

@@ -72,8 +72,12 @@ final class BruteForce {
       case "delete" -> isRefused(operation) && !state.isEmpty() ? null : List.of();
       case "cas" -> {
         List<Value> pair = ((Value.Sequence) argument).elements();
-        boolean done = only.equals(pair.getFirst());
         boolean refused = operation.result().equals(new Value.Bool(false));
+        boolean either =
+            model == Model.KEY_VALUE
+                && state.isEmpty()
+                && pair.getFirst().equals(new Value.Text(""));
+        boolean done = either ? !refused : only.equals(pair.getFirst());
         yield operation.isOk() && done == refused ? null : done ? List.of(pair.getLast()) : state;
       }
       case "enqueue", "push" -> with(state, argument);

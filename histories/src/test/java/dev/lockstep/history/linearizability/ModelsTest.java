@@ -40,10 +40,14 @@ class ModelsTest {
         "CAS_REGISTER | 0i write 1; 0o write 1; 0i cas [3 2]; 0o cas false; 1i read; 1o read 1",
         "CAS_REGISTER | 0i write 1; 0o write 1; 0i cas [1 2]; 0? cas; 1i read; 1o read 2",
         "KEY_VALUE    | 0i get [x nil]; 0o get [x nil]; 1i get [x nil]; 1o get [x \"\"]",
+        "KEY_VALUE    | 0i cas [x [\"\" 1]]; 0o cas [x false]; 0i cas [x [\"\" 1]]; 0o cas [x"
+            + " true]",
         "KEY_VALUE    | 0i append [x \"a\"]; 0o append [x \"a\"]; 0i append [x \"b\"]; 0o append"
             + " [x \"b\"]; 0i get [x nil]; 0o get [x \"ab\"]",
         "KEY_VALUE    | 0i put [x 1]; 0o put [x 1]; 0i delete [x nil]; 0o delete [x nil]; 0i get"
             + " [x nil]; 0o get [x nil]",
+        "KEY_VALUE    | 0i append [x \"a\"]; 0o append [x \"a\"]; 0i append [x \"\"]; 0o append"
+            + " [x \"\"]; 0i get [x nil]; 0o get [x \"a\"]",
         "QUEUE        | 0i enqueue 1; 0o enqueue 1; 0i enqueue 2; 0o enqueue 2; 1i dequeue; 1o"
             + " dequeue 1; 1i dequeue; 1o dequeue 2; 1i dequeue; 1o dequeue nil",
         "QUEUE        | 0i enqueue 1; 1i enqueue 2; 0o enqueue 1; 1o enqueue 2; 1i dequeue; 1o"

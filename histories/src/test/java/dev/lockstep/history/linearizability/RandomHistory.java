@@ -150,7 +150,7 @@ final class RandomHistory {
   private Value value() {
     int number = random.nextInt(values);
     return model == Model.KEY_VALUE
-        ? new Value.Text(Character.toString((char) ('a' + number)))
+        ? new Value.Text(random.nextInt(8) == 0 ? "" : Character.toString((char) ('a' + number)))
         : new Value.Int(number);
   }
 

@@ -177,7 +177,7 @@ class AnomaliesTest {
     assertThat(names(found)).contains("lost update");
     assertThat(found.anomalies().getFirst().sentences().getFirst())
         .isEqualTo(
-            "T1 and T2 both read x as nil and then wrote it: one of them did not see the other");
+            "T1 and T2 both found x as nil when they wrote it: one of them did not see the other");
   }
 
   @Test
@@ -188,6 +188,18 @@ class AnomaliesTest {
             concurrent("[[:append x 1]]", "[[:append x 2]]", "[[:r x [1]]]", "[[:r x [2 1]]]"));
 
     assertThat(names(found)).contains("incompatible order");
+  }
+
+  @Test
+  void a_further_read_does_not_hide_a_cycle_of_writes() throws Exception {
+    String events =
+        concurrent(
+            "[[:append x 1] [:append x 3]]",
+            "[[:append x 2]]",
+            "[[:r x [1 2 3]]]",
+            "[[:r x [1 3]]]");
+
+    assertThat(names(lists(Consistency.READ_UNCOMMITTED, events))).contains("G0");
   }
 
   @Test

@@ -350,8 +350,8 @@ final class Definitions {
   }
 
   /**
-   * What is read may be dirty; but what committed is in its order, unless reads disagree about it,
-   * which says nothing at this level.
+   * What is read may be dirty; but what committed is in its order. If reads disagree about what is
+   * there, each still shows which transaction wrote after which.
    */
   private boolean fitsDirtyReads(List<Txn> committed, Value key, List<Value> order) {
     List<List<Value>> reads = new ArrayList<>();
@@ -364,7 +364,19 @@ final class Definitions {
     }
     boolean agree =
         reads.stream().allMatch(a -> reads.stream().allMatch(b -> begins(a, b) || begins(b, a)));
-    return !agree || reads.stream().allMatch(read -> begins(order, read));
+    return reads.stream()
+        .allMatch(read -> agree ? begins(order, read) : follows(committed, key, order, read));
+  }
+
+  private static boolean follows(
+      List<Txn> committed, Value key, List<Value> order, List<Value> read) {
+    for (int i = 1; i < read.size(); i++) {
+      if (!writer(committed, key, read.get(i - 1)).equals(writer(committed, key, read.get(i)))
+          && order.indexOf(read.get(i - 1)) > order.indexOf(read.get(i))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean begins(List<Value> list, List<Value> start) {
