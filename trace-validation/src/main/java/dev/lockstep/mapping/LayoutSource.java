@@ -274,6 +274,13 @@ final class LayoutSource implements TraceSource {
       } else if (isOther(fields)) {
         names.nameless(fields.line());
         lines.leaveOut();
+        if (unnamed.hasKnownName(fields)) {
+          translator
+              .notes()
+              .add(
+                  "left out, though it has the name of an event in another field",
+                  record.get().line());
+        }
       } else if (!Condition.all(layout.where(), fields.raw())) {
         notSelected++;
       } else if (fields.hasPart("name") || unnamedSteps(fields).isPresent()) {

@@ -105,7 +105,7 @@ final class UnnamedLines {
   }
 
   /** Says whether another field has the name of an event, as after a change of the logger. */
-  private boolean hasKnownName(LineFields line) {
+  boolean hasKnownName(LineFields line) {
     return line.line().values().values().stream()
         .anyMatch(value -> value.written().filter(translator::isAction).isPresent());
   }

@@ -496,6 +496,11 @@ class FormatsTest {
     assertRefused(
         "log:1:", "no whole line", PARTS, "': 'op=Take job=1\\n','stream':'stdout','time':'1'}");
     assertRefused("log:1:", "twice", BY_PATTERN.replace("+)'", "+)$'"), "Take ann 1Finish ann 1");
+    String attribute = "{'attributes':[{'key': 'op', 'value':{'stringValue':'Take'}}]}";
+    assertThat(read(PARTS, "host app: " + batch.replace(logRecord("A", 1), attribute)))
+        .containsExactly("1 Take {}");
+    read(PARTS, TAKE_JSON, "{'Op':'Finish'}");
+    assertThat(warnings).singleElement().asString().contains("has the name of an event");
     read(PARTS, "[", TAKE_JSON + ",");
     assertThat(warnings).singleElement().asString().contains("never closed");
   }

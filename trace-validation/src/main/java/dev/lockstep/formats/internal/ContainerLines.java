@@ -86,7 +86,7 @@ final class ContainerLines implements Source<Line> {
         throw reading.fail(
             line.position(0), problem + "; if it was cut off or changed, mend or remove it");
       }
-      reading.text(line.position(0), problem + "; " + Reading.ONLY_EVENTS);
+      reading.text(line, line.position(0), problem + "; " + Reading.ONLY_EVENTS);
     }
     return part;
   }

@@ -95,7 +95,9 @@ final class CsvRecords implements Source<LogRecord> {
                 + " that was cut off");
       }
       reading.text(
-          new Position(line.number(), 0), "this is no row of the table; " + Reading.ONLY_EVENTS);
+          line,
+          new Position(line.number(), 0),
+          "this is no row of the table; " + Reading.ONLY_EVENTS);
       return Optional.empty();
     }
     Json.Fields fields = Json.Fields.empty(line.position(0));
@@ -117,6 +119,7 @@ final class CsvRecords implements Source<LogRecord> {
       separator = found.get();
     } else if (!isHint(line)) {
       reading.text(
+          line,
           new Position(line.number(), 0),
           "this is no header of a table with the column "
               + reading.shape().anchor()

@@ -77,7 +77,7 @@ final class LineRecords implements Source<LogRecord> {
         text(line);
       } else if (whole.text().startsWith("[")
           && whole.text().indexOf(']') == whole.text().length() - 1) {
-        reading.text(whole.position(0), "each record must be a JSON object, not an array");
+        reading.text(whole, whole.position(0), "each record must be a JSON object, not an array");
       } else {
         // An empty line of a program has a prefix, too.
         reading.notes().add("left out, with nothing behind its prefix", line.number());
@@ -95,7 +95,7 @@ final class LineRecords implements Source<LogRecord> {
       return;
     }
     JsonObjects.Found found = objects.in(line);
-    boolean isJson = !found.inText() || hasAnchor(found);
+    boolean isJson = !found.inText() || hasAnchor(found) || hasEvent(found);
     if (!isJson && isGuessed) {
       Logfmt logfmt = Logfmt.of(line);
       if (found.records().isEmpty() || reading.shape().hasAnchor(logfmt.fields())) {
@@ -118,6 +118,16 @@ final class LineRecords implements Source<LogRecord> {
 
   private boolean hasAnchor(JsonObjects.Found found) {
     return found.records().stream().anyMatch(record -> reading.shape().hasAnchor(record.fields()));
+  }
+
+  /** The events of a batch have their names further inside. */
+  private boolean hasEvent(JsonObjects.Found found) throws TraceException {
+    for (LogRecord record : found.records()) {
+      if (events.isEvent(record)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void readJson(Line line, JsonObjects.Found found) throws TraceException {
@@ -205,7 +215,7 @@ final class LineRecords implements Source<LogRecord> {
               + Reading.ONLY_EVENTS;
     }
     reading.checkLineEnds(line);
-    reading.text(line.position(0), problem);
+    reading.text(line, line.position(0), problem);
   }
 
   private TraceException unclear(Position position, String problem) {

@@ -64,6 +64,7 @@ final class PatternLines implements Source<Line> {
       reading.notes().add("left out as the continuation of the line before", line.number());
     } else {
       reading.text(
+          line,
           new Position(line.number(), 0),
           "this line does not match the mapping's \"pattern\"; add a pattern for it, or say in"
               + " \"continuation\" that it goes on from the line before; "

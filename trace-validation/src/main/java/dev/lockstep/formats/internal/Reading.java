@@ -65,11 +65,15 @@ record Reading(LineReader file, Shape shape, List<String> name, Notes notes) {
   }
 
   /** Leaves out a line that is no record, or refuses it if the log should have no such lines. */
-  void text(Position position, String problem) throws TraceException {
+  void text(Line line, Position position, String problem) throws TraceException {
     if (!isMixed()) {
       throw fail(position, problem);
     }
     file.leaveOut();
+    if (!line.ended()) {
+      notes.add(
+          "left out, but has no line end, so it may be an event that was cut off", line.number());
+    }
   }
 
   TraceException fail(Position position, String problem) {
