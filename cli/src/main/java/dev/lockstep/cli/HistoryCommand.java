@@ -195,18 +195,48 @@ final class HistoryCommand implements Callable<Integer> {
     List<HistoryReport> reports = Collections.synchronizedList(new ArrayList<>());
     List<InputException> errors = Collections.synchronizedList(new ArrayList<>());
     output.soFar(() -> document(output.document(), reports, errors));
-    output.phases().ifEndedEarly((cause, members) -> document(members, reports, errors));
+    output.phases().ifEndedEarly((cause, members) -> endedEarly(cause, members, reports, errors));
     check(check, keys, reports, errors);
     draw(reports);
-    if (junit.isPresent()) {
-      output.save(junit.get(), () -> JUnitXml.writeHistories(junit.get(), reports, errors));
-    }
+    writeJUnit(reports, errors);
     Verdict worst = Verdict.worstOf(reports.stream().map(HistoryReport::verdict).toList());
     if (output.isJson()) {
       output.print(
           document(errors.isEmpty() ? output.document(worst) : output.document(), reports, errors));
     }
     return errors.isEmpty() ? worst.exitCode() : ExitCode.BAD_INPUT;
+  }
+
+  private void writeJUnit(List<HistoryReport> reports, List<InputException> errors) {
+    if (junit.isPresent()) {
+      output.save(junit.get(), () -> JUnitXml.writeHistories(junit.get(), reports, errors));
+    }
+  }
+
+  /** Calls each history inconclusive that has no report yet. */
+  private void endedEarly(
+      String cause, ObjectNode members, List<HistoryReport> done, List<InputException> errors) {
+    List<HistoryReport> reports = new ArrayList<>(done);
+    List<InputException> unread = List.copyOf(errors);
+    for (Path file : files.subList(reports.size() + unread.size(), files.size())) {
+      ObjectNode json = members.objectNode().put("exhausted", cause).put("skipped", 0);
+      json.putArray("warnings");
+      List<String> lines = List.of("  Not decided: " + cause + ".");
+      reports.add(
+          new HistoryReport(
+              file.toString(),
+              Verdict.INCONCLUSIVE,
+              "not checked",
+              lines,
+              json,
+              Optional.empty(),
+              Duration.ZERO));
+      if (!output.isJson()) {
+        print(reports.getLast());
+      }
+    }
+    document(members, reports, unread);
+    writeJUnit(reports, unread);
   }
 
   /** Checks all files; one that cannot be read is no reason to leave out the others. */

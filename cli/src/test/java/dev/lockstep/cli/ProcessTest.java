@@ -93,6 +93,7 @@ class ProcessTest {
             "history",
             "--format=json",
             "--budget-seconds=2",
+            "--junit=" + folder.resolve("junit.xml"),
             "--model=register",
             wrong.toString(),
             "-");
@@ -100,7 +101,9 @@ class ProcessTest {
     JsonNode document = new ObjectMapper().readTree(checking.getInputStream());
     assertThat(document.at("/verdict").asText()).isEqualTo("violated");
     assertThat(document.at("/unfinished").asText()).endsWith("ran out while - was read");
+    assertThat(document.at("/histories/1/verdict").asText()).isEqualTo("inconclusive");
     assertThat(checking.waitFor()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(folder.resolve("junit.xml")).content().contains("<failure", "Not decided");
   }
 
   @Test
