@@ -8,41 +8,53 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /**
- * Unpacks gzip, and fails if the file does not end with what was unpacked last. The JDK ends
- * without a word before anything that is no whole header, such as lines that were appended.
+ * Unpacks gzip, and fails if more than zeros follow what was unpacked last. The JDK ends without a
+ * word before anything that is no whole header, such as lines that were appended.
  */
 final class WholeGzip extends GZIPInputStream {
 
-  private final Tail tail;
+  /** A member ends with its checksum and its size. */
+  private static final int TRAILER_BYTES = 8;
+
+  private final Counted file;
+
+  /** Where in the file the bytes end that the inflater got last. */
+  private long filledTo;
 
   WholeGzip(InputStream input, int bufferBytes) throws IOException {
-    this(new Tail(input), bufferBytes);
+    this(new Counted(input), bufferBytes);
   }
 
-  private WholeGzip(Tail tail, int bufferBytes) throws IOException {
-    super(tail, bufferBytes);
-    this.tail = tail;
+  private WholeGzip(Counted file, int bufferBytes) throws IOException {
+    super(file, bufferBytes);
+    this.file = file;
+  }
+
+  @Override
+  protected void fill() throws IOException {
+    super.fill();
+    filledTo = file.position;
   }
 
   @Override
   public int read(byte[] target, int offset, int length) throws IOException {
     int count = super.read(target, offset, length);
     if (count < 0) {
-      tail.transferTo(OutputStream.nullOutputStream());
-      if (!tail.isSize((int) inf.getBytesWritten())) {
+      file.transferTo(OutputStream.nullOutputStream());
+      if (file.beforeZeros > filledTo - inf.getRemaining() + TRAILER_BYTES) {
         throw new ZipException("something that is not compressed, or was cut off, is at its end");
       }
     }
     return count;
   }
 
-  /** Remembers how the file ends, before the zeros that may pad it. */
-  private static final class Tail extends FilterInputStream {
+  /** Knows how many bytes were read, and how many without the zeros that may pad a file. */
+  private static final class Counted extends FilterInputStream {
 
-    private int recent;
-    private int beforeZeros;
+    private long position;
+    private long beforeZeros;
 
-    Tail(InputStream input) {
+    Counted(InputStream input) {
       super(input);
     }
 
@@ -56,18 +68,10 @@ final class WholeGzip extends GZIPInputStream {
     public int read(byte[] target, int offset, int length) throws IOException {
       int count = in.read(target, offset, length);
       for (int at = offset; at < offset + count; at++) {
-        recent = (recent >>> Byte.SIZE) | (target[at] << (Integer.SIZE - Byte.SIZE));
-        beforeZeros = target[at] == 0 ? beforeZeros : recent;
+        position++;
+        beforeZeros = target[at] == 0 ? beforeZeros : position;
       }
       return count;
-    }
-
-    /** A member ends with its size in four bytes, the least one first. */
-    boolean isSize(int size) {
-      int zeros = Integer.numberOfLeadingZeros(size) / Byte.SIZE * Byte.SIZE;
-      return size == 0
-          ? recent == 0
-          : beforeZeros >>> zeros == size && Integer.numberOfLeadingZeros(recent) >= zeros;
     }
 
     /** The JDK looks for a further member only if a pipe says that it has one. */

@@ -103,6 +103,10 @@ class HistoryFormatsTest {
     assertSame(read(Arrays.copyOf(both.toByteArray(), both.size() + 100)));
     both.write(JSON.getBytes(StandardCharsets.UTF_8));
     assertThat(refused(both.toByteArray()).problem()).contains("is at its end");
+    byte[] whole = compressed(JSON);
+    byte[] withGap = Arrays.copyOf(whole, 2 * whole.length + 1);
+    System.arraycopy(whole, 0, withGap, whole.length + 1, whole.length);
+    assertThat(refused(withGap).problem()).contains("is at its end");
   }
 
   @Test

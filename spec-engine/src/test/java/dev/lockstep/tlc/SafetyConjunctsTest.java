@@ -44,6 +44,17 @@ final class SafetyConjunctsTest extends SmallModels {
   }
 
   @Test
+  void a_warning_names_liveness_that_a_counterexample_may_never_meet() throws Exception {
+    assertThat(check(model("[]<>(x = 0)"), CONFIG + "Below4").warnings())
+        .singleElement()
+        .asString()
+        .contains("without the conjunct []<>(x = 0)");
+    for (String met : new String[] {"\\A n \\in {1} : WF_x(Next)", "[]<>(x > 2)"}) {
+      assertThat(check(model(met), CONFIG + "Below4").warnings()).isEmpty();
+    }
+  }
+
+  @Test
   void a_spec_is_not_loaded_for_logs_without_such_a_conjunct() {
     assertThatThrownBy(() -> Spec.load(source(model("[](x < 3)"), CONFIG + "Natural")))
         .hasMessageContaining("the conjunct [](x < 3) of the specification")

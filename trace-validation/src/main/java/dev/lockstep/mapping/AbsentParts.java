@@ -1,5 +1,8 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.catalog.Nearest;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /** Says which parts of an event a layout asks for that no event of a log has had so far. */
@@ -24,7 +27,24 @@ record AbsentParts(Layout layout, Translator translator) {
         .filter(path -> translator.wasAsked(path) && !translator.wasFound(path))
         .findFirst()
         .map(path -> noEventHas(path, "args"))
-        .or(translator::whyWithoutArgument);
+        .or(translator::whyWithoutArgument)
+        .or(this::whyOtherName);
+  }
+
+  /** Finds a name in {@code args} that was meant for a parameter which then got no value. */
+  private Optional<String> whyOtherName() {
+    Collection<List<String>> parameters = translator.spec().actions().values();
+    return layout.unusedArguments(translator).stream()
+        .filter(name -> parameters.stream().noneMatch(ofAction -> ofAction.contains(name)))
+        .filter(name -> !translator.unmapped().isEmpty())
+        .findFirst()
+        .map(
+            name ->
+                "\"args\" in the mapping's layout has \""
+                    + Nearest.shortened(name)
+                    + "\", which is no parameter in the spec, and has nothing for "
+                    + String.join(", ", translator.unmapped())
+                    + "; write {\"PARAMETER\": \"FIELD\"} there");
   }
 
   Optional<String> whyWithoutClock() {

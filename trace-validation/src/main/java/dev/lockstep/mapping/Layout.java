@@ -93,6 +93,17 @@ record Layout(
     return paths;
   }
 
+  /** Returns the names in {@link #arguments} whose fields nothing has made use of so far. */
+  List<String> unusedArguments(Translator translator) {
+    List<FieldPath> paths = paths(translator);
+    return arguments.entrySet().stream()
+        .filter(argument -> !preset && !translator.wasAsked(argument.getValue()))
+        // It is among the paths itself.
+        .filter(argument -> paths.stream().filter(argument.getValue()::overlaps).count() == 1)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   /** Returns the fields that have a place in the spec, but no name in {@link #state}. */
   List<FieldPath> mappedByPath(Translator translator) {
     return translator.rules().mapped().stream()

@@ -16,12 +16,15 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +44,7 @@ final class LayoutSource implements TraceSource {
   private final EventNames names;
   private Optional<TraceHeader> pendingRun = Optional.empty();
   private final Deque<LineFields> pendingEvents = new ArrayDeque<>();
+  private final Set<String> loggedArguments = new HashSet<>();
   private boolean started;
   private boolean hadStep;
   private long notSelected;
@@ -83,7 +87,11 @@ final class LayoutSource implements TraceSource {
 
   @Override
   public SortedSet<String> unusedFields() {
-    return translator.unusedFields();
+    SortedSet<String> unused = new TreeSet<>(translator.unusedFields());
+    layout.unusedArguments(translator).stream()
+        .filter(loggedArguments::contains)
+        .forEach(name -> unused.add(String.valueOf(layout.arguments().get(name))));
+    return unused;
   }
 
   @Override
@@ -340,6 +348,12 @@ final class LayoutSource implements TraceSource {
       }
       Optional<TraceEvent> event = event(line.get());
       used.report(line.get().line(), translator);
+      for (Map.Entry<String, FieldPath> argument : layout.arguments().entrySet()) {
+        if (!loggedArguments.contains(argument.getKey())
+            && line.get().line().at(argument.getValue().keys()).isPresent()) {
+          loggedArguments.add(argument.getKey());
+        }
+      }
       if (event.isPresent()) {
         hadStep = true;
         return event;

@@ -116,7 +116,13 @@ final class LineFields implements LoggedFields {
       return value;
     }
     FieldPath all = layout.at().get("args");
-    return all == null ? Optional.empty() : find(all.then(List.of(parameter)), all);
+    Optional<LoggedValue> value =
+        all == null ? Optional.empty() : find(all.then(List.of(parameter)), all);
+    boolean meansSome = all != null || !layout.arguments().isEmpty() || hasPart("node");
+    if (value.isEmpty() && meansSome && !layout.preset()) {
+      translator.unmapped(parameter, origin);
+    }
+    return value;
   }
 
   private Optional<LoggedValue> find(FieldPath path, FieldPath asked) throws TraceException {

@@ -35,6 +35,7 @@ final class Translator {
   private final Set<FieldPath> asked = new HashSet<>();
   private final Set<FieldPath> found = new HashSet<>();
   private final SortedMap<FieldPath, String> lacking = new TreeMap<>();
+  private final SortedSet<String> unmapped = new TreeSet<>();
   private final Notes notes = new Notes();
   private boolean lacksNode;
   private boolean lacksArguments;
@@ -230,6 +231,17 @@ final class Translator {
   /** Takes note that an argument is unknown, for the reason {@code lack}. */
   void anyValue(String lack, Origin origin) {
     notes.add(lack + ", so any value is accepted", origin.line());
+  }
+
+  /** Takes note that nothing in the layout gives the argument for {@code parameter}. */
+  void unmapped(String parameter, Origin origin) {
+    unmapped.add(parameter);
+    anyValue("no field is mapped to the argument " + parameter, origin);
+  }
+
+  /** Returns the parameters for which the layout gave no argument. */
+  SortedSet<String> unmapped() {
+    return unmapped;
   }
 
   Template pattern(String name) {

@@ -102,6 +102,7 @@ final class Warnings {
                       field ->
                           field
                               + Nearest.to(field, unused)
+                                  .filter(nearest -> !nearest.equals(field))
                                   .map(nearest -> " (did you mean " + nearest + "?)")
                                   .orElse(""))
                   .collect(Collectors.joining(", ")));

@@ -38,6 +38,8 @@ class FormatsTest {
   private boolean mixed;
   private Set<String> words = Set.of();
   private List<String> warnings = List.of();
+  private Set<String> unused = Set.of();
+  private Optional<String> refusal = Optional.empty();
 
   /** Reads a log in which single quotes stand for double ones, and é for a byte that is no text. */
   private List<String> read(String layout, String... lines) throws Exception {
@@ -62,6 +64,8 @@ class FormatsTest {
         events.add(event.get().line() + " " + event.get().steps() + " " + event.get().state());
       }
       warnings = source.warnings();
+      unused = source.unusedFields();
+      refusal = source.whyWithoutArgument();
     }
     return events;
   }
@@ -453,6 +457,21 @@ class FormatsTest {
   }
 
   @Test
+  void no_logged_argument_is_dropped_in_silence() throws Exception {
+    read("'name':'op','args':{'who':'who'}", TAKE_JSON);
+    assertThat(refusal.orElseThrow()).contains("\"who\", which is no parameter", "nothing for w;");
+
+    read("'name':'op','node':'who'", TAKE_JSON);
+    assertThat(warnings)
+        .containsExactly("line 1: no field is mapped to the argument w, so any value is accepted");
+
+    read(
+        "'name':'op','args':{'w':'who'}},'actions':{'Take':{'action':'Take','args':{}}", TAKE_JSON);
+    assertThat(unused).containsExactly("job", "who");
+    assertThat(refusal).isEmpty();
+  }
+
+  @Test
   void an_argument_that_is_null_is_named() throws Exception {
     for (String layout :
         List.of(PARTS, "'name':'op'},'actions':{'Take':{'action':'Take','args':{'w':'who'}}")) {
@@ -490,6 +509,7 @@ class FormatsTest {
     assertThat(read(PARTS, cri, "\0\0" + cri)).containsExactly("1 " + TAKE, "2 " + TAKE);
     assertThat(warnings).singleElement().asString().startsWith("line 2: zero bytes");
     assertRefused("log:2:", "mend or remove", PARTS, cri, "50%\r" + cri);
+    assertRefused("log:2:", "ends inside", PARTS, TAKE_JSON, "{'who':'ann','job':1,'o");
     assertRefused("log:2:", "UTF-16", PARTS, TAKE_JSON, TAKE_JSON.replaceAll("(.)", "$1\0"));
     assertRefused("log:2:", "ends inside", "'name':'body'", batch, batch.substring(0, 50));
     assertRefused("log:1:", "ends inside", "'name':'message.op'", "{'message':'op=Take who=a");

@@ -49,13 +49,59 @@ final class SafetyConjuncts {
     }
   }
 
-  /** Refuses a spec unless a counterexample that ends is known to be a run of it. */
+  /**
+   * Refuses a spec unless a counterexample that ends is known to be a run of it. Warns of liveness
+   * that the run may never meet: unlike fairness, it need not be machine closed.
+   */
   void confirm(List<TLCState> run) throws SpecException {
     for (Action conjunct : tool.getTemporals()) {
-      if (!run.isEmpty() && !isLiveness(conjunct.pred, true) && !holds(conjunct, run)) {
+      if (run.isEmpty() || isFairness(conjunct.pred) || holds(conjunct, run)) {
+        continue;
+      }
+      if (!isLiveness(conjunct.pred, true)) {
         throw refusal(conjunct, "may rule out the counterexample that TLC found without it");
       }
+      spec.diagnosis()
+          .warn(
+              ("the run was found without the conjunct %s of the specification, which is no WF or"
+                      + " SF: it is a counterexample only if it can go on so that this holds")
+                  .formatted(SourceText.of(written(conjunct))));
     }
+  }
+
+  /** Says whether all that a formula says about time is {@code WF} and {@code SF}. */
+  private boolean isFairness(SemanticNode formula) {
+    return switch (formula) {
+      case SubstInNode instance -> isFairness(instance.getBody());
+      case LetInNode let -> isFairness(let.getBody());
+      case LabelNode label -> isFairness(label.getBody());
+      case LevelNode any when any.getLevel() == LevelConstants.ConstantLevel -> true;
+      case OpApplNode use -> isFairness(use);
+      default -> false;
+    };
+  }
+
+  private boolean isFairness(OpApplNode use) {
+    List<ExprOrOpArgNode> parts = Arrays.asList(use.getArgs());
+    return switch (BuiltInOPs.getOpCode(use.getOperator().getName())) {
+      case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf -> true;
+      case ToolGlobals.OPCODE_bf,
+          ToolGlobals.OPCODE_nop,
+          ToolGlobals.OPCODE_cl,
+          ToolGlobals.OPCODE_land,
+          ToolGlobals.OPCODE_ite ->
+          parts.stream().allMatch(this::isFairness);
+      case ToolGlobals.OPCODE_implies ->
+          parts.getFirst().getLevel() == LevelConstants.ConstantLevel
+              && isFairness(parts.getLast());
+      case 0 ->
+          tool.lookup(use.getOperator(), Context.Empty, false) instanceof OpDefNode called
+              && called.getBody() != null
+              && !called.getInRecursive()
+              && parts.stream().allMatch(part -> part.getLevel() < LevelConstants.TemporalLevel)
+              && isFairness(called.getBody());
+      default -> false;
+    };
   }
 
   private boolean holds(Action conjunct, List<TLCState> run) {
@@ -66,11 +112,16 @@ final class SafetyConjuncts {
     }
   }
 
-  private SpecException refusal(Action conjunct, String why) {
+  private static SemanticNode written(Action conjunct) {
     SemanticNode formula = conjunct.pred;
     while (formula instanceof SubstInNode instance) {
       formula = instance.getBody();
     }
+    return formula;
+  }
+
+  private SpecException refusal(Action conjunct, String why) {
+    SemanticNode formula = written(conjunct);
     Location place = formula.getLocation();
     return new SpecException(
         spec.diagnosis().fileOf(place.source()),

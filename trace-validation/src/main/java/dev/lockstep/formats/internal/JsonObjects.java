@@ -75,7 +75,10 @@ final class JsonObjects {
           isElement ? whole.with(json.substring(0, json.length() - 1), whole.offset()) : whole;
       return new Found(records(value, new JsonParser(value, 0).whole()), false);
     } catch (JsonParser.Broken e) {
-      if (!reading.isMixed()) {
+      // The cut may have taken the name of an event away, and left its other fields.
+      if (!reading.isMixed()
+          || (Quoted.openBrackets(whole.text()) > 0
+              && reading.shape().mentionsField(whole.text()))) {
         throw reading.fail(e.position, e.problem());
       }
       return inText(whole);

@@ -99,6 +99,11 @@ public final class Shape {
                         && mentionsInside(text, anchor.getLast())));
   }
 
+  /** Says whether {@code text}, which is broken JSON, has the name of any field that is used. */
+  boolean mentionsField(String text) {
+    return root.inner.keySet().stream().anyMatch(name -> mentions(text, name));
+  }
+
   /** A path may lead into a text, in which the record is escaped JSON, or logfmt. */
   private static boolean mentionsInside(String text, String name) {
     return mentions(text, name)
