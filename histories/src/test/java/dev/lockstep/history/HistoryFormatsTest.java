@@ -115,7 +115,7 @@ class HistoryFormatsTest {
 
     assertSame(read(coloured));
     assertThat(read("[main] INFO starting\n" + coloured).operations()).hasSize(2);
-    assertThat(refused(JSON.getBytes("UTF-32LE")).problem()).contains("UTF-32");
+    assertThat(refused(JSON.getBytes(Charset.forName("UTF-32LE"))).problem()).contains("UTF-32");
   }
 
   @Test
