@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -87,7 +88,7 @@ final class Watchdog {
       say(
           verb,
           () -> {
-            phases.conclude(cause, members.get());
+            phases.conclude(cause, Objects.requireNonNull(members.get()));
             verb.finish(phases.exitCode());
           });
     } finally {
