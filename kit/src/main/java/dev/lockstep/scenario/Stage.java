@@ -22,7 +22,6 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
-import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -301,7 +300,7 @@ final class Stage<M> implements AutoCloseable {
       if (Words.same(bare(explanation.call().toString()), bare(call))) {
         for (Conjunct conjunct : explanation.conjuncts()) {
           if (!conjunct.truth()) {
-            return "not " + FalseConjuncts.inOneLine(conjunct);
+            return "not " + conjunct.text();
           }
         }
       }
