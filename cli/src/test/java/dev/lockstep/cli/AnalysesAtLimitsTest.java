@@ -60,8 +60,8 @@ class AnalysesAtLimitsTest {
 
     assertThat(verdict.exitCode()).isEqualTo(3);
     assertThat(verdict.out()).contains("--budget-states").doesNotContain("impossible");
-    assertThat(explained.out()).isEmpty();
-    assertThat(explained.err()).contains("a budget runs out");
+    assertThat(explained.exitCode()).isEqualTo(3);
+    assertThat(explained.out()).startsWith("inconclusive: ").doesNotContain("impossible");
   }
 
   @Test

@@ -60,7 +60,7 @@ class HistoryCommandTest {
     String oneLine = log("pages.json", events.toString().replace('\'', '"')).toString();
 
     CommandRun run = CommandRun.of("history", "--model", "rw-register", oneLine);
-    CommandRun json = CommandRun.of("history", "--json", "--model", "rw-register", oneLine);
+    CommandRun json = CommandRun.of("history", "--format=json", "--model=rw-register", oneLine);
 
     assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
     assertThat(run.out()).contains("[w k0 1] [w k1 1]", "2 of its 50 steps").doesNotContain("k7");
