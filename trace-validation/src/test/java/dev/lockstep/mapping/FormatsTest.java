@@ -431,6 +431,9 @@ class FormatsTest {
     read("'name':'body'", batch.replace("'2'", "'1'"));
     assertThat(warnings).singleElement().asString().contains("have the same time");
     assertRefused("log:1:", "'scopeLogs'", "'name':'body'", "{'resourceLogs':[{'scope_logs':[]}]}");
+    mixed = true;
+    assertThat(read("'name':'body'", "host app: " + batch)).hasSize(3);
+    assertThat(warnings).isEmpty();
   }
 
   @Test

@@ -95,7 +95,8 @@ final class LineRecords implements Source<LogRecord> {
       return;
     }
     JsonObjects.Found found = objects.in(line);
-    boolean isJson = !found.inText() || hasAnchor(found) || hasEvent(found);
+    boolean isJson =
+        !found.inText() || hasAnchor(found) || found.records().stream().anyMatch(Otlp::hasRecords);
     if (!isJson && isGuessed) {
       Logfmt logfmt = Logfmt.of(line);
       if (found.records().isEmpty() || reading.shape().hasAnchor(logfmt.fields())) {
@@ -118,16 +119,6 @@ final class LineRecords implements Source<LogRecord> {
 
   private boolean hasAnchor(JsonObjects.Found found) {
     return found.records().stream().anyMatch(record -> reading.shape().hasAnchor(record.fields()));
-  }
-
-  /** The events of a batch have their names further inside. */
-  private boolean hasEvent(JsonObjects.Found found) throws TraceException {
-    for (LogRecord record : found.records()) {
-      if (events.isEvent(record)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private void readJson(Line line, JsonObjects.Found found) throws TraceException {

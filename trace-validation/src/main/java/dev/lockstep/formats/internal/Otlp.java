@@ -53,8 +53,12 @@ final class Otlp {
 
   /** Says whether {@code record} is a batch of which the layout means all records. */
   boolean isBatch(LogRecord record) {
-    return record.fields().values().containsKey(LEVELS.getFirst())
-        && (spelledOut.isEmpty() || leadsToRecords(spelledOut));
+    return hasRecords(record) && (spelledOut.isEmpty() || leadsToRecords(spelledOut));
+  }
+
+  /** Says whether {@code record} is a batch, whose events have their names further inside. */
+  static boolean hasRecords(LogRecord record) {
+    return record.fields().values().containsKey(LEVELS.getFirst());
   }
 
   /** Says whether {@code text}, which is broken JSON, has names that only a batch has. */
