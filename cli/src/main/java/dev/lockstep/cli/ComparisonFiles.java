@@ -38,7 +38,7 @@ final class ComparisonFiles {
 
   /** Refuses what cannot be written, before anything long begins. */
   void check(int models) throws InputException {
-    if (models > 1 && (checkpoint.isPresent() || resume.isPresent())) {
+    if (models > 1 && hasCheckpoint()) {
       throw InputException.of("--checkpoint and --resume are for one model: name it with --model");
     }
     if (checkpoint.isPresent()) {
@@ -77,5 +77,10 @@ final class ComparisonFiles {
   InputException cannotResume(CheckpointException e) {
     return InputException.in(resume.orElse(Path.of("")), String.valueOf(e.getMessage()))
         .hint("Start anew without --resume.");
+  }
+
+  /** Says whether the comparison writes a checkpoint, or goes on from one. */
+  boolean hasCheckpoint() {
+    return checkpoint.isPresent() || resume.isPresent();
   }
 }

@@ -152,7 +152,7 @@ final class ConformCommand implements Callable<Integer> {
     files.check(models.size());
     try (Interruption interruption = Interruption.watch()) {
       output.phases().end();
-      if (files.checkpoint.isPresent() || files.resume.isPresent()) {
+      if (files.hasCheckpoint()) {
         interruption.needsTime();
       }
       ComparisonOptions options =
@@ -311,7 +311,7 @@ final class ConformCommand implements Callable<Integer> {
       LoadedModel<M> loaded, Cluster<M> cluster, String code, ComparisonOptions options)
       throws SpecException, InputException, IOException {
     ConformanceReport report;
-    if (files.checkpoint.isPresent() || files.resume.isPresent()) {
+    if (files.hasCheckpoint()) {
       // A checkpoint is written however long that takes.
       output.phases().end();
     } else {

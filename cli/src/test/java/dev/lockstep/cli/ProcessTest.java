@@ -70,7 +70,7 @@ class ProcessTest {
       readUntil(progress, "history 2 of 2");
       checking.toHandle().destroy();
 
-      JsonNode document = new ObjectMapper().readTree(checking.getInputStream());
+      JsonNode document = document(checking);
       assertThat(document.has("verdict")).isFalse();
       assertThat(document.at("/histories")).hasSize(1);
       assertThat(document.at("/histories/0/verdict").asText()).isEqualTo("holds");
@@ -98,7 +98,7 @@ class ProcessTest {
             wrong.toString(),
             "-");
 
-    JsonNode document = new ObjectMapper().readTree(checking.getInputStream());
+    JsonNode document = document(checking);
     assertThat(document.at("/verdict").asText()).isEqualTo("violated");
     assertThat(document.at("/unfinished").asText()).endsWith("ran out while - was read");
     assertThat(document.at("/histories/1/verdict").asText()).isEqualTo("inconclusive");
@@ -110,23 +110,16 @@ class ProcessTest {
   @Timeout(180)
   void a_budget_ends_a_validation_whose_spec_never_loads() throws Exception {
     Path spec =
-        Files.writeString(
-            folder.resolve("Endless.tla"),
+        spec(
             """
-            ---- MODULE Endless ----
-            EXTENDS Integers
-            VARIABLE x
             Never == \\E a, b, c \\in 1..100000 : a + b + c < 0
-            Init == x = Never
-            Next == x' = x
-            ====
+            Next == x' = Never
             """);
-    Files.writeString(folder.resolve("Endless.cfg"), "INIT Init NEXT Next");
     Path log =
         Files.writeString(
             folder.resolve("run.ndjson"),
             """
-            {"lockstep-trace":1,"spec":"Endless","constants":{}}
+            {"lockstep-trace":1,"spec":"Model","constants":{}}
             {"action":"Next"}
             """);
     Path junit = folder.resolve("junit.xml");
@@ -139,7 +132,7 @@ class ProcessTest {
             "--spec=" + spec,
             log.toString());
 
-    JsonNode document = new ObjectMapper().readTree(validating.getInputStream());
+    JsonNode document = document(validating);
     assertThat(document.at("/verdict").asText()).isEqualTo("inconclusive");
     assertThat(document.at("/files/0/runs/0/budget").asText())
         .isEqualTo("the time of 1 s ran out while the spec was loaded");
@@ -164,7 +157,7 @@ class ProcessTest {
             "--spec=" + spec,
             "--recover=" + folder);
 
-    JsonNode document = new ObjectMapper().readTree(checking.getInputStream());
+    JsonNode document = document(checking);
     assertThat(document.at("/reason").asText())
         .isEqualTo("the time of 1 s ran out while the spec was loaded");
     assertThat(checking.waitFor()).isEqualTo(ExitCode.INCONCLUSIVE);
@@ -185,7 +178,7 @@ class ProcessTest {
       readUntil(progress, "2 distinct");
       checking.toHandle().destroy();
 
-      JsonNode document = new ObjectMapper().readTree(checking.getInputStream());
+      JsonNode document = document(checking);
       assertThat(document.at("/verdict").asText()).isEqualTo("violated");
       assertThat(document.at("/property").asText()).isEqualTo("Small");
       assertThat(checking.waitFor()).isEqualTo(ExitCode.VIOLATED);

@@ -442,9 +442,9 @@ public final class ModelChecker {
       }
       Run run = loaded.get();
       Attempt attempt = new Attempt(run, options, start);
-      Result result = attempt.await();
-      Activity.note(activity -> activity.keep(attempt.complete(result)));
-      SearchResult found = run.with(attempt.complete(result));
+      Result result = attempt.complete(attempt.await());
+      Activity.note(activity -> activity.keep(result));
+      SearchResult found = run.with(result);
       if ((result.verdict() != Verdict.INCONCLUSIVE || run.cameToItsEnd())
           && attempt.leavesNoThread()) {
         reusable.accept(world);
