@@ -156,16 +156,21 @@ Matches(i, prevIndex, prevTerm) ==
   \/ prevIndex < snapshot[i].index
   \/ prevIndex <= LastIndex(i) /\ TermAt(i, prevIndex) = prevTerm
 
-\* i's log with entries after prevIndex.  It is cut only where they differ: a
-\* late request must not take back what a newer one brought.
+\* i's log with entries after prevIndex.  It is cut only where the terms differ:
+\* a late request must not take back what a newer one brought.  Index and term
+\* identify an entry (LogMatching), so values are not compared.
 Merged(i, prevIndex, entries) ==
   LET known   == Max(snapshot[i].index, prevIndex)
       new     == SubSeq(entries, known - prevIndex + 1, Len(entries))
       at      == known - snapshot[i].index
       overlap == Min(Len(new), Len(log[i]) - at)
-  IN  IF overlap = Len(new) /\ SubSeq(log[i], at + 1, at + overlap) = new
+      differ  == {n \in 1..overlap : log[i][at + n].term # new[n].term}
+      same    == IF differ = {}
+                   THEN overlap
+                   ELSE (CHOOSE n \in differ : \A o \in differ : n <= o) - 1
+  IN  IF same = Len(new)
         THEN log[i]
-        ELSE SubSeq(log[i], 1, at) \o new
+        ELSE SubSeq(log[i], 1, at + same) \o SubSeq(new, same + 1, Len(new))
 
 \* Up to where i's log may match a leader's that has another entry there: not
 \* there, and not in the rest of the same term either (end of 5.3).

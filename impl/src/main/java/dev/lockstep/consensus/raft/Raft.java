@@ -592,8 +592,9 @@ public class Raft implements DurableCore<State, Disk, Input, Message> {
   }
 
   /**
-   * Returns a log with entries after {@code prevIndex}. It is cut only where they differ: a late
-   * request must not take back what a newer one brought.
+   * Returns a log with entries after {@code prevIndex}. It is cut only where the terms differ: a
+   * late request must not take back what a newer one brought. Index and term identify an entry, so
+   * values are not compared, and need no {@code equals}.
    *
    * @see "Raft.tla, Merged"
    */
@@ -602,12 +603,13 @@ public class Raft implements DurableCore<State, Disk, Input, Message> {
     int known = (int) Math.min(at - prevIndex, entries.size());
     List<Entry> fresh = entries.subList(known, entries.size());
     int overlap = (int) Math.min(fresh.size(), log.lastIndex() - at);
-    boolean same = log.after(at, overlap).equals(fresh.subList(0, overlap));
-    if (same) {
-      // What follows the overlap is new, if there is any.
-      return overlap == fresh.size() ? log : log.append(fresh.subList(overlap, fresh.size()));
+    int same = 0;
+    while (same < overlap && log.termAt(at + same + 1) == fresh.get(same).term()) {
+      same++;
     }
-    return log.upTo(at).append(fresh);
+    return same == fresh.size()
+        ? log
+        : log.upTo(at + same).append(fresh.subList(same, fresh.size()));
   }
 
   /**

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +137,20 @@ class RaftTest {
   }
 
   // Replication.
+
+  /** An array that comes over a network is equal to no other one. */
+  @Test
+  void entries_that_come_again_are_known_by_index_and_term_whatever_their_values() {
+    State state = follower(1, NOBODY);
+    State all = received(state, new AppendEntries(1, S2, S1, 0, 0, arrays(3), 3)).state();
+
+    State after = received(all, new AppendEntries(1, S2, S1, 0, 0, arrays(2), 0)).state();
+    assertThat(after.log()).isSameAs(all.log());
+  }
+
+  private static List<Entry> arrays(int count) {
+    return Stream.generate(() -> new Entry(1, new byte[] {7})).limit(count).toList();
+  }
 
   @Test
   void a_leader_appends_what_a_client_asks_for() {
