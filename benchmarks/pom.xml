@@ -14,17 +14,6 @@
   <name>Lockstep: benchmarks</name>
   <description>Measurements with JMH; built by the profile "benchmarks" only.</description>
 
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <!-- The libraries that are measured want three versions of it. -->
-        <groupId>org.slf4j</groupId>
-        <artifactId>slf4j-api</artifactId>
-        <version>${slf4j.version}</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
-
   <dependencies>
     <dependency>
       <groupId>dev.lockstep</groupId>

@@ -32,6 +32,10 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
       <!-- The logs of the tests are validated. -->
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-trace-validation</artifactId>
@@ -69,7 +73,7 @@
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <includeArtifactIds>lockstep-core,lockstep-impl,lockstep-recorder,jackson-core,jackson-databind,jackson-annotations,jspecify,h2</includeArtifactIds>
+              <includeArtifactIds>lockstep-core,lockstep-impl,lockstep-recorder,jackson-core,jackson-databind,jackson-annotations,jspecify,slf4j-api,h2</includeArtifactIds>
             </configuration>
           </execution>
         </executions>

@@ -8,7 +8,8 @@ import java.util.concurrent.Callable;
  * What a program does its steps with. Each step has a name, by which a replay sees that the program
  * is still the one that wrote the journal. For the thread of the program; not inside of a step.
  *
- * <p>Every method may throw {@link ExecutionLostError}, which the program must let pass.
+ * <p>Every method may throw {@link ExecutionLostError}, which the program must let pass. That is
+ * also what happens if this process cannot read what is recorded: see {@link MismatchException}.
  */
 public interface Context {
 
@@ -21,8 +22,8 @@ public interface Context {
    *
    * @param type of what comes of it; it is recorded as JSON
    * @throws StepFailedException if it threw something on each of its attempts, now or when it was
-   *     recorded; an error counts like an exception
-   * @throws ValueException if what is recorded is no {@code T}
+   *     recorded; an error counts like an exception, and so does a result that cannot be read back
+   *     as the same {@code T}
    */
   <T> T run(String name, Retry retry, Class<T> type, Callable<? extends T> action);
 

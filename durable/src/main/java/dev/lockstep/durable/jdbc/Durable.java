@@ -82,7 +82,7 @@ public final class Durable implements AutoCloseable {
   }
 
   /**
-   * Starts an execution, or finds the one that was started before with the same words. It is run by
+   * Starts an execution, or finds the one that was started before with an equal input. It is run by
    * any process that has the program.
    *
    * @param id by which everybody knows it, up to 200 characters
@@ -97,7 +97,7 @@ public final class Durable implements AutoCloseable {
    * @throws IllegalStateException if this process is closed
    */
   public <R> Handle<R> run(String id, String program, Object input, Duration within) {
-    return started(settings.blank(id, program, input), within, List.of());
+    return started(settings.blank(id, program, input), input, within, List.of());
   }
 
   /**
@@ -147,10 +147,11 @@ public final class Durable implements AutoCloseable {
               .formatted(id, step, open));
     }
     Row blank = settings.blankOf(newId, other.program(), other.input()).forkOf(id, step);
-    return started(blank, within, steps.subList(0, step - 1));
+    return started(blank, null, within, steps.subList(0, step - 1));
   }
 
-  private <R> Handle<R> started(Row blank, Duration within, List<ProgramStep> steps) {
+  private <R> Handle<R> started(
+      Row blank, @Nullable Object input, Duration within, List<ProgramStep> steps) {
     String id = blank.id();
     if (within.compareTo(Duration.ofMillis(1)) < 0) {
       throw new IllegalArgumentException(
@@ -172,7 +173,7 @@ public final class Durable implements AutoCloseable {
       // Whoever had the id may have been deleted since then.
       there = store.ask(tables -> tables.glance(id)).row();
     }
-    refuseOther(there, blank.program(), blank.input());
+    refuseOther(there, blank.program(), blank.input(), input);
     if (fork != null && !fork.equals(there.origin().forkOf())) {
       throw new ConflictException(
           "there was an execution \"%s\" before, which is not this fork; nothing was changed. Take another id"
@@ -181,13 +182,13 @@ public final class Durable implements AutoCloseable {
     return handle(there);
   }
 
-  private void refuseOther(Row row, String program, String input) {
+  private void refuseOther(Row row, String program, String input, @Nullable Object value) {
     if (!row.program().equals(program)) {
       throw new ConflictException(
           "execution \"%s\" is one of program \"%s\", not of \"%s\"; nothing was changed. Take another id"
               .formatted(row.id(), row.program(), program));
     }
-    if (!settings.values.isSame(row.input(), input)) {
+    if (!settings.values.isSame(row.input(), input, value, settings.program(program).inputType())) {
       throw new ConflictException(
           "execution \"%s\" was started with the input %s, not with %s; nothing was changed. Take another id"
               .formatted(row.id(), Json.shortened(row.input()), Json.shortened(input)));
@@ -223,8 +224,7 @@ public final class Durable implements AutoCloseable {
    * @throws NotACallException if the step is one that the program does itself, or a sleep
    */
   public Outcome reject(String id, String step, String reason) {
-    String failure = settings.values.write("a reason", new Failure(null, reason));
-    return settle(id, step, PromiseState.REJECTED, failure);
+    return settle(id, step, PromiseState.REJECTED, Failure.because(reason).name());
   }
 
   private Outcome settle(String id, String step, PromiseState state, String value) {
@@ -455,12 +455,6 @@ public final class Durable implements AutoCloseable {
     return settings.values;
   }
 
-  /** Returns what was recorded of a failure. */
-  static Failure failure(Json json, String text) {
-    Failure failure = json.read("a failure", text, Failure.class);
-    return failure == null ? new Failure(null, "") : failure;
-  }
-
   /** Returns a time that is later than another one; the last one that there is if it is too far. */
   static long later(long millis, Duration by) {
     return by.compareTo(LONGEST) < 0 ? later(millis, by.toMillis()) : Long.MAX_VALUE;
@@ -474,6 +468,10 @@ public final class Durable implements AutoCloseable {
   }
 
   private static @Nullable String text(Promise promise) {
-    return promise.value().equals(Value.NO_VALUE) ? null : promise.value().name();
+    if (promise.value().equals(Value.NO_VALUE)) {
+      return null;
+    }
+    String stored = promise.value().name();
+    return promise.state() == PromiseState.REJECTED ? Failure.shown(stored) : stored;
   }
 }

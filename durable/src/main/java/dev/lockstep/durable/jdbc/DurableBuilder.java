@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DurableBuilder {
 
-  private static final System.Logger LOGGER = System.getLogger(Durable.class.getName());
   private static final Duration LONGEST = Duration.ofDays(36_500);
   private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(5);
 
@@ -34,6 +33,12 @@ public final class DurableBuilder {
   final Map<String, Queue> queues = new LinkedHashMap<>();
   final Map<String, Scheduled> schedules = new LinkedHashMap<>();
   ThreadFactory threads = Thread.ofPlatform().daemon().factory();
+
+  /**
+   * For attempts with a time limit: only in a virtual thread does an interrupt end a socket read.
+   */
+  ThreadFactory attemptThreads = Thread.ofVirtual().factory();
+
   Metrics metrics = new Metrics() {};
   boolean isListening = true;
   int concurrency = 16;
@@ -55,8 +60,7 @@ public final class DurableBuilder {
   private final DataSource database;
   private String name = "worker";
   private boolean createsTables = true;
-  private Consumer<? super DurableException> listener =
-      problem -> LOGGER.log(System.Logger.Level.WARNING, problem.getMessage());
+  private Consumer<? super DurableException> listener = Log::warn;
 
   /**
    * Programs that share a limit.
@@ -268,9 +272,11 @@ public final class DurableBuilder {
    * Says in which threads programs run, in daemon threads of the platform unless it is said. With
    * {@code Thread.ofVirtual().factory()}, thousands can run at a time; before Java 24, a virtual
    * thread that waits for H2, or in a {@code synchronized} block, keeps a thread of the platform.
+   * An attempt with a time limit has a thread of its own from this factory, or else a virtual one.
    */
   public DurableBuilder threads(ThreadFactory factory) {
     threads = Objects.requireNonNull(factory);
+    attemptThreads = factory;
     return this;
   }
 
@@ -305,7 +311,7 @@ public final class DurableBuilder {
 
   /**
    * Tells what went wrong where no caller hears of it: in the worker's own threads, which go on.
-   * Without it, {@link System.Logger} gets a warning.
+   * Without it, SLF4J gets a warning, or {@link System.Logger} if SLF4J has no provider.
    */
   public DurableBuilder onProblem(Consumer<? super DurableException> tell) {
     listener = tell;
@@ -364,7 +370,8 @@ public final class DurableBuilder {
   /** Returns an execution that nobody has started yet. */
   Row blank(String id, String program, @Nullable Object input) {
     String where = "the input of execution \"" + id + "\"";
-    return blankOf(id, program, values.write(where, input));
+    Names.checked("the id of an execution", id);
+    return unstarted(id, program, values.write(where, input, known(program, id).inputType()));
   }
 
   /** Returns the same with an input that is JSON. */
@@ -372,6 +379,10 @@ public final class DurableBuilder {
     Names.checked("the id of an execution", id);
     Registered<?, ?> known = known(program, id);
     Object unused = values.read("the input of execution \"" + id + "\"", input, known.inputType());
+    return unstarted(id, program, input);
+  }
+
+  private Row unstarted(String id, String program, String input) {
     String queue = queueOf(program);
     return Row.blank(
         id, new Row.Origin(program, version, input, isRecording, queue, null, null, 0, null, 0));
@@ -421,7 +432,7 @@ public final class DurableBuilder {
     try {
       what.accept(metrics);
     } catch (RuntimeException | Error e) {
-      LOGGER.log(System.Logger.Level.ERROR, "the listener of metrics failed", e);
+      Log.error("the listener of metrics failed", e);
     }
   }
 
@@ -430,7 +441,7 @@ public final class DurableBuilder {
     try {
       listener.accept(problem);
     } catch (RuntimeException | Error e) {
-      LOGGER.log(System.Logger.Level.ERROR, "the listener of problems failed", e);
+      Log.error("the listener of problems failed", e);
     }
   }
 }

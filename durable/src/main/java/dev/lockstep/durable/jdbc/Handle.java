@@ -135,11 +135,12 @@ public final class Handle<R> {
     if (promise.state() == PromiseState.CANCELED) {
       throw new ExecutionCanceledException("execution \"" + id + "\" was canceled");
     }
-    Json json = durable.json();
     if (promise.state() != PromiseState.RESOLVED) {
-      throw new ExecutionFailedException(id, Durable.failure(json, promise.value().name()));
+      throw new ExecutionFailedException(id, Failure.read(promise.value().name()));
     }
-    return json.read("the result of execution \"" + id + "\"", promise.value().name(), type);
+    return durable
+        .json()
+        .read("the result of execution \"" + id + "\"", promise.value().name(), type);
   }
 
   private static StillRunningException stillRunning(Status status, Duration atMost) {

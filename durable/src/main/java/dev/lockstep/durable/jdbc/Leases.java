@@ -74,12 +74,10 @@ final class Leases {
 
   /** Prolongs the leases of some runs, and returns those that somebody has locked. */
   private Set<Replay> prolong(Collection<Replay> runs) {
-    List<String> alive = runs.stream().filter(Replay::isAlive).map(Replay::id).toList();
+    List<String> ids = runs.stream().map(Replay::id).toList();
     long lease = settings.lease.toMillis();
     Set<String> prolonged =
-        alive.isEmpty()
-            ? Set.of()
-            : Set.copyOf(store.alter(tables -> tables.prolong(name.name(), alive, lease)));
+        Set.copyOf(store.alter(tables -> tables.prolong(name.name(), ids, lease)));
     Set<Replay> locked = new HashSet<>();
     for (Replay run : runs) {
       if (prolonged.contains(run.id())) {
@@ -88,7 +86,7 @@ final class Leases {
       // It is read after the run has begun, so what it says is true for good.
       if (!run.row().isHeld(store.ask(tables -> tables.glance(run.id())).row())) {
         lost.accept(run);
-      } else if (run.isAlive()) {
+      } else {
         locked.add(run);
       }
     }

@@ -2,7 +2,9 @@ package dev.lockstep.durable.jdbc;
 
 /**
  * A worker's program does something else than what is in the journal: it was changed, or it is not
- * deterministic. The execution is halted, and nothing of it is lost.
+ * deterministic. Or it cannot read the input or the result of a step, and the cause is a {@link
+ * ValueException}. The execution is halted until a worker has the right program, and nothing of it
+ * is lost.
  */
 public final class MismatchException extends DurableException {
 
@@ -19,12 +21,22 @@ public final class MismatchException extends DurableException {
     this.step = step;
   }
 
+  MismatchException(String execution, int step, ValueException unreadable) {
+    super(
+        ("%s. The execution is halted, and left to workers that can read it: deploy one, then call"
+                + " proceed(\"%s\"). If the value is wrong, fork or cancel the execution")
+            .formatted(unreadable.getMessage(), execution),
+        unreadable);
+    this.execution = execution;
+    this.step = step;
+  }
+
   /** Returns the id of the execution. */
   public String execution() {
     return execution;
   }
 
-  /** Returns the number of the step, from 1. */
+  /** Returns the number of the step, from 1; 0 if it is the input that cannot be read. */
   public int step() {
     return step;
   }

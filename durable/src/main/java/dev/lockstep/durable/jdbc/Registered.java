@@ -7,16 +7,10 @@ import org.jspecify.annotations.Nullable;
 record Registered<I, O>(
     String name, Type inputType, Type resultType, DurableProgram<I, O> program) {
 
-  /** Runs it, and returns its result as JSON. */
-  String run(Context context, String input, Json json) throws Exception {
-    String where = "execution \"" + context.id() + "\", ";
-    I value = json.read(where + "the input", input, inputType);
-    return json.write(where + "the result", result(context, value));
-  }
-
+  /** Runs it with what was read as its input type. */
   // Null is an input, and a result, of a program that says so in its own types.
-  @SuppressWarnings("NullAway")
-  private @Nullable O result(Context context, @Nullable I input) throws Exception {
-    return program.run(context, input);
+  @SuppressWarnings({"NullAway", "unchecked"})
+  @Nullable O run(Context context, @Nullable Object input) throws Exception {
+    return program.run(context, (I) input);
   }
 }

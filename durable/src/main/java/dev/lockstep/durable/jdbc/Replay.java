@@ -22,8 +22,6 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -34,6 +32,12 @@ import org.jspecify.annotations.Nullable;
  * on. What it does by itself is written down with the request that follows.
  */
 final class Replay implements Context {
+
+  /** How long to wait for an attempt that was interrupted, before the program goes on. */
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  /** The same in a queue, whose place other processes take for free when the execution ends. */
+  private static final Duration PATIENCE_IN_QUEUE = Duration.ofSeconds(10);
 
   private final Worker worker;
   private final Row row;
@@ -53,12 +57,6 @@ final class Replay implements Context {
 
   /** Whether the action of a step is under way in the transaction that records it. */
   private boolean isInTransaction;
-
-  /** How many attempts this run has begun. */
-  private int attempts;
-
-  /** Whether the attempt that is under way has had its time. */
-  private boolean isTimedOut;
 
   private List<Events.OfWorker> lastWords = List.of();
 
@@ -112,30 +110,6 @@ final class Replay implements Context {
       if (isInStep && mine != null) {
         mine.interrupt();
       }
-    } finally {
-      inStep.unlock();
-    }
-  }
-
-  /** Interrupts the attempt that is under way, which has failed with this. */
-  private void timeOut(int attempt) {
-    inStep.lock();
-    try {
-      // It may have ended while this waited for the lock, and the next one have begun.
-      if (isInStep && attempt == attempts) {
-        isTimedOut = true;
-        interrupt();
-      }
-    } finally {
-      inStep.unlock();
-    }
-  }
-
-  /** Says whether it is worth a lease: an attempt that was interrupted should have ended. */
-  boolean isAlive() {
-    inStep.lock();
-    try {
-      return !isTimedOut;
     } finally {
       inStep.unlock();
     }
@@ -218,23 +192,18 @@ final class Replay implements Context {
     }
   }
 
-  /** Ends an attempt, and says whether it has had its time. */
-  private boolean leaveStep() {
+  private void leaveStep() {
     inStep.lock();
     try {
       isInStep = false;
-      boolean wasTimedOut = isTimedOut;
-      isTimedOut = false;
       // Whoever has interrupted the action, or the action itself, did not mean the database.
       boolean unused = Thread.interrupted();
-      return wasTimedOut;
     } finally {
       inStep.unlock();
     }
   }
 
-  /** Begins an attempt, and returns its number. */
-  private int enterStep() {
+  private void enterStep() {
     inStep.lock();
     try {
       if (isOver) {
@@ -246,7 +215,6 @@ final class Replay implements Context {
         throw new ExecutionLostError(row.id());
       }
       isInStep = true;
-      return ++attempts;
     } finally {
       inStep.unlock();
     }
@@ -279,7 +247,6 @@ final class Replay implements Context {
 
   /** Ends the run without an answer: for the execution, this worker has crashed and is back. */
   private void breaksOff(Throwable problem) {
-    isLost = true;
     worker
         .settings()
         .report(
@@ -287,6 +254,11 @@ final class Replay implements Context {
                 "execution \"%s\": the run broke off: %s; another one begins when its lease is over"
                     .formatted(row.id(), problem),
                 problem));
+    crashes();
+  }
+
+  private void crashes() {
+    isLost = true;
     run = Run.NONE;
     unwritten.clear();
     note(null, Action.of("Crash", w));
@@ -299,7 +271,11 @@ final class Replay implements Context {
   private Result result() {
     Registered<?, ?> program = worker.settings().program(row.program());
     try {
-      Result result = new Result(PromiseState.RESOLVED, program.run(this, row.input(), json));
+      Object input = value(0, "the input", row.input(), program.inputType());
+      Object returned = program.run(this, input);
+      String where = "execution \"%s\", the result".formatted(row.id());
+      Result result =
+          new Result(PromiseState.RESOLVED, json.write(where, returned, program.resultType()));
       check();
       return result;
     } catch (ExecutionLostError lost) {
@@ -316,19 +292,15 @@ final class Replay implements Context {
     }
   }
 
-  private Result failed(Throwable failure) {
-    if (failure instanceof ClassCastException
-        && String.valueOf(failure.getMessage()).contains("LinkedHashMap")) {
-      Failure hint =
-          new Failure(
-              failure.getClass().getName(),
-              failure.getMessage()
-                  + ". What was read as a List or a Map without parameters has maps in it; give new"
+  private static Result failed(Throwable problem) {
+    Failure failure = Failure.of(problem);
+    if (problem instanceof ClassCastException && failure.message().contains("LinkedHashMap")) {
+      failure =
+          failure.adding(
+              ". What was read as a List or a Map without parameters has maps in it; give new"
                   + " TypeReference<List<Item>>() {} instead of List.class");
-      return new Result(PromiseState.REJECTED, json.write("the failure of a program", hint));
     }
-    return new Result(
-        PromiseState.REJECTED, json.write("the failure of a step", Failure.of(failure)));
+    return new Result(PromiseState.REJECTED, failure.stored());
   }
 
   /** The last step says what came of the program; then it waits for all that is open. */
@@ -375,7 +347,7 @@ final class Replay implements Context {
     int i = next();
     if (!isThere(i, step)) {
       long start = System.nanoTime();
-      Result result = attempt(i, step, retry, action);
+      Result result = attempt(i, step, retry, type, action);
       ended(name, result.state(), start);
       boolean unused = done(i, step, result, /* isLast= */ false);
     }
@@ -412,7 +384,11 @@ final class Replay implements Context {
   private <T> Call<T> startChild(
       String name, String program, Object input, Duration within, Type type) {
     String id = row.id() + "/" + name;
-    Row child = worker.settings().blank(id, program, input).childOf(row, name);
+    // A child that was started needs nothing of this process, which may not have its program.
+    boolean isStarted =
+        taken() < run.steps().size()
+            && run.steps().get(taken()).name().equals(new StepName(Kind.CALL, name).text());
+    Row child = isStarted ? null : worker.settings().blank(id, program, input).childOf(row, name);
     return call(name, within, type, child);
   }
 
@@ -514,69 +490,113 @@ final class Replay implements Context {
   @SuppressWarnings("TypeParameterUnusedInFormals")
   private <T> T outcome(int i, StepName name, Type type) {
     Promise promise = run.steps().get(i - 1).promise();
-    String where = "execution \"%s\", step %d (%s)".formatted(row.id(), i, name);
     if (promise.state() == PromiseState.TIMED_OUT) {
       throw new StepTimedOutException(row.id(), i, name);
     }
     if (promise.state() != PromiseState.RESOLVED) {
-      throw new StepFailedException(
-          row.id(), i, name, Durable.failure(json, promise.value().name()));
+      throw new StepFailedException(row.id(), i, name, Failure.read(promise.value().name()));
     }
-    return value(where, promise.value().name(), type);
+    return value(i, "step %d (%s)".formatted(i, name), promise.value().name(), type);
   }
 
+  /**
+   * Reads what is stored. If this worker cannot, another version of the program may: so the program
+   * does not hear of it, and the execution is left to others.
+   *
+   * @param i the number of the step; 0 for the input
+   */
   // Null is what came of a step that says so in its own type.
   @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})
-  private <T> T value(String where, String text, Type type) {
-    return json.read(where, text, type);
+  private <T> T value(int i, String what, String text, Type type) {
+    try {
+      return json.read("execution \"%s\", %s".formatted(row.id(), what), text, type);
+    } catch (ValueException unreadable) {
+      MismatchException problem = new MismatchException(row.id(), i, unreadable);
+      worker.settings().report(problem);
+      unfailing(() -> worker.requests().leave(row, unwritten, problem));
+      crashes();
+      throw new ExecutionLostError(row.id());
+    } catch (VirtualMachineError e) {
+      throw brokenOff(e);
+    }
+  }
+
+  /** Does what the library needs: the program must not take a failure for that of its step. */
+  private <T> T unfailing(Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (ExecutionLostError lost) {
+      throw lost;
+    } catch (RuntimeException | Error e) {
+      throw brokenOff(e);
+    }
+  }
+
+  private ExecutionLostError brokenOff(Throwable problem) {
+    breaksOff(problem);
+    return new ExecutionLostError(row.id());
   }
 
   /** Does a step, as often as it takes. */
-  private Result attempt(int i, StepName name, Retry retry, Callable<?> action) {
+  private Result attempt(int i, StepName name, Retry retry, Type type, Callable<?> action) {
     String where = "execution \"%s\", step %d (%s)".formatted(row.id(), i, name);
+    Duration patience = isOfQueue() ? PATIENCE_IN_QUEUE : PATIENCE;
     for (int attempt = 1; ; attempt++) {
       Throwable failure = null;
-      Result result = null;
-      Future<?> end = null;
-      int entered = enterStep();
+      Object value = null;
+      TimedAttempt timed = null;
+      enterStep();
       try {
-        end = retry.hasTimeout() ? worker.after(retry.timeout(), () -> timeOut(entered)) : null;
-        result = new Result(PromiseState.RESOLVED, json.write(where, action.call()));
+        if (retry.hasTimeout()) {
+          timed = unfailing(() -> TimedAttempt.begin(action, worker.settings().attemptThreads));
+        }
+        value = timed == null ? action.call() : timed.result(retry.timeout(), patience);
       } catch (ExecutionLostError lost) {
         throw lost;
       } catch (Throwable problem) {
         // An error is what came of the step, too: it would be the same in the next process.
         failure = problem;
       } finally {
-        if (leaveStep()) {
-          failure = new TimeoutException("it took longer than " + retry.timeout());
-        }
-        if (end != null) {
-          end.cancel(false);
-        }
+        leaveStep();
       }
-      if (failure == null && result != null && !isLost) {
+      if (failure == null && !isLost) {
         // What was done is recorded, also while this process closes.
-        return result;
+        return written(where, value, type);
       }
       // What a process throws that closes is not what came of the step.
       check();
-      failure = Objects.requireNonNullElseGet(failure, IllegalStateException::new);
-      if (attempt == retry.attempts() || failure instanceof ValueException) {
-        return failed(failure);
+      boolean isLast = attempt == retry.attempts() || failure instanceof ValueException;
+      if (timed != null && timed.isRunning()) {
+        worker.leaveBehind(timed, where, row.queue());
+        // It still has the place that the next attempt would need.
+        isLast |= isOfQueue();
+      }
+      if (isLast) {
+        return failed(Objects.requireNonNull(failure));
       }
       pause(retry.delayAfter(attempt));
       check();
     }
   }
 
+  /** Returns what is recorded of an action that has returned. Another attempt would not help. */
+  private Result written(String where, @Nullable Object value, Type type) {
+    try {
+      return new Result(PromiseState.RESOLVED, json.write(where, value, type));
+    } catch (ValueException refused) {
+      return failed(refused);
+    } catch (RuntimeException | Error e) {
+      throw brokenOff(e);
+    }
+  }
+
   /** Waits for the next attempt. That is part of the step, and ends when the execution is lost. */
   private void pause(Duration delay) {
-    int unusedNumber = enterStep();
+    enterStep();
     try {
       worker.pause(delay);
     } finally {
-      boolean unused = leaveStep();
+      leaveStep();
     }
   }
 
@@ -744,8 +764,7 @@ final class Replay implements Context {
       throw passed;
     } catch (RuntimeException | Error e) {
       // The program must not take this for what came of its step.
-      breaksOff(e);
-      throw new ExecutionLostError(row.id());
+      throw brokenOff(e);
     }
   }
 
@@ -776,7 +795,7 @@ final class Replay implements Context {
       int before = unwritten.size();
       long start = System.nanoTime();
       try {
-        hear(sent(new Transact(i, step, action, before), null, null));
+        hear(sent(new Transact(i, step, type, action, before), null, null));
       } catch (ThrewInTransaction | ValueException failure) {
         unwritten.subList(before, unwritten.size()).clear();
         Throwable what = failure instanceof ValueException ? failure : failure.getCause();
@@ -792,15 +811,17 @@ final class Replay implements Context {
 
     private final int i;
     private final StepName name;
+    private final Type type;
     private final InTransaction<?> action;
     private final int before;
 
     /** Whether the action was done in the latest attempt. */
     private boolean isDone;
 
-    Transact(int i, StepName name, InTransaction<?> action, int before) {
+    Transact(int i, StepName name, Type type, InTransaction<?> action, int before) {
       this.i = i;
       this.name = name;
+      this.type = type;
       this.action = action;
       this.before = before;
     }
@@ -812,17 +833,17 @@ final class Replay implements Context {
       String value = "null";
       isDone = transaction.isHeldBy(row) && transaction.get().execution().steps().size() < i;
       if (isDone) {
-        value = done(transaction.connection());
+        String where = "execution \"%s\", step %d (%s)".formatted(row.id(), i, name);
+        value = json.write(where, done(transaction.connection()), type);
       }
       Asked asked = execute(i, name, new Result(PromiseState.RESOLVED, value));
       note(null, asked.action());
       return asked.message();
     }
 
-    private String done(Connection connection) throws SQLException {
+    private @Nullable Object done(Connection connection) throws SQLException {
       try {
-        String where = "execution \"%s\", step %d (%s)".formatted(row.id(), i, name);
-        String value = json.write(where, acted(connection));
+        Object value = acted(connection);
         checkHeld();
         return value;
       } catch (Throwable e) {

@@ -183,6 +183,39 @@ final class Requests {
                     }));
   }
 
+  /**
+   * Halts an execution whose values this worker cannot read, so that another worker may go on with
+   * it. For the core it is no mismatch, since the journal has the steps of the program.
+   *
+   * @param known the execution as the run got it
+   * @param before what the worker did by itself before
+   * @return whether the worker still had it
+   * @throws ExecutionLostError if this process closes
+   */
+  boolean leave(Row known, List<Events.OfWorker> before, MismatchException why) {
+    String id = known.id();
+    String problem = Names.storable(String.valueOf(why.getMessage()));
+    return untilItIsDone(
+        id,
+        isAgain ->
+            store.change(
+                id,
+                Journal.VALUES,
+                null,
+                transaction -> {
+                  if (!known.isSame(transaction.row())) {
+                    return false;
+                  }
+                  transaction.recordAll(before, isAgain);
+                  mismatched.accept(id);
+                  boolean isHalted = transaction.isHeldBy(known) && transaction.halt(problem);
+                  if (isHalted) {
+                    transaction.mismatched(problem);
+                  }
+                  return isHalted;
+                }));
+  }
+
   private static Answer answered(Request request, Supplier<Answer> change) {
     try {
       return change.get();

@@ -52,7 +52,10 @@ public record Retry(int attempts, Duration firstDelay, Duration longestDelay, Du
 
   /**
    * Returns the same, but an attempt that takes longer than this is interrupted, and has failed
-   * with a {@link java.util.concurrent.TimeoutException}.
+   * with a {@link java.util.concurrent.TimeoutException}. It runs in a thread of its own, without
+   * the thread-local values of the program. If it ignores the interrupt, the program goes on
+   * without it after 2 seconds. In a queue it does after 10 seconds, and there is no further
+   * attempt.
    */
   public Retry within(Duration time) {
     return new Retry(attempts, firstDelay, longestDelay, time);

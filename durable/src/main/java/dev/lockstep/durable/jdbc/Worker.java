@@ -14,8 +14,10 @@ import dev.lockstep.durable.jdbc.Store.Journal;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,6 +67,9 @@ final class Worker {
   /** The executions of which nobody knows whether this worker has got them. */
   private final Set<String> doubtful = ConcurrentHashMap.newKeySet();
 
+  /** The attempts that have ignored their interrupt and still run, each with its queue. */
+  private final ConcurrentMap<TimedAttempt, String> leftBehind = new ConcurrentHashMap<>();
+
   private final Signal closing = new Signal();
 
   /** Whether executions may wait for a place here. */
@@ -89,7 +94,7 @@ final class Worker {
             store, settings, this.name, closing, id -> mismatched.put(id, System.nanoTime()));
     Leases leases = new Leases(store, settings, this.name, closing, running, this::drop);
     this.heart = thread(name + " prolongs leases", leases::prolongUntilClosed);
-    this.timer = new ScheduledThreadPoolExecutor(1, work -> thread(name + " ends attempts", work));
+    this.timer = new ScheduledThreadPoolExecutor(1, work -> thread(name + " tries again", work));
     timer.setRemoveOnCancelPolicy(true);
     this.schedules = new Schedules(store, settings);
     this.notifications =
@@ -292,7 +297,7 @@ final class Worker {
                     .due(
                         settings.programs.keySet(),
                         settings.version,
-                        settings.limits(),
+                        limits(),
                         free == 0 ? 0 : free + others,
                         begin,
                         BATCH + others,
@@ -461,7 +466,35 @@ final class Worker {
   /** Says whether one execution more of a queue may run, and lets nobody else take its place. */
   private boolean hasPlace(Tables tables, String queue) throws SQLException {
     tables.lockQueue(queue);
-    return tables.running(queue) < settings.limits().getOrDefault(queue, 0);
+    return tables.running(queue) < limits().getOrDefault(queue, 0);
+  }
+
+  /** Returns how many executions each queue lets run, beside the attempts that were left behind. */
+  private Map<String, Integer> limits() {
+    Map<String, Integer> limits = new HashMap<>(settings.limits());
+    for (String queue : leftBehind.values()) {
+      limits.computeIfPresent(queue, (same, limit) -> Math.max(0, limit - 1));
+    }
+    return limits;
+  }
+
+  /**
+   * Reports an attempt that ignores its interrupt, and keeps its place in a queue until it ends.
+   */
+  void leaveBehind(TimedAttempt attempt, String where, @Nullable String queue) {
+    if (queue != null) {
+      leftBehind.put(attempt, queue);
+      attempt.whenEnded(
+          () -> {
+            leftBehind.remove(attempt);
+            store.work().ringIn(0);
+          });
+    }
+    settings.report(
+        new StillRunningException(
+            ("%s: an attempt has had its time, ignores its interrupt, and still runs%s; it has"
+                    + " failed. Give what it waits for a timeout of its own")
+                .formatted(where, queue == null ? "" : " in queue \"" + queue + "\"")));
   }
 
   /**
@@ -637,7 +670,7 @@ final class Worker {
   }
 
   /** Does something after a time, unless it is cancelled. */
-  Future<?> after(Duration time, Runnable what) {
+  private Future<?> after(Duration time, Runnable what) {
     return timer.schedule(what, TimeUnit.NANOSECONDS.convert(time), TimeUnit.NANOSECONDS);
   }
 

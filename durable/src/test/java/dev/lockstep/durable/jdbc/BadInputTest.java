@@ -168,9 +168,10 @@ class BadInputTest {
     Handle<Integer> wrong = durable.run("wrong", "wrong", new Item("x"), LONG);
     Fixture.until(() -> isSuspended(durable, "wrong"));
     durable.resolve("wrong", "ask", "many");
+    Fixture.until(() -> wrong.status().taskState() == TaskState.HALTED);
     refused(
-        ExecutionFailedException.class,
-        () -> wrong.get(PATIENCE),
+        StillRunningException.class,
+        () -> wrong.get(Duration.ZERO),
         "step 1 (call \"ask\"): \"many\" cannot be read as java.lang.Integer");
   }
 

@@ -1,0 +1,103 @@
+package dev.lockstep.durable.jdbc;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.SequencedCollection;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * One text for all JSON texts that differ only in the order of fields, or of the elements of sets.
+ * JSON has no sets, so they are named by their paths, in which all elements of an array are alike.
+ */
+final class CanonicalJson {
+
+  private static final String ELEMENT = "[]";
+
+  private static final ObjectMapper TREES =
+      new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+
+  static {
+    Json.allowLongTexts(TREES);
+  }
+
+  private CanonicalJson() {}
+
+  /** Returns the canonical form of a text that has sets at some paths. */
+  static String of(String text, Set<String> sets) throws IOException {
+    return of(TREES.readTree(text), "", sets);
+  }
+
+  private static String of(JsonNode node, String path, Set<String> sets) {
+    if (!node.isContainerNode()) {
+      return node.toString();
+    }
+    List<String> parts = new ArrayList<>();
+    if (node.isArray()) {
+      node.forEach(element -> parts.add(of(element, path + ELEMENT, sets)));
+    }
+    for (Map.Entry<String, JsonNode> field : node.properties()) {
+      String name = quoted(field.getKey());
+      parts.add(name + ":" + of(field.getValue(), path + name, sets));
+    }
+    if (node.isObject() || sets.contains(path)) {
+      Collections.sort(parts);
+    }
+    String all = String.join(",", parts);
+    return node.isObject() ? "{" + all + "}" : "[" + all + "]";
+  }
+
+  private static String quoted(String name) {
+    return new TextNode(name).toString();
+  }
+
+  /** Finds the paths of the sets in a value while it is written. */
+  static final class SetFinder {
+
+    private final Set<String> unordered = new HashSet<>();
+    private final Set<String> ordered = new HashSet<>();
+
+    /** Returns a generator that writes to {@code out}. */
+    JsonGenerator watching(JsonGenerator out) {
+      return new JsonGeneratorDelegate(out, /* delegateCopyMethods= */ false) {
+        @Override
+        public void writeEndArray() throws IOException {
+          JsonStreamContext array = getOutputContext();
+          (isUnordered(array) ? unordered : ordered).add(path(array.getParent()));
+          super.writeEndArray();
+        }
+      };
+    }
+
+    /** Returns the paths at which there were sets, and no lists. */
+    Set<String> paths() {
+      return unordered.stream().filter(path -> !ordered.contains(path)).collect(Collectors.toSet());
+    }
+
+    private static boolean isUnordered(JsonStreamContext array) {
+      Object value = array.getCurrentValue();
+      return value instanceof Set
+          || (value instanceof Collection
+              && !(value instanceof SequencedCollection || value instanceof Queue));
+    }
+
+    private static String path(JsonStreamContext in) {
+      return in.inRoot()
+          ? ""
+          : path(in.getParent()) + (in.inArray() ? ELEMENT : quoted(in.getCurrentName()));
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package dev.lockstep.durable.jdbc;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.ser.ContextualSerializer;
+import com.fasterxml.jackson.databind.ser.ResolvableSerializer;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the name of a subtype also where Java has erased the declared type, as for the elements of
+ * a list that answers a call. Jackson leaves it out there, and a reader that knows the type then
+ * fails, or takes the default subtype.
+ */
+final class SubtypeNames extends JsonSerializer<Object>
+    implements ContextualSerializer, ResolvableSerializer {
+
+  private final JsonSerializer<Object> plain;
+
+  @SuppressWarnings("unchecked") // Jackson gives it only the values that it is the serializer of.
+  private SubtypeNames(JsonSerializer<?> plain) {
+    this.plain = (JsonSerializer<Object>) plain;
+  }
+
+  /** Changes a mapper so that it writes these names, and returns it. */
+  static ObjectMapper addedTo(ObjectMapper mapper) {
+    return mapper.setSerializerFactory(
+        mapper.getSerializerFactory().withSerializerModifier(new Modifier()));
+  }
+
+  private static final class Modifier extends BeanSerializerModifier {
+
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public JsonSerializer<?> modifySerializer(
+        SerializationConfig config, BeanDescription bean, JsonSerializer<?> plain) {
+      boolean isSubtype =
+          config.getAnnotationIntrospector().findPolymorphicTypeInfo(config, bean.getClassInfo())
+              != null;
+      return isSubtype ? new SubtypeNames(plain) : plain;
+    }
+  }
+
+  @Override
+  public void serialize(Object value, JsonGenerator out, SerializerProvider provider)
+      throws IOException {
+    TypeSerializer names = provider.findTypeSerializer(provider.constructType(value.getClass()));
+    if (names == null) {
+      plain.serialize(value, out, provider);
+    } else {
+      plain.serializeWithType(value, out, provider, names);
+    }
+  }
+
+  @Override
+  public void serializeWithType(
+      Object value, JsonGenerator out, SerializerProvider provider, TypeSerializer names)
+      throws IOException {
+    plain.serializeWithType(value, out, provider, names);
+  }
+
+  @Override
+  public JsonSerializer<?> createContextual(
+      SerializerProvider provider, @Nullable BeanProperty property) throws JsonMappingException {
+    JsonSerializer<?> there = provider.handleSecondaryContextualization(plain, property);
+    return property == null || isErased(property.getType()) ? new SubtypeNames(there) : there;
+  }
+
+  private static boolean isErased(JavaType type) {
+    return type.getContentType() == null
+        ? type.isJavaLangObject()
+        : isErased(type.getContentType());
+  }
+
+  @Override
+  public void resolve(SerializerProvider provider) throws JsonMappingException {
+    if (plain instanceof ResolvableSerializer resolvable) {
+      resolvable.resolve(provider);
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package dev.lockstep.durable.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** A value comes back as what it was, or is refused. */
+class JsonTest {
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, defaultImpl = Allowed.class)
+  @JsonSubTypes({@JsonSubTypes.Type(Allowed.class), @JsonSubTypes.Type(Denied.class)})
+  sealed interface Decision {}
+
+  record Allowed(String who) implements Decision {}
+
+  record Denied(String who) implements Decision {}
+
+  record Box<T>(T one, List<T> more) {}
+
+  @JsonDeserialize(as = Yes.class)
+  sealed interface Vote {}
+
+  record Yes(String who) implements Vote {}
+
+  record No(String who) implements Vote {}
+
+  static class Open {
+    public String door = "front";
+  }
+
+  static final class Locked extends Open {}
+
+  record Mail(Collection<String> to, List<String> lines, @Nullable String copy) {}
+
+  private static final Decision DENIED = new Denied("Bob");
+
+  private final Json json = new Json(new ObjectMapper());
+
+  private static @Nullable Object back(Json json, Object value, Type type) {
+    return json.read("it", json.write("it", value, type), type);
+  }
+
+  private void comesBack(Object value, TypeReference<?> type) {
+    assertThat(back(json, value, type.getType())).isEqualTo(value);
+    Object answer = json.read("it", json.write("an answer", value), type.getType());
+    assertThat(answer).isEqualTo(value);
+  }
+
+  @Test
+  void subtypes_keep_their_names_with_and_without_a_declared_type() {
+    comesBack(DENIED, new TypeReference<Decision>() {});
+    comesBack(List.of(new Allowed("Ann"), DENIED), new TypeReference<List<Decision>>() {});
+    comesBack(Map.of("a", Set.of(DENIED)), new TypeReference<Map<String, Set<Decision>>>() {});
+    comesBack(new Box<>(DENIED, List.of(DENIED)), new TypeReference<Box<Decision>>() {});
+  }
+
+  @Test
+  void what_would_come_back_as_a_relative_is_refused() {
+    Type votes = new TypeReference<Map<String, Box<Vote>>>() {}.getType();
+    Vote yes = new Yes("Ann");
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(
+            () -> json.write("it", Map.of("a", new Box<>(yes, List.of(new No("Bob")))), votes))
+        .withMessageContaining("$No would come back as " + Yes.class.getName());
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(() -> json.write("it", new Locked(), Open.class))
+        .withMessageContaining("$Locked would come back as " + Open.class.getName());
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(() -> json.write("it", new No("Bob"), Yes.class));
+    assertThat(back(json, yes, Vote.class)).isEqualTo(yes);
+  }
+
+  @Test
+  void maps_and_records_may_stand_for_each_other() {
+    List<Map<String, String>> maps = List.of(Map.of("who", "Ann"));
+    List<Yes> records = List.of(new Yes("Ann"));
+
+    assertThat(back(json, maps, new TypeReference<List<Yes>>() {}.getType())).isEqualTo(records);
+    assertThat(back(json, records, List.class)).isEqualTo(maps);
+    assertThat(back(json, List.of(1), new TypeReference<List<Long>>() {}.getType()))
+        .isEqualTo(List.of(1L));
+    assertThat(back(json, 1, int.class)).isEqualTo(1);
+  }
+
+  @Test
+  void a_mapper_that_names_classes_gets_the_declared_type() {
+    var anything = BasicPolymorphicTypeValidator.builder().allowIfBaseType(Object.class).build();
+    Json naming = new Json(new ObjectMapper().activateDefaultTyping(anything));
+    List<Yes> votes = List.of(new Yes("Ann"));
+
+    assertThat(back(naming, votes, new TypeReference<List<Yes>>() {}.getType())).isEqualTo(votes);
+  }
+
+  @Test
+  void a_text_may_be_longer_than_jackson_reads_by_default() {
+    String text = "x".repeat(20_100_000);
+
+    assertThat(text.equals(back(json, text, String.class))).isTrue();
+  }
+
+  private boolean isSame(Object stored, Object given, Type type) {
+    return json.isSame(json.write("it", stored, type), json.write("it", given, type), given, type);
+  }
+
+  private static <T> Set<T> inOrder(T first, T second) {
+    return new LinkedHashSet<>(List.of(first, second));
+  }
+
+  @Test
+  void the_order_in_a_set_makes_no_other_input_but_that_in_a_list_does() {
+    List<String> lines = List.of("a", "b");
+    Mail mail = new Mail(inOrder("a", "b"), lines, null);
+    Type sets = new TypeReference<Set<Set<Integer>>>() {}.getType();
+
+    assertThat(isSame(mail, new Mail(inOrder("b", "a"), lines, null), Mail.class)).isTrue();
+    assertThat(isSame(mail, new Mail(inOrder("a", "c"), lines, null), Mail.class)).isFalse();
+    assertThat(isSame(mail, new Mail(mail.to(), lines.reversed(), null), Mail.class)).isFalse();
+    assertThat(
+            isSame(
+                inOrder(inOrder(1, 2), inOrder(3, 4)), inOrder(inOrder(4, 3), inOrder(2, 1)), sets))
+        .isTrue();
+    assertThat(isSame(List.of(List.of(1, 2)), List.of(List.of(2, 1)), sets)).isTrue();
+  }
+
+  @Test
+  void a_new_field_without_a_value_makes_no_other_input_but_a_late_digit_does() {
+    Mail mail = new Mail(List.of(), List.of(), null);
+    BigDecimal tenth = new BigDecimal("0.1");
+
+    assertThat(isSame(Map.of("to", List.of(), "lines", List.of()), mail, Mail.class)).isTrue();
+    assertThat(isSame(tenth, tenth.add(new BigDecimal("1e-30")), BigDecimal.class)).isFalse();
+  }
+}

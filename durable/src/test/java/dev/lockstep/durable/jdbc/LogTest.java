@@ -1,0 +1,63 @@
+package dev.lockstep.durable.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Test;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.event.SubstituteLoggingEvent;
+import org.slf4j.helpers.NOP_FallbackServiceProvider;
+import org.slf4j.helpers.SubstituteLoggerFactory;
+
+/** Without a listener, a problem is logged with its cause. A process picks its provider once. */
+public class LogTest {
+
+  private static final SubstituteLoggerFactory KEPT = new SubstituteLoggerFactory();
+
+  /** Keeps what is logged. */
+  public static final class Provider extends NOP_FallbackServiceProvider {
+    @Override
+    public ILoggerFactory getLoggerFactory() {
+      return KEPT;
+    }
+  }
+
+  /** Reports a problem, and prints what SLF4J has got. */
+  public static void main(String[] arguments) {
+    Durable.on(new JdbcDataSource()).report(new DatabaseException("away", new IOException("why")));
+    for (SubstituteLoggingEvent event : KEPT.getEventQueue()) {
+      System.out.println(
+          "kept " + event.getLevel() + " " + event.getMessage() + event.getThrowable().getCause());
+    }
+  }
+
+  private static String printed(String provider) throws IOException {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    Process process =
+        new ProcessBuilder(
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-Dslf4j.provider=" + provider,
+                "-cp",
+                System.getProperty("java.class.path"),
+                LogTest.class.getName())
+            .redirectErrorStream(true)
+            .start();
+    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void slf4j_gets_it() throws IOException {
+    assertThat(printed(Provider.class.getName()))
+        .contains("kept WARN away" + new IOException("why"))
+        .doesNotContain("Caused by");
+  }
+
+  @Test
+  void it_is_not_lost_if_slf4j_has_no_provider() throws IOException {
+    assertThat(printed("")).contains("away", "Caused by: java.io.IOException: why");
+  }
+}

@@ -1,0 +1,185 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.Fixture.LONG;
+import static dev.lockstep.durable.jdbc.Fixture.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import dev.lockstep.durable.TaskState;
+import dev.lockstep.durable.jdbc.JsonTest.Locked;
+import dev.lockstep.durable.jdbc.JsonTest.Open;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What becomes of an execution whose values or failures do not fit its worker. */
+@ParameterizedClass
+@MethodSource("dev.lockstep.durable.jdbc.Database#present")
+class ValuesTest {
+
+  record OldOrder(String item) {}
+
+  record NewOrder(String item, String coupon) {}
+
+  private static final NewOrder ORDER = new NewOrder("book", "spring");
+
+  private final Fixture fixture;
+
+  ValuesTest(Database database) {
+    fixture = new Fixture(database);
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  private <T> DurableBuilder ordering(Class<T> order) {
+    return fixture
+        .builder()
+        .program(
+            "order",
+            order,
+            String.class,
+            (context, input) -> {
+              try {
+                return input + " " + context.call("more", LONG, order).await();
+              } catch (RuntimeException e) {
+                return "undone";
+              }
+            });
+  }
+
+  @Test
+  void an_input_with_a_new_field_is_left_to_a_worker_that_knows_it() throws InterruptedException {
+    fixture.start(ordering(OldOrder.class));
+    Durable web = fixture.start(ordering(NewOrder.class).concurrency(0));
+    Handle<String> handle = web.run("e", "order", ORDER, LONG);
+    Fixture.until(() -> handle.status().taskState() == TaskState.HALTED);
+    assertThat(handle.status().problem()).contains("the input", "coupon", "proceed(\"e\")");
+    web.resolve("e", "more", ORDER);
+    fixture.start(ordering(NewOrder.class)).proceed("e");
+
+    assertThat(handle.get(PATIENCE)).isEqualTo(ORDER + " " + ORDER);
+    assertThat(fixture.problems).isNotEmpty().hasOnlyElementsOfType(MismatchException.class);
+  }
+
+  @Test
+  void so_is_an_answer_and_the_program_does_not_hear_of_it(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    Durable old = fixture.start(ordering(OldOrder.class).recording());
+    old.run("e", "order", new OldOrder("pen"), LONG);
+    old.resolve("e", "more", ORDER);
+    Fixture.until(() -> old.status("e").taskState() == TaskState.HALTED && !old.runs("e"));
+    Durable current = fixture.start(ordering(NewOrder.class));
+    current.proceed("e");
+
+    assertThat(current.<String>handle("e").get(PATIENCE)).endsWith(ORDER.toString());
+    current.close();
+    current.writeLog("e", directory.resolve("e.ndjson"));
+    SpecRuns.assertIsRun(directory.resolve("e.ndjson"));
+  }
+
+  @Test
+  void a_result_that_would_come_back_as_another_fails_and_is_not_committed() {
+    fixture.execute("CREATE TABLE door (n INT PRIMARY KEY)");
+    InTransaction<Open> lock =
+        connection -> {
+          try (var statement = connection.createStatement()) {
+            statement.execute("INSERT INTO door VALUES (1)");
+          }
+          return new Locked();
+        };
+    Durable durable =
+        fixture.start(
+            fixture
+                .running((context, input) -> context.run("look", Open.class, Locked::new).door)
+                .program(
+                    "in", String.class, Open.class, (c, i) -> c.transact("t", Open.class, lock))
+                .program("end", String.class, Open.class, (c, i) -> new Locked()));
+
+    for (String program : List.of("p", "in", "end")) {
+      assertThatExceptionOfType(ExecutionFailedException.class)
+          .isThrownBy(() -> durable.run(program, program, "", LONG).get(PATIENCE))
+          .withMessageContaining("$Locked would come back as");
+    }
+    fixture.execute("INSERT INTO door VALUES (1)");
+  }
+
+  @Test
+  void the_same_set_in_another_order_is_the_same_request() throws InterruptedException {
+    Durable durable =
+        fixture.start(fixture.builder().program("p", Set.class, int.class, (c, set) -> set.size()));
+    durable.run("e", "p", new LinkedHashSet<>(List.of("a", "b")), LONG);
+    Handle<Integer> again = durable.run("e", "p", new LinkedHashSet<>(List.of("b", "a")), LONG);
+
+    assertThat(again.get(PATIENCE)).isEqualTo(2);
+  }
+
+  @Test
+  void a_parent_hears_of_a_canceled_child_whatever_its_mapper_and_its_programs()
+      throws InterruptedException {
+    ObjectMapper mapper =
+        new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE);
+    DurableProgram<String, String> parent =
+        (context, input) -> {
+          try {
+            return context.startChild("c", "child", "", LONG, String.class).await();
+          } catch (StepFailedException e) {
+            return e.reason();
+          }
+        };
+    DurableProgram<String, String> child = (c, i) -> c.call("never", LONG, String.class).await();
+    try (Durable first =
+        fixture.running(parent).program("child", String.class, String.class, child).start()) {
+      first.run("e", "p", "", LONG);
+      Fixture.until(() -> first.status("e").taskState() == TaskState.SUSPENDED);
+    }
+    Durable withoutChild = fixture.start(fixture.running(parent).json(mapper));
+    withoutChild.cancel("e/c");
+
+    assertThat(withoutChild.<String>handle("e").get(PATIENCE))
+        .isEqualTo("execution \"e/c\" was canceled");
+  }
+
+  private static String fetch() {
+    throw new IllegalStateException("request failed", new IOException("certificate expired"));
+  }
+
+  @Test
+  void causes_and_stack_traces_outlive_a_replay() {
+    Durable durable =
+        fixture.start(
+            fixture.running(
+                (context, input) -> {
+                  try {
+                    return context.run("fetch", String.class, ValuesTest::fetch);
+                  } catch (StepFailedException e) {
+                    context.sleep(e.reason(), Duration.ofMillis(20));
+                    throw e;
+                  }
+                }));
+    Handle<String> handle = durable.run("e", "p", "", LONG);
+
+    assertThatExceptionOfType(ExecutionFailedException.class)
+        .isThrownBy(() -> handle.get(PATIENCE))
+        .withMessageEndingWith("request failed; caused by java.io.IOException: certificate expired")
+        .withStackTraceContaining("Caused by: java.io.IOException: certificate expired")
+        .withStackTraceContaining("ValuesTest.fetch(ValuesTest.java:");
+    List<Status.Step> steps = handle.status().steps();
+    assertThat(steps.get(1).name()).isEqualTo("request failed");
+    assertThat(steps.getFirst().value())
+        .startsWith("{\"type\":\"java.lang.IllegalStateException\",\"message\":\"request failed\"")
+        .contains("\"cause\":{\"type\":\"java.io.IOException\"");
+  }
+}
