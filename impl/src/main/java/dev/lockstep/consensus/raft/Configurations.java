@@ -11,18 +11,14 @@ final class Configurations {
 
   private Configurations() {}
 
-  /** Returns the index of the latest configuration among the entries of a log; 0 without one. */
-  static long index(Log log, Class<?> kind) {
-    long index = log.lastIndex();
-    while (index > log.snapshot().index() && !kind.isInstance(log.at(index).value())) {
-      index--;
-    }
-    return index > log.snapshot().index() ? index : 0;
+  /** Says whether a value is a configuration of any kind. */
+  static boolean isOne(Object value) {
+    return value instanceof Configuration || value instanceof JointConfiguration;
   }
 
   /** Returns the latest configuration of a log, or {@code initial} if there is none. */
   static <C> C latest(Log log, Class<C> kind, C initial) {
-    long index = index(log, kind);
+    long index = log.configurationIndex(kind);
     if (index > 0) {
       return kind.cast(log.at(index).value());
     }

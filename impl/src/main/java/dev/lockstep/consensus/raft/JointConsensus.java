@@ -171,7 +171,7 @@ public class JointConsensus implements Extension<Nothing> {
 
   /** Returns where it stands; 0 if it is in the snapshot, or the initial one. */
   public static long configurationIndex(Log log) {
-    return Configurations.index(log, JointConfiguration.class);
+    return log.configurationIndex(JointConfiguration.class);
   }
 
   /**

@@ -23,7 +23,7 @@ public final class Log implements Composed {
   private static final int FEW = 8;
 
   /** The log without anything. */
-  public static final Log EMPTY = new Log(Snapshot.NONE, Entries.NONE, 0);
+  public static final Log EMPTY = startingWith(Snapshot.NONE);
 
   private final Snapshot snapshot;
 
@@ -32,15 +32,22 @@ public final class Log implements Composed {
 
   private final int from;
 
-  private Log(Snapshot snapshot, Entries all, int from) {
+  /** Where the configurations are, since each step of a server asks for the latest one. */
+  private final @Nullable Mark configurations;
+
+  /** The index of an entry, and those of the entries of its kind before it. */
+  private record Mark(long index, @Nullable Mark before) {}
+
+  private Log(Snapshot snapshot, Entries all, int from, @Nullable Mark configurations) {
     this.snapshot = snapshot;
     this.all = all;
     this.from = from;
+    this.configurations = configurations;
   }
 
   /** Returns a log that starts with {@code snapshot} and has no entries. */
   public static Log startingWith(Snapshot snapshot) {
-    return new Log(snapshot, Entries.NONE, 0);
+    return new Log(snapshot, Entries.NONE, 0, null);
   }
 
   /** Returns what stands for the entries before the first one that is here. */
@@ -103,7 +110,11 @@ public final class Log implements Composed {
 
   /** Returns the log with one more entry. */
   public Log append(Entry entry) {
-    return new Log(snapshot, all.append(entry), from);
+    Mark marks =
+        Configurations.isOne(entry.value())
+            ? new Mark(lastIndex() + 1, configurations)
+            : configurations;
+    return new Log(snapshot, all.append(entry), from, marks);
   }
 
   /** Returns the log with {@code entries} at its end. */
@@ -124,9 +135,14 @@ public final class Log implements Composed {
     if (index < snapshot.index() || index > lastIndex()) {
       throw new IndexOutOfBoundsException("no entry " + index + " in " + this);
     }
-    return index == lastIndex()
-        ? this
-        : new Log(snapshot, all.first(from + (int) (index - snapshot.index())), from);
+    if (index == lastIndex()) {
+      return this;
+    }
+    Mark marks = configurations;
+    while (marks != null && marks.index() > index) {
+      marks = marks.before();
+    }
+    return new Log(snapshot, all.first(from + (int) (index - snapshot.index())), from, marks);
   }
 
   /**
@@ -139,15 +155,21 @@ public final class Log implements Composed {
       throw new IndexOutOfBoundsException("no entry " + newer.index() + " in " + this);
     }
     int start = from + (int) (newer.index() - snapshot.index());
-    return start > all.size() - start ? copy(newer, start) : new Log(newer, all, start);
+    return start > all.size() - start
+        ? startingWith(newer).append(new Part(all, start, all.size() - start))
+        : new Log(newer, all, start, configurations);
   }
 
-  private Log copy(Snapshot before, int start) {
-    Entries kept = Entries.NONE;
-    for (int i = start; i < all.size(); i++) {
-      kept = kept.append(all.get(i));
+  /** Returns the index of the latest entry with a configuration of this kind; 0 without one. */
+  long configurationIndex(Class<?> kind) {
+    for (Mark mark = configurations;
+        mark != null && mark.index() > snapshot.index();
+        mark = mark.before()) {
+      if (kind.isInstance(at(mark.index()).value())) {
+        return mark.index();
+      }
     }
-    return new Log(before, kept, 0);
+    return 0;
   }
 
   private int size() {

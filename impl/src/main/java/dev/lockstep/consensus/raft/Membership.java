@@ -157,7 +157,7 @@ public class Membership implements Extension<Nothing> {
 
   /** Returns where it stands; 0 if it is in the snapshot, or the initial one. */
   public static long configurationIndex(Log log) {
-    return Configurations.index(log, Configuration.class);
+    return log.configurationIndex(Configuration.class);
   }
 
   /**

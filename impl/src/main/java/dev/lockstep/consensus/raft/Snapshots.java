@@ -241,8 +241,7 @@ public class Snapshots implements Extension<Snapshots.Transfers> {
     List<Object> data = have(mine.incoming(), m);
     boolean goesOn = goesOn(mine.incoming(), m);
     if (goesOn) {
-      data = new ArrayList<>(data);
-      data.addAll(m.data());
+      data = Pieces.concat(data, m.data());
     }
     if (goesOn && m.done()) {
       return new Step<>(
@@ -250,8 +249,7 @@ public class Snapshots implements Extension<Snapshots.Transfers> {
           installed(follower, m, data).remembering(received, received.with(Incoming.NOTHING_YET)),
           List.of(appended));
     }
-    Incoming now =
-        goesOn ? new Incoming(m.term(), m.lastIndex(), List.copyOf(data)) : mine.incoming();
+    Incoming now = goesOn ? new Incoming(m.term(), m.lastIndex(), data) : mine.incoming();
     return new Step<>(
         action,
         follower.remembering(received, received.with(now)),
@@ -277,7 +275,7 @@ public class Snapshots implements Extension<Snapshots.Transfers> {
   protected List<Object> imageAt(Log log, long n) {
     List<Object> image = log.snapshot().image();
     for (Entry entry : log.after(log.snapshot().index(), (int) (n - log.snapshot().index()))) {
-      if (!entry.value().equals(Value.NO_OP)) {
+      if (!Value.NO_OP.equals(entry.value())) {
         image = machine.apply(image, entry.value());
       }
     }
