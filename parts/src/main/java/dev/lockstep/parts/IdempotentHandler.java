@@ -20,6 +20,9 @@ import java.util.function.Function;
  * <p>Keys are not secret. If clients must not see each other's responses, a key has to contain who
  * the client is.
  *
+ * <p>Arrays in keys and payloads are compared by their elements, also inside records and
+ * collections.
+ *
  * <p>Safe for use by several threads, as far as the function that executes requests is. Requests
  * with different keys are executed side by side.
  *
@@ -64,7 +67,7 @@ public final class IdempotentHandler<K, P, R> {
    * The keys that a thread is busy with. The payload is missing until it is known to be the first
    * one with its key: before that, it may be the one that is a mistake.
    */
-  private final ConcurrentMap<K, Optional<P>> running = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Object, Optional<P>> running = new ConcurrentHashMap<>();
 
   /**
    * Creates a handler.
@@ -80,11 +83,15 @@ public final class IdempotentHandler<K, P, R> {
   /**
    * Executes a request, unless it was or is being executed. Whatever executing it throws is thrown
    * on.
+   *
+   * @throws IllegalArgumentException if the class of the key has no {@code equals}; or that of the
+   *     payload, when it has to be compared with another object
    */
   public Outcome<R> handle(K key, P payload) {
-    Optional<P> other = running.putIfAbsent(key, Optional.empty());
+    Object id = Values.key(key);
+    Optional<P> other = running.putIfAbsent(id, Optional.empty());
     if (other != null) {
-      return other.map(payload::equals).orElse(true)
+      return other.map(before -> isSame(before, payload)).orElse(true)
           ? new Outcome.StillRunning<>()
           : new Outcome.OtherPayload<>();
     }
@@ -92,17 +99,28 @@ public final class IdempotentHandler<K, P, R> {
       // Only now: a record that was written before the key was free is seen.
       return switch (records.find(key)) {
         case RequestRecords.Entry.Executed<P, R>(P before, R response) ->
-            before.equals(payload)
+            isSame(before, payload)
                 ? new Outcome.Answered<>(response)
                 : new Outcome.OtherPayload<>();
         case RequestRecords.Entry.Forgotten<P, R> ignored -> new Outcome.Forgotten<>();
         case RequestRecords.Entry.Unknown<P, R> ignored -> {
-          running.put(key, Optional.of(payload));
-          yield new Outcome.Answered<>(records.execute(key, payload, () -> work.apply(payload)));
+          // The work may change the payload, and the key with it if they share an array.
+          P asked = Values.copy(payload);
+          running.put(id, Optional.of(asked));
+          yield new Outcome.Answered<>(
+              records.execute(Values.copy(key), asked, () -> work.apply(payload)));
         }
       };
     } finally {
-      running.remove(key);
+      running.remove(id);
     }
+  }
+
+  private boolean isSame(P before, P payload) {
+    if (Values.same(before, payload)) {
+      return true;
+    }
+    Values.requireEquals(payload, "a payload");
+    return false;
   }
 }

@@ -35,7 +35,9 @@ import java.util.Optional;
  *
  * <p>Safe for use by several threads. Nothing here waits, and nobody is called back.
  *
- * @param <V> the values, which are immutable, and of the same type for all clients
+ * @param <V> the values, of the same type for all clients. They need no {@code equals}. Arrays,
+ *     {@code ByteBuffer}s and common lists, sets and maps in them are copied; all else has to be
+ *     immutable
  * @see Client
  * @see "QuorumRegister.tla; H. Attiya, A. Bar-Noy, D. Dolev, 1995"
  */
@@ -56,9 +58,7 @@ public final class QuorumClient<V> {
    */
   public QuorumClient(NodeId name, int rank, Collection<NodeId> replicas, V initial) {
     this.name = name;
-    this.core =
-        new Client(
-            name, rank, replicas, requireNonNull(initial, "a value cannot be null"), List.of());
+    this.core = new Client(name, rank, replicas, own(initial), List.of());
     this.state = core.initial();
   }
 
@@ -77,7 +77,7 @@ public final class QuorumClient<V> {
    * @throws IllegalStateException if the last operation has not ended
    */
   public synchronized List<Message> write(V value) {
-    return begin(new Input.Write(requireNonNull(value, "a value cannot be null")));
+    return begin(new Input.Write(own(value)));
   }
 
   /**
@@ -87,7 +87,7 @@ public final class QuorumClient<V> {
    * @throws IllegalArgumentException if the message is not an answer to this client
    */
   public synchronized List<Message> receive(Message answer) {
-    return take(core.delivery(answer));
+    return take(core.delivery(Values.copy(answer)));
   }
 
   /** Returns the messages to send again; none if no operation is under way. */
@@ -102,8 +102,13 @@ public final class QuorumClient<V> {
   @SuppressWarnings("unchecked") // all clients write values of this type
   public synchronized Optional<V> result() {
     return state.phase() == Phase.IDLE && state.id() > 0
-        ? Optional.of((V) state.newest().val())
+        ? Optional.of((V) Values.copy(state.newest().val()))
         : Optional.empty();
+  }
+
+  /** A value that changed between two messages would give one version two values. */
+  private static Object own(Object value) {
+    return Values.copy(requireNonNull(value, "a value cannot be null"));
   }
 
   private List<Message> begin(Input operation) {

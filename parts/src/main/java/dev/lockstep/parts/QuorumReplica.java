@@ -72,7 +72,8 @@ public final class QuorumReplica {
    * @param save puts a version on disk
    */
   public static QuorumReplica first(NodeId name, Object initial, Consumer<Version> save) {
-    Replica core = new Replica(name, requireNonNull(initial, "a value cannot be null"));
+    Replica core =
+        new Replica(name, Values.copy(requireNonNull(initial, "a value cannot be null")));
     Answers outside = new Answers(save);
     return new QuorumReplica(core, outside, Shell.first(core, state -> List.of(), outside));
   }
@@ -88,7 +89,9 @@ public final class QuorumReplica {
     Replica core = new Replica(name, saved.val()); // a restart never asks for the initial value
     Answers outside = new Answers(save);
     return new QuorumReplica(
-        core, outside, Shell.restart(core, state -> List.of(), outside, new State(saved)));
+        core,
+        outside,
+        Shell.restart(core, state -> List.of(), outside, new State(Values.copy(saved))));
   }
 
   /**
@@ -98,7 +101,7 @@ public final class QuorumReplica {
    * @throws IllegalStateException if saving has failed earlier
    */
   public synchronized Message answer(Message request) {
-    shell.give(core.delivery(request));
-    return outside.answers.remove();
+    shell.give(core.delivery(Values.copy(request)));
+    return Values.copy(outside.answers.remove());
   }
 }

@@ -38,6 +38,10 @@ import java.util.function.ToLongFunction;
  * <p>Records are gone when the process is, and an effect stays if its request fails after it. Where
  * effects outlive the process, keep records with them: {@link RequestRecords}.
  *
+ * <p>A record has its own copy of the arrays, {@code ByteBuffer}s and common lists, sets and maps
+ * in key, payload and response. Arrays in keys are compared by their elements, and a key whose
+ * class has no {@code equals} is refused with an {@link IllegalArgumentException}.
+ *
  * <p>Safe for use by several threads. Requests with different keys are executed side by side.
  *
  * @param <K> the keys of requests, with {@code equals} and {@code hashCode}
@@ -46,10 +50,14 @@ import java.util.function.ToLongFunction;
  */
 public final class RecentRequests<K, P, R> implements RequestRecords<K, P, R> {
 
+  /** The number of a key, and what stands for it in {@link #executed}. */
+  private record Numbered(long number, Object id) {}
+
   private final int capacity;
   private final ToLongFunction<? super K> number;
-  private final Map<K, Entry.Executed<P, R>> executed = new HashMap<>();
-  private final Queue<K> oldestFirst;
+  private final Map<Object, Entry.Executed<P, R>> executed = new HashMap<>();
+  private final Queue<Numbered> oldestFirst =
+      new PriorityQueue<>(Comparator.comparingLong(Numbered::number));
 
   /** The highest number of a request whose record has gone. */
   private OptionalLong forgotten = OptionalLong.empty();
@@ -67,37 +75,38 @@ public final class RecentRequests<K, P, R> implements RequestRecords<K, P, R> {
     }
     this.capacity = capacity;
     this.number = number;
-    this.oldestFirst = new PriorityQueue<>(Comparator.comparingLong(number));
   }
 
   @Override
   public synchronized Entry<P, R> find(K key) {
-    Entry.Executed<P, R> entry = executed.get(key);
+    Entry.Executed<P, R> entry = executed.get(Values.key(key));
     if (entry != null) {
-      return entry;
+      return new Entry.Executed<>(Values.copy(entry.payload()), Values.copy(entry.response()));
     }
     return isTooOld(number.applyAsLong(key)) ? new Entry.Forgotten<>() : new Entry.Unknown<>();
   }
 
   private boolean isTooOld(long itsNumber) {
     return (forgotten.isPresent() && itsNumber <= forgotten.getAsLong())
-        || (executed.size() == capacity && itsNumber < number.applyAsLong(oldestFirst.element()));
+        || (executed.size() == capacity && itsNumber < oldestFirst.element().number());
   }
 
   @Override
   public R execute(K key, P payload, Supplier<? extends R> work) {
+    Numbered numbered = new Numbered(number.applyAsLong(key), Values.key(key));
+    P asked = Values.copy(payload);
     R response = work.get();
-    keep(key, new Entry.Executed<>(payload, response));
+    keep(numbered, new Entry.Executed<>(asked, Values.copy(response)));
     return response;
   }
 
-  private synchronized void keep(K key, Entry.Executed<P, R> entry) {
-    executed.put(key, entry);
+  private synchronized void keep(Numbered key, Entry.Executed<P, R> entry) {
+    executed.put(key.id(), entry);
     oldestFirst.add(key);
     if (executed.size() > capacity) {
-      K oldest = oldestFirst.remove();
-      executed.remove(oldest);
-      long its = number.applyAsLong(oldest);
+      Numbered oldest = oldestFirst.remove();
+      executed.remove(oldest.id());
+      long its = oldest.number();
       forgotten = OptionalLong.of(Math.max(forgotten.orElse(its), its));
     }
   }

@@ -48,8 +48,9 @@ import java.util.function.Supplier;
  * markers. So sending a marker must not wait for the receiver: two processes that wait for each
  * other to read would wait for ever. Put markers into the queue of the channel.
  *
- * @param <S> the state of the application: an immutable value, or a copy that nobody changes
- * @param <M> the messages of the application: immutable values
+ * @param <S> the state of the application. The layer copies arrays, {@code ByteBuffer}s and common
+ *     lists, sets and maps, also inside records; an object of another class must not change
+ * @param <M> the messages of the application, which are copied in the same way
  * @see "GlobalSnapshot.tla"
  * @see "K. M. Chandy, L. Lamport: Distributed Snapshots: Determining Global States of Distributed
  *     Systems, 1985"
@@ -128,7 +129,7 @@ public final class SnapshotLayer<S, M> {
     }
     noteArrived();
     // Recorded first: an answer may come back before all markers are sent.
-    recorded = recorded.record(id, state.get());
+    recorded = recorded.record(id, Values.copy(state.get()));
     boolean sent = false;
     try {
       markers.accept(snapshot);
@@ -154,7 +155,7 @@ public final class SnapshotLayer<S, M> {
     }
     Objects.requireNonNull(message);
     if (recorded.bySnapshot().values().stream().anyMatch(part -> part.open().contains(from))) {
-      arrived.computeIfAbsent(from, q -> new ArrayList<>()).add(message);
+      arrived.computeIfAbsent(from, q -> new ArrayList<>()).add(Values.copy(message));
     }
   }
 

@@ -1,0 +1,68 @@
+package dev.lockstep.parts;
+
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the records of a class apart, and makes new ones. A record of a module that is not open to
+ * this one seems to have no components.
+ */
+final class RecordType {
+
+  private static final ClassValue<RecordType> ALL =
+      new ClassValue<>() {
+        @Override
+        protected RecordType computeValue(Class<?> type) {
+          return new RecordType(type);
+        }
+      };
+
+  private final Constructor<?> constructor;
+  private final List<Method> accessors;
+
+  private RecordType(Class<?> type) {
+    List<Method> all =
+        Arrays.stream(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
+    try {
+      constructor =
+          type.getDeclaredConstructor(
+              all.stream().map(Method::getReturnType).toArray(Class<?>[]::new));
+    } catch (NoSuchMethodException e) {
+      throw new LinkageError(type + " has no canonical constructor", e);
+    }
+    boolean isOpen =
+        constructor.trySetAccessible() && all.stream().allMatch(AccessibleObject::trySetAccessible);
+    accessors = isOpen ? all : List.of();
+  }
+
+  static RecordType of(Record record) {
+    return ALL.get(record.getClass());
+  }
+
+  List<@Nullable Object> components(Record record) {
+    List<@Nullable Object> components = new ArrayList<>(accessors.size());
+    try {
+      for (Method accessor : accessors) {
+        components.add(accessor.invoke(record));
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException("a " + record.getClass().getName() + " cannot be read", e);
+    }
+    return components;
+  }
+
+  Object create(List<@Nullable Object> components) {
+    try {
+      return constructor.newInstance(components.toArray());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException(
+          "a " + constructor.getName() + " cannot be made from copies of its components", e);
+    }
+  }
+}

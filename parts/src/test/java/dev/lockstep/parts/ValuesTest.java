@@ -1,0 +1,199 @@
+package dev.lockstep.parts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.lockstep.core.NodeId;
+import dev.lockstep.parts.IdempotentHandler.Outcome;
+import dev.lockstep.replication.quorumregister.Message;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Currency;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Values that their owner changes, and values that are not equal to their copies. */
+class ValuesTest {
+
+  private static final NodeId NODE = new NodeId("n");
+
+  private record Box(Object item) {}
+
+  /** Has no {@code equals}. */
+  private static final class Ticket {}
+
+  /** Its {@code equals} leaves out a component. */
+  private record Name(String text, Object remark) {
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Name that && text.equals(that.text);
+    }
+
+    @Override
+    public int hashCode() {
+      return text.hashCode();
+    }
+  }
+
+  private final List<Object> executed = new ArrayList<>();
+  private final IdempotentHandler<Object, Object, byte[]> handler =
+      new IdempotentHandler<>(
+          new RecentRequests<>(10, key -> 0),
+          payload -> {
+            executed.add(payload);
+            return bytes(executed.size());
+          });
+
+  private static byte[] bytes(int only) {
+    return new byte[] {(byte) only};
+  }
+
+  static Stream<Function<byte[], Object>> wrappers() {
+    return Stream.of(
+        bytes -> bytes,
+        Box::new,
+        ByteBuffer::wrap,
+        Optional::of,
+        bytes -> new byte[][] {bytes},
+        bytes -> new Box(List.of("a", new Box(bytes))),
+        bytes -> Arrays.asList(null, bytes),
+        bytes -> Set.of(bytes, "a"),
+        bytes -> Map.of("a", bytes),
+        bytes -> new HashMap<>(Map.of(new Box(bytes), 1, "b", 2)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("wrappers")
+  void a_copy_stays_as_its_original_was(Function<byte[], Object> wrap) {
+    byte[] bytes = bytes(1);
+    Object original = wrap.apply(bytes);
+    Object copy = Values.copy(original);
+    bytes[0] = 2;
+
+    assertThat(Values.same(copy, wrap.apply(bytes(1)))).isTrue();
+    assertThat(Values.same(copy, original)).isFalse();
+  }
+
+  @ParameterizedTest
+  @MethodSource("wrappers")
+  void a_request_with_arrays_is_executed_once_although_they_are_used_again(
+      Function<byte[], Object> wrap) {
+    byte[] buffer = bytes(1);
+    answer(wrap.apply(buffer), wrap.apply(buffer))[0] = 9;
+    buffer[0] = 2;
+    assertThat(answer(wrap.apply(buffer), wrap.apply(buffer))).containsExactly(2);
+
+    answer(wrap.apply(bytes(1)), wrap.apply(bytes(1)))[0] = 9;
+    assertThat(answer(wrap.apply(bytes(1)), wrap.apply(bytes(1)))).containsExactly(1);
+    assertThat(handler.handle(wrap.apply(bytes(1)), wrap.apply(bytes(2))))
+        .isInstanceOf(Outcome.OtherPayload.class);
+    assertThat(executed).hasSize(2);
+  }
+
+  private byte[] answer(Object key, Object payload) {
+    return ((Outcome.Answered<byte[]>) handler.handle(key, payload)).response();
+  }
+
+  @Test
+  void a_key_or_a_payload_that_cannot_be_recognized_is_refused() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> handler.handle(new Box(new Ticket()), "pay"))
+        .withMessageContaining("Ticket has no equals, so a key");
+    assertThat(executed).isEmpty();
+
+    answer("key", new Ticket());
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> handler.handle("key", new Ticket()))
+        .withMessageContaining("Ticket has no equals, so a payload");
+  }
+
+  @Test
+  void a_key_with_its_own_equals_or_a_constant_of_the_platform_keeps_its_meaning() {
+    answer(new Name("a", bytes(1)), "pay");
+    answer(new Name("a", new Ticket()), "pay");
+    answer(new Box(Currency.getInstance(Locale.US)), "pay");
+    answer(new Box(Currency.getInstance(Locale.US)), "pay");
+    assertThat(executed).hasSize(2);
+  }
+
+  @Test
+  void what_is_immutable_is_shared_and_a_collection_keeps_its_order() {
+    Object immutable = new Box(Map.of("a", List.of(new Box(NODE), Optional.of(1))));
+    assertThat(Values.copy(immutable)).isSameAs(immutable);
+
+    Set<Integer> sorted = new TreeSet<>(Comparator.reverseOrder());
+    sorted.addAll(List.of(1, 2));
+    Set<Integer> copy = Values.copy(Collections.unmodifiableSet(sorted));
+    Set<Integer> sortedCopy = Values.copy(sorted);
+    sorted.clear();
+    sortedCopy.add(3);
+    assertThat(copy).containsExactly(2, 1);
+    assertThat(sortedCopy).containsExactly(3, 2, 1);
+  }
+
+  @Test
+  void copying_a_long_chain_or_a_cycle_comes_to_an_end() {
+    Object chain = "end";
+    for (int n = 0; n < 100_000; n++) {
+      chain = new Box(chain);
+    }
+    assertThat(Values.copy(chain)).isSameAs(chain);
+
+    Object[] cycle = new Object[2];
+    Arrays.fill(cycle, cycle);
+    assertThat(Values.copy(cycle).length).isEqualTo(2);
+  }
+
+  @Test
+  void a_register_keeps_what_was_written_whatever_becomes_of_the_array() {
+    QuorumReplica replica = QuorumReplica.first(NODE, bytes(0), version -> {});
+    QuorumClient<byte[]> client = new QuorumClient<>(new NodeId("c"), 1, List.of(NODE), bytes(0));
+    byte[] buffer = bytes(1);
+    List<Message> write = client.write(buffer);
+    buffer[0] = 2;
+
+    finish(client, replica, write)[0] = 3;
+    assertThat(finish(client, replica, client.read())).containsExactly(1);
+  }
+
+  private static byte[] finish(
+      QuorumClient<byte[]> client, QuorumReplica replica, List<Message> first) {
+    Queue<Message> requests = new ArrayDeque<>(first);
+    while (!requests.isEmpty()) {
+      requests.addAll(client.receive(replica.answer(requests.remove())));
+    }
+    return client.result().orElseThrow();
+  }
+
+  @Test
+  void a_snapshot_keeps_the_state_and_the_messages_as_they_were() {
+    List<String> state = new ArrayList<>(List.of("before"));
+    SnapshotLayer<List<String>, byte[]> layer =
+        new SnapshotLayer<>(List.of(NODE), () -> state, marker -> {});
+    byte[] buffer = bytes(1);
+    layer.begin("s");
+    layer.receive(NODE, buffer);
+    state.add("after");
+    buffer[0] = 2;
+
+    SnapshotLayer.Part<List<String>, byte[]> part = layer.receiveMarker(NODE, "s").orElseThrow();
+    assertThat(part.state()).containsExactly("before");
+    assertThat(part.underWay().get(NODE)).containsExactly(bytes(1));
+  }
+}
