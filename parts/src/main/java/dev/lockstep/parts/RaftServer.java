@@ -1,10 +1,13 @@
 package dev.lockstep.parts;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.lockstep.consensus.raft.Disk;
 import dev.lockstep.consensus.raft.Entry;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Log;
 import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.consensus.raft.PreVote;
 import dev.lockstep.consensus.raft.Raft;
 import dev.lockstep.consensus.raft.Role;
 import dev.lockstep.consensus.raft.Snapshot;
@@ -13,6 +16,7 @@ import dev.lockstep.consensus.raft.State;
 import dev.lockstep.consensus.raft.StateMachine;
 import dev.lockstep.consensus.raft.Value;
 import dev.lockstep.core.NodeId;
+import dev.lockstep.core.Step;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -30,9 +34,9 @@ import java.util.random.RandomGenerator;
  * A server of a Raft cluster for an application: elects a leader with the others, and applies what
  * clients ask for in the same order everywhere.
  *
- * <p>The checked core {@link Raft}, with {@link Snapshots}, decides what a server may do. This
- * class decides when: it stands for election if no leader is heard of, sends each follower what it
- * lacks, and compacts the log. No safety property depends on that.
+ * <p>The checked core {@link Raft}, with {@link Snapshots} and {@link PreVote}, decides what a
+ * server may do. This class decides when: it stands for election if no leader is heard of, sends
+ * each follower what it lacks, and compacts the log. No safety property depends on that.
  *
  * <p><b>The application</b> calls {@link #receive} for each message that arrives, {@link #tick}
  * some hundred times a second, and {@link #request} for what clients want. It saves and sends in
@@ -44,6 +48,10 @@ import java.util.random.RandomGenerator;
  * there. While a majority of the servers run and reach each other, requests are committed. {@link
  * #image} may be older on one server than on another one, on a leader that was succeeded, too.
  *
+ * <p><b>Values</b> need no {@code equals}. The server keeps its own copy of the arrays, {@code
+ * ByteBuffer}s and common lists, sets and maps in a value, also inside records, so their owner may
+ * change them. An object of another class has to be immutable.
+ *
  * <p><b>Limits.</b> The servers of a cluster are always the same. An image is held in memory and
  * copied piece by piece, so it should have thousands of pieces, not millions.
  *
@@ -54,7 +62,11 @@ import java.util.random.RandomGenerator;
  */
 public final class RaftServer {
 
-  /** What the application does for a server; see {@link Shell.Outside} for the order. */
+  /**
+   * What the application does for a server; see {@link Shell.Outside} for the order. {@code took}
+   * is told of the steps of {@code RaftSnapshot.tla}. Those of {@link PreVote} change nothing that
+   * this spec has, and are left out.
+   */
   public interface Outside extends Shell.Outside<State, Disk, Message> {
 
     /**
@@ -68,6 +80,28 @@ public final class RaftServer {
      *     for example
      */
     default void applied(Position position, Object value, List<Object> image) {}
+
+    /**
+     * Is told, on the leader, that a follower no longer has entries that it has confirmed: it was
+     * started from a backup, or its disk does not keep what was saved. It may have forgotten a
+     * vote, too. Until a snapshot or a new leader brings it up to date, it gets heartbeats only,
+     * and committed entries have one copy fewer.
+     *
+     * <p>The default writes an error to the {@link System.Logger} of {@link RaftServer}.
+     *
+     * @param confirmed the index up to where it had the log
+     */
+    default void lostEntries(NodeId follower, long confirmed) {
+      System.getLogger(RaftServer.class.getName())
+          .log(
+              System.Logger.Level.ERROR,
+              "server "
+                  + follower
+                  + " has lost entries that it had confirmed, up to index "
+                  + confirmed
+                  + ": it was started from a backup, or its disk does not keep what was saved."
+                  + " Committed entries can be lost if it votes; stop it, and check its disk");
+    }
   }
 
   /**
@@ -85,9 +119,11 @@ public final class RaftServer {
    *
    * @param patience how long a server waits for a leader at least before it wants to become one; it
    *     waits up to twice as long, by chance, so that servers seldom stand at the same time
-   * @param heartbeat how often a leader sends something to each follower; also how long it waits
-   *     for an answer before it sends the same again
-   * @param batch how many entries a message has at most, or pieces of an image
+   * @param heartbeat how often a leader sends something to each follower; also how long it waits at
+   *     least before it repeats what was lost, and how long one call goes on to apply a backlog of
+   *     committed entries
+   * @param batch how many entries a message has at most, or pieces of an image. It has fewer at
+   *     first, and where so many would take more than a quarter of the patience
    * @param compactAfter how many committed entries are in a log when it is compacted; half of them
    *     stay, for followers that are a little behind. While a follower gets an image, and until it
    *     has caught up, the log of the leader may be longer: up to four times the sum of this number
@@ -117,7 +153,37 @@ public final class RaftServer {
     }
   }
 
-  private static final List<Input> LEAD = List.of(new Input.Lead());
+  /** Keeps the steps of {@link PreVote} from the application, whose log is one of the spec. */
+  private record WithoutPreVote(Outside outside) implements Shell.Outside<State, Disk, Message> {
+
+    private static final Set<String> ACTIONS =
+        Set.of(
+            "LosePatience",
+            "AskForPreVotes",
+            "RcvRequestPreVote",
+            "RcvPreVoteGranted",
+            "CheckQuorum");
+
+    @Override
+    public void save(Disk disk) {
+      outside.save(disk);
+    }
+
+    @Override
+    public void send(Message message) {
+      outside.send(message);
+    }
+
+    @Override
+    public void took(Step<State, Message> step) {
+      if (!ACTIONS.contains(step.action().name())) {
+        outside.took(step);
+      }
+    }
+  }
+
+  private static final List<Input> STAND = List.of(new Input.Timeout());
+  private static final List<Input> LEAD_OR_STAND = List.of(new Input.Lead(), new Input.Timeout());
   private static final List<Input> COMMIT = List.of(new Input.Commit());
 
   /**
@@ -129,31 +195,31 @@ public final class RaftServer {
   private final Raft raft;
   private final NavigableSet<NodeId> others;
   private final Shell<State, Disk, Input, Message> shell;
-  private final StateMachine machine;
+  private final Images images;
   private final Manner manner;
   private final Outside outside;
   private final LongSupplier nanoTime;
   private final RandomGenerator random;
 
-  /** When this server stands for election, unless it hears of a leader. */
-  private long electionAt;
+  /**
+   * When this server asks for pre-votes, unless it hears of a leader; and when a leader steps down,
+   * unless it hears of a majority.
+   */
+  private long deadline;
+
+  /** Until when this server helps nobody to replace the leader that it has heard. */
+  private long contentUntil;
 
   /** When this process was seen to run last. */
   private long awakeAt;
 
-  /** When each of the others was heard of last. */
-  private final Map<NodeId, Long> heardAt = new TreeMap<>();
+  /**
+   * How far this server is with each follower in {@link #ledTerm}, the last term that it led in.
+   */
+  private final Map<NodeId, Replication> followers = new TreeMap<>();
 
-  /** When the leader sends something to a follower, whatever was answered. */
-  private final Map<NodeId, Long> heartbeatAt = new TreeMap<>();
-
-  /** Who has not answered the last message with entries, or with a part of the image. */
-  private final Set<NodeId> silent = new TreeSet<>();
-
-  private long applied;
-  private List<Object> image = List.of();
+  private long ledTerm;
   private Optional<NodeId> leader = Optional.empty();
-  private long leaderTerm;
 
   private RaftServer(
       NodeId i,
@@ -164,13 +230,19 @@ public final class RaftServer {
       LongSupplier nanoTime,
       RandomGenerator random,
       Optional<Disk> disk) {
-    List<Snapshots> extensions = List.of(new Snapshots(machine, manner.batch()));
-    this.raft = new Raft(i, servers, List.of(), manner.batch(), extensions);
+    this.images = new Images(machine, manner.compactAfter());
+    Snapshots snapshots =
+        new Snapshots(machine, manner.batch()) {
+          @Override
+          protected List<Object> imageAt(Log log, long n) {
+            return images.at(n);
+          }
+        };
+    this.raft = new Raft(i, servers, List.of(), manner.batch(), List.of(snapshots, new PreVote()));
     this.shell =
         disk.isPresent()
-            ? Shell.restart(raft, RaftServer::atOnce, outside, disk.get())
-            : Shell.first(raft, RaftServer::atOnce, outside);
-    this.machine = machine;
+            ? Shell.restart(raft, RaftServer::atOnce, new WithoutPreVote(outside), disk.get())
+            : Shell.first(raft, RaftServer::atOnce, new WithoutPreVote(outside));
     this.manner = manner;
     this.outside = outside;
     this.nanoTime = nanoTime;
@@ -179,17 +251,20 @@ public final class RaftServer {
     all.remove(i);
     this.others = Collections.unmodifiableNavigableSet(all);
     bePatient();
-    others.forEach(j -> heardAt.put(j, awakeAt));
-    apply();
+    apply(0);
   }
 
   /** What waits for nothing. The core would refuse the rest, but this is asked after each step. */
   private static List<Input> atOnce(State state) {
     return switch (state.role()) {
-      case FOLLOWER -> List.of();
-      case CANDIDATE -> LEAD;
+      case FOLLOWER -> touch(state).preVotes().isEmpty() ? List.of() : STAND;
+      case CANDIDATE -> LEAD_OR_STAND;
       case LEADER -> COMMIT;
     };
+  }
+
+  private static PreVote.Touch touch(State state) {
+    return state.extra(PreVote.Touch.class);
   }
 
   /**
@@ -245,25 +320,32 @@ public final class RaftServer {
       return false;
     }
     excusePause();
-    heardAt.put(message.from(), awakeAt);
     State before = shell.state();
-    if (!shell.give(raft.delivery(message))) {
-      return true;
-    }
+    shell.give(raft.delivery(hasValues(message) ? Values.copy(message) : message));
     State now = shell.state();
     if (isFromLeader(message) && message.term() == now.currentTerm()) {
       leader = Optional.of(message.from());
-      leaderTerm = message.term();
       bePatient();
     } else if (message instanceof Message.RequestVote
         ? hasJustVoted(before, now)
         : now.currentTerm() > before.currentTerm()) {
-      // An answer in a newer term: it may have a leader already.
+      // An answer in a newer term, which may have a leader already; or the last pre-vote.
       bePatient();
     }
-    silent.remove(message.from());
-    workOff(before);
+    NodeId j = message.from();
+    if (now.role() == Role.LEADER
+        && message.term() == now.currentTerm()
+        && requireNonNull(followers(now).get(j)).note(message, now, awakeAt)) {
+      outside.lostEntries(j, now.progress().match(j));
+    }
+    // A follower that applies fewer entries than it gets would fall behind without a limit.
+    workOff(message instanceof Message.AppendEntries m ? m.entries().size() : 0);
     return true;
+  }
+
+  private static boolean hasValues(Message message) {
+    return message instanceof Message.InstallSnapshot
+        || (message instanceof Message.AppendEntries m && !m.entries().isEmpty());
   }
 
   private static boolean hasJustVoted(State before, State now) {
@@ -277,43 +359,44 @@ public final class RaftServer {
   }
 
   /**
-   * Does what is due by now: an election, or a heartbeat. Call it some hundred times a second; a
-   * late call does no harm but for the delay. However long the process stood still, that counts as
-   * half of the patience at most, so a healthy leader stays if its messages are read soon after.
+   * Does what is due by now: an election, a heartbeat, or entries that are left to apply. Call it
+   * some hundred times a second; a late call does no harm but for the delay. However long the
+   * process stood still, that counts as half of the patience at most, so a healthy leader stays if
+   * its messages are read soon after.
    */
   public synchronized void tick() {
     excusePause();
-    State before = shell.state();
-    if (before.role() == Role.LEADER) {
-      for (NodeId j : others) {
-        boolean isDue = awakeAt - heartbeatAt.getOrDefault(j, awakeAt) >= 0;
-        // A leader without a majority must not keep the others from electing another one.
-        if (isDue && (hears(j) || hearsMajority())) {
-          send(j);
-        }
+    if (leads()) {
+      checkQuorum();
+    } else {
+      if (awakeAt - contentUntil >= 0) {
+        shell.give(new Input.LosePatience());
       }
-    } else if (awakeAt - electionAt >= 0) {
-      bePatient();
-      shell.give(new Input.Timeout());
+      if (awakeAt - deadline >= 0) {
+        bePatient();
+        shell.give(new Input.AskForPreVotes());
+      }
     }
-    workOff(before);
+    workOff(0);
   }
 
-  /** While this process stood still, a leader may have sent what is not read yet. */
+  /** A leader without a majority must not keep the others from electing another one. */
+  private void checkQuorum() {
+    if (shell.give(new Input.CheckQuorum())) {
+      deadline = awakeAt + 2 * manner.patience().toNanos();
+    } else if (awakeAt - deadline >= 0) {
+      bePatient();
+      shell.give(new Input.StepDown());
+    }
+  }
+
+  /** While this process stood still, others may have sent what is not read yet. */
   private void excusePause() {
     long now = nanoTime.getAsLong();
-    electionAt += Math.max(0, now - awakeAt - manner.patience().toNanos() / 2);
+    long excused = Math.max(0, now - awakeAt - manner.patience().toNanos() / 2);
+    deadline += excused;
+    contentUntil += excused;
     awakeAt = now;
-  }
-
-  /** Says whether {@code j} was heard of since others could have elected another leader. */
-  private boolean hears(NodeId j) {
-    long now = nanoTime.getAsLong();
-    return now - heardAt.getOrDefault(j, now) < 2 * manner.patience().toNanos();
-  }
-
-  private boolean hearsMajority() {
-    return 2 * (1 + others.stream().filter(this::hears).count()) > raft.server().size();
   }
 
   /**
@@ -329,58 +412,60 @@ public final class RaftServer {
    * not get into the log, where it would stop every server. That costs one more application, and it
    * cannot see what fails only in a later state.
    *
-   * @param value an immutable value, and not {@link Value#NO_OP}
+   * @param value anything but {@link Value#NO_OP}
    * @return where it stands in the log of this leader; it is committed when {@link Outside#applied}
    *     names this position, which may be before this method returns. Empty if this server does not
-   *     lead; {@link #leader} may know who does. Also empty if it leads, but has not heard of a
-   *     majority for twice its patience: another server may lead by now
+   *     lead; {@link #leader} may know who does. A leader steps down when it has not heard of a
+   *     majority for twice its patience
+   * @throws IllegalStateException if the state machine is seen to change a piece of the image. That
+   *     is looked for at the first request to an image with pieces, and then ever more seldom
    */
   public synchronized Optional<Position> request(Object value) {
-    if (value.equals(Value.NO_OP)) {
+    if (Value.NO_OP.equals(requireNonNull(value, "a value cannot be null"))) {
       throw new IllegalArgumentException(value + " is what new leaders begin with");
     }
     State before = shell.state();
-    if (before.role() != Role.LEADER || !hearsMajority()) {
+    if (before.role() != Role.LEADER) {
       return Optional.empty();
     }
-    next(value);
+    images.tryOut(value);
     Position position = new Position(before.currentTerm(), before.log().lastIndex() + 1);
-    shell.give(new Input.Request(value));
-    workOff(before);
+    shell.give(new Input.Request(Values.copy(value)));
+    workOff(0);
     return Optional.of(position);
   }
 
   /**
-   * Returns the state machine after all entries that this server knows to be committed. The list
-   * cannot be changed.
+   * Returns the state machine after the entries up to {@link #applied}, which are committed. The
+   * list cannot be changed.
    */
   public synchronized List<Object> image() {
-    return image;
+    return images.present();
   }
 
   /** Returns the index of the last entry that is in {@link #image}; 0 if there is none. */
   public synchronized long applied() {
-    return applied;
+    return images.index();
   }
 
   /**
-   * Says whether this server leads, as far as it knows: also long after it was succeeded, if it is
-   * cut off.
+   * Says whether this server leads, as far as it knows: also for some time after it was succeeded,
+   * if it is cut off or stood still.
    */
   public boolean leads() {
     return shell.state().role() == Role.LEADER;
   }
 
   /**
-   * Returns who leads in the latest term that this server knows, if it has heard of anybody. A
-   * leader names itself only while it hears of a majority, as in {@link #request}.
+   * Returns who leads in the latest term that this server knows, if that is this server or was
+   * heard within the patience.
    */
   public synchronized Optional<NodeId> leader() {
     State state = shell.state();
     if (state.role() == Role.LEADER) {
-      return hearsMajority() ? Optional.of(raft.i()) : Optional.empty();
+      return Optional.of(raft.i());
     }
-    return leaderTerm == state.currentTerm() ? leader : Optional.empty();
+    return touch(state).heard() ? leader : Optional.empty();
   }
 
   /** Returns the state of the core, to look at. */
@@ -388,63 +473,50 @@ public final class RaftServer {
     return shell.state();
   }
 
-  /** What follows from a step: nothing of it waits for a timer. */
-  private void workOff(State before) {
-    apply();
+  /**
+   * What follows from a step, and the heartbeats that are due.
+   *
+   * @param atLeast as in {@link #apply}
+   */
+  private void workOff(int atLeast) {
+    State state = shell.state();
+    if (state.role() == Role.LEADER) {
+      long now = nanoTime.getAsLong();
+      for (Replication follower : followers(state).values()) {
+        follower.due(state, now).ifPresent(shell::give);
+      }
+    }
+    apply(atLeast);
     compact();
+  }
+
+  private Map<NodeId, Replication> followers(State leading) {
+    if (ledTerm != leading.currentTerm()) {
+      ledTerm = leading.currentTerm();
+      others.forEach(j -> followers.put(j, new Replication(j, manner, nanoTime.getAsLong())));
+    }
+    return followers;
+  }
+
+  /**
+   * Applies committed entries for the time of one heartbeat: after a restart there are thousands,
+   * and the server must not fall silent over them.
+   *
+   * @param atLeast how many it applies however long that takes, if there are so many
+   */
+  private void apply(int atLeast) {
     State state = shell.state();
-    if (state.role() != Role.LEADER) {
-      return;
-    }
-    boolean isNew = before.role() != Role.LEADER || before.currentTerm() != state.currentTerm();
-    if (isNew) {
-      silent.clear();
-    }
-    for (NodeId j : others) {
-      boolean lacks = state.progress().next(j) <= state.log().lastIndex();
-      if (isNew || (lacks && !silent.contains(j))) {
-        send(j);
+    images.skipTo(state.log().snapshot());
+    long end = nanoTime.getAsLong() + manner.heartbeat().toNanos();
+    for (int done = 0; images.index() < state.commitIndex(); done++) {
+      if (done > atLeast && nanoTime.getAsLong() - end >= 0) {
+        return;
       }
+      Entry entry = state.log().at(images.index() + 1);
+      images.apply(entry.value());
+      outside.applied(
+          new Position(entry.term(), images.index()), Values.copy(entry.value()), images.present());
     }
-  }
-
-  /** Sends {@code j} what it lacks next, or a heartbeat. */
-  private void send(NodeId j) {
-    State state = shell.state();
-    Log log = state.log();
-    long prev = state.progress().next(j) - 1;
-    if (prev < log.snapshot().index()) {
-      int offset = state.extra(Snapshots.Transfers.class).next(j);
-      int rest = log.snapshot().image().size() - offset;
-      shell.give(new Input.SendChunk(j, offset, Math.min(manner.batch(), rest)));
-    } else {
-      int count = (int) Math.min(manner.batch(), log.lastIndex() - prev);
-      shell.give(new Input.Replicate(j, prev, count));
-    }
-    silent.add(j);
-    heartbeatAt.put(j, nanoTime.getAsLong() + manner.heartbeat().toNanos());
-  }
-
-  private void apply() {
-    State state = shell.state();
-    Log log = state.log();
-    if (applied < log.snapshot().index()) {
-      applied = log.snapshot().index();
-      image = log.snapshot().image();
-    }
-    while (applied < state.commitIndex()) {
-      Entry entry = log.at(applied + 1);
-      if (!entry.value().equals(Value.NO_OP)) {
-        image = next(entry.value());
-      }
-      applied++;
-      outside.applied(new Position(entry.term(), applied), entry.value(), image);
-    }
-  }
-
-  /** Returns what {@code value} makes of the present image, as a list that nobody can change. */
-  private List<Object> next(Object value) {
-    return List.copyOf(machine.apply(image, value));
   }
 
   private void compact() {
@@ -459,14 +531,15 @@ public final class RaftServer {
     if (isNeeded) {
       most = LONGER * (most + snapshot.image().size());
     }
-    if (state.commitIndex() - snapshot.index() >= most) {
-      shell.give(new Input.Compact(keep));
+    if (images.index() - snapshot.index() >= most) {
+      shell.give(new Input.Compact((int) (state.commitIndex() - images.oldestIndex())));
     }
   }
 
   private void bePatient() {
     long least = manner.patience().toNanos();
     awakeAt = nanoTime.getAsLong();
-    electionAt = awakeAt + least + random.nextLong(least);
+    contentUntil = awakeAt + least;
+    deadline = contentUntil + random.nextLong(least);
   }
 }

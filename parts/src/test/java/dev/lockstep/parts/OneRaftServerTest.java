@@ -11,12 +11,11 @@ import dev.lockstep.consensus.raft.Role;
 import dev.lockstep.consensus.raft.State;
 import dev.lockstep.consensus.raft.StateMachine;
 import dev.lockstep.core.NodeId;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -72,10 +71,18 @@ class OneRaftServerTest {
     RaftServer server = startOfFive();
     pass(server, 2 * PATIENCE);
     for (NodeId voter : List.of(FRIEND, OTHER)) {
+      server.receive(new Message.PreVoteGranted(1, voter, ME));
+    }
+    for (NodeId voter : List.of(FRIEND, OTHER)) {
       server.receive(new Message.Vote(server.state().currentTerm(), voter, ME, true));
     }
     assertThat(server.leads()).isTrue();
+    sent.clear();
     return server;
+  }
+
+  private boolean wantsToLead() {
+    return sent.stream().anyMatch(Message.RequestPreVote.class::isInstance);
   }
 
   private static Message heartbeat(long term) {
@@ -90,13 +97,13 @@ class OneRaftServerTest {
 
     millis += 10L * PATIENCE;
     server.tick();
-    assertThat(server.state().role()).isEqualTo(Role.FOLLOWER);
+    assertThat(wantsToLead()).isFalse();
 
     server.receive(heartbeat(1));
     pass(server, PATIENCE - 1);
-    assertThat(server.state().role()).isEqualTo(Role.FOLLOWER);
+    assertThat(wantsToLead()).isFalse();
     pass(server, PATIENCE + 1);
-    assertThat(server.state().role()).isEqualTo(Role.CANDIDATE);
+    assertThat(wantsToLead()).isTrue();
   }
 
   @Test
@@ -106,48 +113,90 @@ class OneRaftServerTest {
     millis += 10L * PATIENCE;
     server.receive(heartbeat(1));
     pass(server, 2 * PATIENCE);
-    assertThat(server.state().role()).isEqualTo(Role.CANDIDATE);
+    assertThat(wantsToLead()).isTrue();
   }
 
   @Test
   void a_leader_that_learns_of_a_newer_term_lets_its_leader_lead() {
     RaftServer server = startLeader();
-    pass(server, 3 * PATIENCE);
+    pass(server, 2 * PATIENCE - 10);
+    assertThat(server.leads()).isTrue();
 
     server.receive(new Message.Refused(server.state().currentTerm() + 1, OTHER, ME, 0, 0));
     pass(server, PATIENCE - 1);
     assertThat(server.state().role()).isEqualTo(Role.FOLLOWER);
+    assertThat(wantsToLead()).isFalse();
   }
 
   @Test
-  void a_leader_that_is_deposed_by_somebody_who_cannot_lead_stands_again_at_once() {
-    RaftServer server = startLeader();
-    pass(server, 3 * PATIENCE);
+  void who_has_a_leader_helps_nobody_to_replace_it_before_its_patience_is_over() {
+    RaftServer server = startOfFive();
+    server.receive(heartbeat(1));
+    pass(server, PATIENCE - 1);
+    sent.clear();
 
-    server.receive(new Message.RequestVote(server.state().currentTerm() + 1, OTHER, ME, 0, 0));
-    assertThat(server.leads()).isFalse();
+    server.receive(new Message.RequestPreVote(2, FRIEND, ME, 0, 0));
+    server.receive(new Message.RequestVote(2, FRIEND, ME, 0, 0));
+    assertThat(sent).isEmpty();
     pass(server, 1);
-    assertThat(server.state().role()).isEqualTo(Role.CANDIDATE);
+    server.receive(new Message.RequestPreVote(2, FRIEND, ME, 0, 0));
+    assertThat(sent).contains(new Message.PreVoteGranted(2, ME, FRIEND));
   }
 
   @Test
   void a_leader_without_a_majority_takes_no_requests_and_lets_the_others_elect_another_one() {
     RaftServer server = startLeader();
     long term = server.state().currentTerm();
-    assertThat(server.request("early")).isPresent();
 
-    for (int i = 0; i < 2 * PATIENCE; i++) {
+    for (int i = 0; i <= 2 * PATIENCE; i++) {
+      assertThat(server.leads()).isTrue();
       server.receive(new Message.Appended(term, FRIEND, ME, 0));
       pass(server, 1);
     }
     assertThat(server.request("late")).isEmpty();
     sent.clear();
     pass(server, 200);
-    Set<NodeId> told = sent.stream().map(Message::to).collect(Collectors.toSet());
-    assertThat(told).containsExactly(FRIEND);
+    assertThat(sent).isEmpty();
+  }
 
-    server.receive(new Message.Appended(term, OTHER, ME, 0));
-    assertThat(server.request("late")).isPresent();
+  @Test
+  void a_leader_that_stood_still_reads_its_answers_before_it_steps_down() {
+    RaftServer server = startLeader();
+    pass(server, 50);
+
+    millis += 10L * PATIENCE;
+    pass(server, 50);
+    assertThat(server.leads()).isTrue();
+  }
+
+  @Test
+  void a_value_stays_as_it_was_whatever_its_owner_and_the_state_machine_do_with_it() {
+    RaftServer server = start(List.of(ME), (image, value) -> List.of(((ByteBuffer) value).get()));
+    pass(server, 2 * PATIENCE);
+    byte[] buffer = {1};
+
+    long index = server.request(ByteBuffer.wrap(buffer)).orElseThrow().index();
+    buffer[0] = 2;
+    assertThat(server.image()).containsExactly((byte) 1);
+    assertThat(server.state().log().at(index).value()).isEqualTo(ByteBuffer.wrap(new byte[] {1}));
+  }
+
+  @Test
+  void a_state_machine_that_changes_a_piece_is_refused_before_it_does_harm() {
+    StateMachine machine =
+        (image, value) -> {
+          long[] count = image.isEmpty() ? new long[1] : (long[]) image.getFirst();
+          count[0]++;
+          return List.of(count);
+        };
+    RaftServer server = start(List.of(ME), machine);
+    pass(server, 2 * PATIENCE);
+    server.request("a");
+
+    for (int i = 0; i < 3; i++) {
+      assertThatThrownBy(() -> server.request("b")).hasMessageContaining("piece 0 (long[])");
+    }
+    assertThat((long[]) server.image().getFirst()).containsExactly(1);
   }
 
   @Test
@@ -217,8 +266,7 @@ class OneRaftServerTest {
     RaftServer server = startLeader();
     assertThat(server.leader()).contains(ME);
 
-    pass(server, 2 * PATIENCE);
-    assertThat(server.leads()).isTrue();
+    pass(server, 2 * PATIENCE + 1);
     assertThat(server.leader()).isEmpty();
   }
 

@@ -1,0 +1,169 @@
+package dev.lockstep.parts;
+
+import dev.lockstep.consensus.raft.Disk;
+import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.consensus.raft.StateMachine;
+import dev.lockstep.core.NodeId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Three Raft servers that count values, in virtual time. Entries take time on a link, which keeps
+ * the order and queues without a limit, and so does applying them.
+ */
+final class OrderedCluster {
+
+  private static final long MILLI = 1_000_000;
+  private static final List<NodeId> NAMES = Stream.of("s1", "s2", "s3").map(NodeId::new).toList();
+
+  final List<Node> nodes = NAMES.stream().map(Node::new).toList();
+
+  /** The followers of which a leader has said that they lost entries. */
+  final List<NodeId> reported = new ArrayList<>();
+
+  Predicate<Message> lost = message -> false;
+  long microsToSend;
+  long microsToApply;
+
+  private final RaftServer.Manner manner;
+  private final Random seeds = new Random(1);
+  private long now;
+
+  private record Flight(long arrival, Message message) {}
+
+  /** A server, its disk, and the link to it. */
+  final class Node implements RaftServer.Outside {
+
+    final NodeId name;
+    Optional<Disk> disk = Optional.empty();
+    long messagesTo;
+    long entriesTo;
+    long applications;
+
+    private final Queue<Flight> inbox = new ArrayDeque<>();
+    private Optional<RaftServer> server = Optional.empty();
+    private long busyUntil;
+    private long linkFreeAt;
+
+    Node(NodeId name) {
+      this.name = name;
+    }
+
+    RaftServer server() {
+      return server.orElseThrow();
+    }
+
+    long count() {
+      return count(server().image());
+    }
+
+    private static long count(List<Object> image) {
+      return image.isEmpty() ? 0 : (Long) image.getFirst();
+    }
+
+    void pause(long millis) {
+      busyUntil = now + millis * MILLI;
+    }
+
+    /** Starts the server, from {@link #disk} if there is one. */
+    void start() {
+      StateMachine machine =
+          (image, value) -> {
+            applications++;
+            busyUntil = clock() + microsToApply * 1_000;
+            return List.of(count(image) + 1);
+          };
+      Random random = new Random(seeds.nextLong());
+      inbox.clear();
+      server =
+          Optional.of(
+              disk.isEmpty()
+                  ? RaftServer.first(name, NAMES, machine, manner, this, this::clock, random)
+                  : RaftServer.restart(
+                      name, NAMES, machine, manner, this, this::clock, random, disk.get()));
+    }
+
+    private long clock() {
+      return Math.max(now, busyUntil);
+    }
+
+    private void work() {
+      while (busyUntil <= now && !inbox.isEmpty() && inbox.element().arrival() <= now) {
+        server().receive(inbox.remove().message());
+      }
+      if (busyUntil <= now) {
+        server().tick();
+      }
+    }
+
+    @Override
+    public void save(Disk saved) {
+      disk = Optional.of(saved);
+    }
+
+    @Override
+    public void send(Message message) {
+      Node to = nodes.get(NAMES.indexOf(message.to()));
+      int entries = message instanceof Message.AppendEntries m ? m.entries().size() : 0;
+      to.messagesTo++;
+      to.entriesTo += entries;
+      if (!lost.test(message)) {
+        to.linkFreeAt = Math.max(to.linkFreeAt, clock()) + entries * microsToSend * 1_000;
+        to.inbox.add(new Flight(to.linkFreeAt + MILLI, message));
+      }
+    }
+
+    @Override
+    public void lostEntries(NodeId follower, long confirmed) {
+      reported.add(follower);
+    }
+  }
+
+  /** Starts the servers, and waits for a leader. */
+  OrderedCluster(RaftServer.Manner manner) {
+    this.manner = manner;
+    nodes.forEach(Node::start);
+    pass(3_000);
+  }
+
+  Node leader() {
+    return nodes.stream()
+        .filter(node -> node.server().leads())
+        .max(Comparator.comparingLong(node -> node.server().state().currentTerm()))
+        .orElseThrow();
+  }
+
+  Node follower() {
+    return nodes.stream().filter(node -> !node.server().leads()).findFirst().orElseThrow();
+  }
+
+  /** Returns the latest term that any server knows. */
+  long term() {
+    return nodes.stream()
+        .mapToLong(node -> node.server().state().currentTerm())
+        .max()
+        .orElseThrow();
+  }
+
+  void pass(int millis) {
+    for (int n = 0; n < millis; n++) {
+      now += MILLI;
+      nodes.forEach(Node::work);
+    }
+  }
+
+  /** Gives the leader so many requests, with so many milliseconds after each. */
+  void request(int count, int millis) {
+    for (int n = 0; n < count; n++) {
+      leader().server().request(n);
+      pass(millis);
+    }
+  }
+}

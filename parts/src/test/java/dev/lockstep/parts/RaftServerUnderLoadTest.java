@@ -1,0 +1,148 @@
+package dev.lockstep.parts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.consensus.raft.Disk;
+import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.parts.OrderedCluster.Node;
+import dev.lockstep.parts.RaftServer.Manner;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When a server sends, and what its steps cost: what no spec says. */
+class RaftServerUnderLoadTest {
+
+  private final OrderedCluster cluster =
+      new OrderedCluster(new Manner(Manner.USUAL.patience(), Manner.USUAL.heartbeat(), 100, 1_000));
+  private final long term = cluster.term();
+  private final Node leader = cluster.leader();
+  private final Node follower = cluster.follower();
+
+  /** A full batch takes longer than a heartbeat, or even than the patience. */
+  @ParameterizedTest
+  @ValueSource(longs = {800, 15_000})
+  void a_burst_on_a_narrow_link_is_sent_once_and_worked_off(long micros) {
+    cluster.microsToSend = micros;
+    long before = follower.entriesTo;
+
+    cluster.request(400, 0);
+    cluster.request(200, 40);
+    cluster.pass(1_500);
+    assertAllHaveWithoutAnElection(600);
+    assertThat(follower.entriesTo - before).isEqualTo(600);
+  }
+
+  @Test
+  void a_follower_that_stands_still_gets_each_entry_once() {
+    long before = follower.entriesTo;
+    for (int pause = 0; pause < 3; pause++) {
+      follower.pause(400);
+      cluster.request(300, 2);
+    }
+    cluster.pass(100);
+    assertAllHaveWithoutAnElection(900);
+    assertThat(follower.entriesTo - before).isEqualTo(900);
+  }
+
+  @Test
+  void a_batch_that_is_lost_is_sent_again_and_one_whose_answer_is_lost_is_not() {
+    long before = follower.entriesTo;
+    cluster.lost = message -> message.from().equals(follower.name);
+    cluster.request(1, 200);
+    cluster.lost = message -> false;
+    cluster.pass(100);
+    assertThat(follower.entriesTo - before).isEqualTo(1);
+
+    cluster.lost = message -> message.to().equals(follower.name);
+    cluster.request(1, 200);
+    cluster.lost = message -> false;
+    cluster.pass(100);
+    assertThat(follower.entriesTo - before).isEqualTo(3);
+    assertAllHaveWithoutAnElection(2);
+    assertThat(cluster.reported).isEmpty();
+  }
+
+  @Test
+  void compacting_applies_nothing() {
+    cluster.microsToApply = 2_000;
+    cluster.request(1_100, 6);
+    cluster.pass(100);
+
+    assertAllHaveWithoutAnElection(1_100);
+    assertThat(follower.applications).isEqualTo(1_100);
+    assertThat(follower.server().state().log().snapshot().index()).isEqualTo(500);
+    assertThat(follower.server().state().log().snapshot().image()).containsExactly(499L);
+  }
+
+  @Test
+  void a_leader_that_applies_its_log_after_a_restart_goes_on_to_send_heartbeats() {
+    cluster.request(900, 1);
+    cluster.pass(100);
+    cluster.microsToApply = 3_000;
+
+    cluster.nodes.forEach(Node::start);
+    cluster.pass(6_000);
+    assertThat(cluster.nodes).allMatch(node -> node.count() == 900);
+    assertThat(cluster.term()).isEqualTo(term + 1);
+  }
+
+  @Test
+  void a_follower_that_hears_nothing_disturbs_nobody_not_even_when_it_is_back() {
+    cluster.lost = message -> message.to().equals(follower.name);
+    cluster.request(50, 100);
+    assertThat(follower.server().leader()).isEmpty();
+
+    cluster.lost = message -> false;
+    cluster.pass(500);
+    assertAllHaveWithoutAnElection(50);
+  }
+
+  @Test
+  void a_leader_that_hears_nothing_is_replaced() {
+    cluster.lost = message -> message.to().equals(leader.name);
+    cluster.pass(4_000);
+    assertThat(leader.server().leads()).isFalse();
+
+    cluster.request(1, 100);
+    assertThat(cluster.leader().count()).isEqualTo(1);
+  }
+
+  @Test
+  void a_follower_with_an_old_disk_is_reported_once_and_gets_heartbeats_until_an_image_helps() {
+    Optional<Disk> backup = follower.disk;
+    cluster.request(10, 10);
+    follower.disk = backup;
+    follower.start();
+    cluster.request(100, 10);
+    assertThat(cluster.reported).containsExactly(follower.name);
+
+    long messages = follower.messagesTo;
+    long entries = follower.entriesTo;
+    cluster.pass(1_000);
+    assertThat(follower.messagesTo - messages).isEqualTo(20);
+    assertThat(follower.entriesTo).isEqualTo(entries);
+
+    cluster.request(1_000, 1);
+    cluster.pass(100);
+    assertAllHaveWithoutAnElection(1_110);
+    assertThat(cluster.reported).hasSize(1);
+  }
+
+  @Test
+  void a_late_refusal_is_not_taken_for_an_old_disk() {
+    cluster.request(10, 10);
+    for (int n = 0; n < 10; n++) {
+      leader.server().receive(new Message.Refused(term, follower.name, leader.name, 5, 0));
+      cluster.request(1, 200);
+    }
+    assertThat(cluster.reported).isEmpty();
+    assertAllHaveWithoutAnElection(20);
+  }
+
+  private void assertAllHaveWithoutAnElection(long count) {
+    assertThat(cluster.nodes).map(Node::count).containsOnly(count);
+    assertThat(cluster.term()).isEqualTo(term);
+  }
+}
