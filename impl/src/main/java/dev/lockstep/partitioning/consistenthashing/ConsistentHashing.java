@@ -270,7 +270,7 @@ public class ConsistentHashing implements Core<State, Input, NoMessage> {
 
   private State switchTo(State state, NodeId n, SortedSet<Integer> at, RingTable<NodeId> table) {
     SortedMap<NodeId, SortedSet<Integer>> points = new TreeMap<>(state.points());
-    points.put(n, at);
+    points.put(n, Collections.unmodifiableSortedSet(new TreeSet<>(at)));
     SortedMap<Integer, NodeId> owner = lookup(table);
     SortedMap<Integer, SortedSet<NodeId>> data = new TreeMap<>();
     state
