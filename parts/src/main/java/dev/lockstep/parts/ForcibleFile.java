@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
  * the file's own channel, and the file with it. So this class has an asynchronous one beside the
  * file, whose force runs in the calling thread and ignores interrupts.
  */
-final class ForcibleFile extends RandomAccessFile {
+sealed class ForcibleFile extends RandomAccessFile permits LogTail {
 
   // Open before the first write, because Linux may hide a failed write from a later descriptor.
   private final AsynchronousFileChannel beside;

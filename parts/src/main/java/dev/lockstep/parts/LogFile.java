@@ -41,6 +41,10 @@ import org.jspecify.annotations.Nullable;
  * NAME.new}. It needs a local file system on which a sync reaches the disk, a rename is atomic, and
  * a write that is cut short leaves the other bytes of the file as they were.
  *
+ * <p><b>One writer.</b> A second {@link #open} is refused. Should one get past the lock, as can
+ * happen on POSIX after this process has copied the folder, nothing is overwritten from here: the
+ * next {@link #sync} or {@link #dropBefore} that finds the lock taken or the file changed fails.
+ *
  * <p>Safe for use by several threads. An interrupt neither ends a call nor harms the log.
  *
  * @see "WriteAheadLog.tla, the variables log and synced"
@@ -92,8 +96,8 @@ public final class LogFile implements Closeable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition forceEnded = lock.newCondition();
 
-  // Changed only with the lock. The pointer of the file stands at its end.
-  private ForcibleFile file;
+  // Changed only with the lock.
+  private LogTail file;
   private volatile LogFormat format;
   private long end;
   private volatile long last;
@@ -120,34 +124,35 @@ public final class LogFile implements Closeable {
   static LogFile open(Path path, Device device) throws IOException {
     Path real = realPath(requireNonNull(path, "a log needs the path of its file"));
     LogLock owner = LogLock.of(real);
-    ForcibleFile file = null;
+    LogFile log = null;
     try {
       if (Files.notExists(real)) {
         create(real, device);
       }
-      file = new ForcibleFile(real);
-      return new LogFile(real, device, owner, file);
+      try (ForcibleFile found = new ForcibleFile(real)) {
+        log = new LogFile(real, device, owner, found);
+      }
+      return log;
     } catch (Throwable e) {
-      closeAfter(e, file);
+      closeAfter(e, log == null ? null : log.file);
       closeAfter(e, owner);
       throw e;
     }
   }
 
-  private LogFile(Path path, Device device, LogLock owner, ForcibleFile file) throws IOException {
+  private LogFile(Path path, Device device, LogLock owner, ForcibleFile found) throws IOException {
     this.path = path;
     this.device = device;
     this.owner = owner;
-    this.file = file;
     this.format = LogFormat.read(path);
-    long size = file.length();
+    long size = found.length();
     long endOfRecords = HEADER_BYTES;
     long marked;
     try (Cursor cursor = new Cursor(path, format, size)) {
       while (cursor.next()) {
         endOfRecords = cursor.offset();
       }
-      if (format.wasSynced(file, cursor.offset())) {
+      if (format.wasSynced(found, cursor.offset())) {
         throw cursor.damage();
       }
       end = cursor.offset();
@@ -155,18 +160,28 @@ public final class LogFile implements Closeable {
       marked = cursor.marked();
     }
     cutBytes = size - end;
-    file.setLength(end);
+    if (found.length() != size) {
+      throw LogTail.changedByAnother(path);
+    }
+    if (cutBytes > 0) {
+      found.setLength(end);
+    }
     // After a failed sync, Linux may show bytes that it will never write, unless they are written
     // once more.
-    copy(marked, file, marked);
-    device.force(file);
+    copy(marked, found, marked);
+    device.force(found);
     device.forceFolder(path);
     synced = last;
-    file.seek(end);
-    if (marked < endOfRecords) {
-      write(format.mark(end, end));
-    }
     Files.deleteIfExists(draft(path));
+    file = new LogTail(path, end);
+    try {
+      if (marked < endOfRecords) {
+        write(format.mark(end, end));
+      }
+    } catch (Throwable e) {
+      closeAfter(e, file);
+      throw e;
+    }
   }
 
   /**
@@ -273,6 +288,7 @@ public final class LogFile implements Closeable {
       checkUsable();
       checkNumber(number, last + 1);
       if (number > format.first()) {
+        checkAlone();
         long from = offsetOf(number);
         LogFormat shorter =
             new LogFormat(format.salt(), number, format.dropped() + from - HEADER_BYTES);
@@ -355,6 +371,7 @@ public final class LogFile implements Closeable {
 
   /** Syncs what has been appended so far. Gives the lock up while it waits for the disk. */
   private void force() throws IOException {
+    checkAlone();
     ForcibleFile current = file;
     long number = last;
     long offset = end;
@@ -373,6 +390,17 @@ public final class LogFile implements Closeable {
     synced = number;
     if (failure == null) {
       write(format.mark(end, offset));
+    }
+  }
+
+  /** The lock comes first: whoever had the file open before could still change what is verified. */
+  private void checkAlone() throws IOException {
+    try {
+      owner.renew();
+      file.verify();
+    } catch (Throwable e) {
+      fail(e);
+      throw e;
     }
   }
 
@@ -419,13 +447,14 @@ public final class LogFile implements Closeable {
   }
 
   private void changeTo(LogFormat shorter) throws IOException {
+    // Once more, since the copy may have taken long.
+    checkAlone();
     try {
+      end = Files.size(draft(path));
       file.close();
       Files.move(draft(path), path, StandardCopyOption.ATOMIC_MOVE);
       device.forceFolder(path);
-      file = new ForcibleFile(path);
-      end = file.length();
-      file.seek(end);
+      file = new LogTail(path, end);
       format = shorter;
       synced = last;
     } catch (Throwable e) {

@@ -129,14 +129,18 @@ class LogFileKillTest {
   }
 
   private static Process start(Path file) throws Exception {
+    return start(Appender.class, file);
+  }
+
+  static Process start(Class<?> main, Path file) throws Exception {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
             "-XX:-UsePerfData",
             "-cp",
-            location(LogFile.class) + File.pathSeparator + location(Appender.class),
-            Appender.class.getName(),
+            location(LogFile.class) + File.pathSeparator + location(main),
+            main.getName(),
             file.toString())
         .redirectError(ProcessBuilder.Redirect.INHERIT)
         .start();

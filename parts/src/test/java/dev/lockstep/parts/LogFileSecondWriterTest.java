@@ -1,0 +1,185 @@
+package dev.lockstep.parts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** On POSIX, a process that reads the lock file of its own log loses the lock. */
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class LogFileSecondWriterTest {
+
+  @TempDir Path folder;
+
+  /** Opens the log, or only locks it as earlier versions do, until its input ends. */
+  static final class Other {
+
+    private Other() {}
+
+    public static void main(String[] arguments) throws IOException {
+      Path path = Path.of(arguments[0]);
+      if (path.toString().endsWith(".lock")) {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
+          System.out.println(channel.tryLock() == null ? "refused" : "locked");
+          System.exit(System.in.read());
+        }
+      }
+      try (LogFile log = LogFile.open(path)) {
+        System.out.println("opened with " + log.last());
+      } catch (IOException e) {
+        System.out.println(e.getMessage());
+      }
+    }
+  }
+
+  @Test
+  void after_a_backup_another_process_is_refused_the_log_and_gets_the_copy() throws Exception {
+    Path backup = Files.createDirectory(folder.resolve("backup"));
+    try (LogFile log = LogFile.open(file())) {
+      log.sync(log.append(bytes("one")));
+      Files.copy(file(), backup.resolve("test.log"));
+      Files.copy(lockFile(), backup.resolve("test.log.lock"));
+
+      assertThat(answerOfOther(file()))
+          .contains("is open in another process (pid " + ProcessHandle.current().pid() + ")");
+      assertThat(answerOfOther(backup.resolve("test.log"))).isEqualTo("opened with 1");
+
+      log.sync(log.append(bytes("two")));
+      assertThat(answerOfOther(lockFile())).as("the sync has locked again").isEqualTo("refused");
+    }
+    assertThat(records()).containsExactly("one", "two");
+  }
+
+  @Test
+  void neither_a_hard_link_nor_a_deleted_lock_file_lets_a_second_opener_in() throws Exception {
+    try (LogFile log = LogFile.open(file())) {
+      Path link = Files.createLink(folder.resolve("link.log"), file());
+      Files.delete(lockFile());
+      for (Path name : List.of(file(), link)) {
+        assertThatThrownBy(() -> LogFile.open(name)).hasMessageContaining("open in this process");
+      }
+
+      log.sync(log.append(bytes("one")));
+      assertThat(answerOfOther(lockFile())).isEqualTo("refused");
+    }
+    assertThat(records()).containsExactly("one");
+  }
+
+  @Test
+  void nothing_is_acknowledged_while_another_process_has_the_lock() throws Exception {
+    try (LogFile log = LogFile.open(file())) {
+      Files.copy(lockFile(), folder.resolve("copy"));
+      Process other = start(lockFile());
+      try (BufferedReader lines = other.inputReader(UTF_8)) {
+        assertThat(lines.readLine()).isEqualTo("locked");
+
+        assertThatThrownBy(() -> log.sync(log.append(bytes("one"))))
+            .hasMessageContaining("is open in another process");
+        assertThat(log.synced()).isZero();
+      } finally {
+        other.destroyForcibly().waitFor();
+      }
+    }
+  }
+
+  @Test
+  void what_another_writer_has_synced_is_not_overwritten() throws IOException {
+    try (LogFile log = LogFile.open(file())) {
+      syncAsAnother(Files.size(file()), "theirs");
+
+      assertThatThrownBy(() -> log.sync(log.append(bytes("ours"))))
+          .hasMessageContaining("by somebody else");
+    }
+    assertThat(records()).containsExactly("theirs");
+  }
+
+  @Test
+  void what_another_writer_has_synced_is_not_dropped() throws IOException {
+    try (LogFile log = LogFile.open(file())) {
+      log.sync(log.append(bytes("ours")));
+      syncAsAnother(Files.size(file()), "theirs");
+
+      assertThatThrownBy(() -> log.dropBefore(2)).hasMessageContaining("by somebody else");
+    }
+    assertThat(records()).containsExactly("ours", "theirs");
+  }
+
+  @Test
+  void what_another_writer_has_overwritten_is_not_acknowledged() throws IOException {
+    try (LogFile log = LogFile.open(file())) {
+      long end = Files.size(file());
+      long number = log.append(new byte[100]);
+      syncAsAnother(end, "theirs");
+
+      assertThatThrownBy(() -> log.sync(number)).hasMessageContaining("by somebody else");
+    }
+    assertThat(records()).containsExactly("theirs");
+  }
+
+  @Test
+  void nothing_is_acknowledged_in_a_file_that_has_lost_its_name() throws IOException {
+    try (LogFile log = LogFile.open(file())) {
+      Path copy = Files.copy(file(), folder.resolve("copy"));
+      Files.move(copy, file(), StandardCopyOption.ATOMIC_MOVE);
+
+      assertThatThrownBy(() -> log.sync(log.append(bytes("one"))))
+          .hasMessageContaining("by somebody else");
+    }
+  }
+
+  /** Writes as earlier versions do: at the offset where they have seen the end. */
+  private void syncAsAnother(long offset, String text) throws IOException {
+    LogFormat format = LogFormat.read(file());
+    try (RandomAccessFile other = new RandomAccessFile(file().toFile(), "rw")) {
+      other.seek(offset);
+      other.write(format.record(offset, bytes(text)));
+      other.write(format.mark(other.getFilePointer(), other.getFilePointer()));
+    }
+  }
+
+  private static String answerOfOther(Path path) throws Exception {
+    Process other = start(path);
+    try (BufferedReader lines = other.inputReader(UTF_8)) {
+      return String.valueOf(lines.readLine());
+    } finally {
+      other.destroyForcibly().waitFor();
+    }
+  }
+
+  private static Process start(Path path) throws Exception {
+    return LogFileKillTest.start(Other.class, path);
+  }
+
+  private List<String> records() throws IOException {
+    List<String> records = new ArrayList<>();
+    try (LogFile log = LogFile.open(file())) {
+      log.replay((number, record) -> records.add(new String(record, UTF_8)));
+    }
+    return records;
+  }
+
+  private Path file() {
+    return folder.resolve("test.log");
+  }
+
+  private Path lockFile() {
+    return folder.resolve("test.log.lock");
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(UTF_8);
+  }
+}
