@@ -1,9 +1,12 @@
 package dev.lockstep.durable.jdbc;
 
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +32,9 @@ final class Cron implements Schedule {
   /** Whether a day has to match both fields for days, since one of them is for any day. */
   private final boolean needsBoth;
 
+  /** Whether it names times of the day, each of which comes once however the clock is set. */
+  private final boolean isFixedTime;
+
   Cron(String expression, ZoneId zone) {
     this.expression = expression;
     this.zone = zone;
@@ -45,6 +51,7 @@ final class Cron implements Schedule {
       weekdays.set(0);
     }
     needsBoth = fields[2].startsWith("*") || fields[4].startsWith("*");
+    isFixedTime = !fields[0].startsWith("*") && !fields[1].startsWith("*");
     Instant unused = next(Instant.EPOCH);
   }
 
@@ -69,6 +76,14 @@ final class Cron implements Schedule {
               ? to
               : number(ends[ends.length - 1], from, to, names);
       int step = range.length == 2 ? number(range[1], 1, to, List.of()) : 1;
+      if (first > last && names.equals(DAYS)) {
+        // Sunday is 0 where a range begins, and 7 where it ends.
+        if (last == 0) {
+          last = 7;
+        } else if (first == 7) {
+          first = 0;
+        }
+      }
       if (first > last) {
         throw wrong("has the range \"" + part + "\", which ends before it begins");
       }
@@ -87,18 +102,38 @@ final class Cron implements Schedule {
     if (!text.matches("[0-9]{1,2}")
         || Integer.parseInt(text) < from
         || Integer.parseInt(text) > to) {
-      throw wrong("has \"%s\" where a number from %d to %d belongs".formatted(text, from, to));
+      throw wrong("has \"%s\" where a number from %s to %s belongs".formatted(text, from, to));
     }
     return Integer.parseInt(text);
   }
 
   @Override
   public Instant next(Instant after) {
-    ZonedDateTime time =
-        after.atZone(zone).truncatedTo(ChronoUnit.MINUTES).plus(1, ChronoUnit.MINUTES);
+    if (!isFixedTime) {
+      return matchAfter(after.atZone(zone)).toInstant();
+    }
+    // The times on the clock are searched as if it were never set.
+    ZonedDateTime time = LocalDateTime.ofInstant(after, zone).atZone(ZoneOffset.UTC);
+    while (true) {
+      time = matchAfter(time);
+      Instant reached = firstReached(time.toLocalDateTime());
+      if (reached.isAfter(after)) {
+        return reached;
+      }
+    }
+  }
+
+  /** Returns when the clock first shows a time, or jumps over it. */
+  private Instant firstReached(LocalDateTime time) {
+    ZoneOffsetTransition change = zone.getRules().getTransition(time);
+    return change != null && change.isGap() ? change.getInstant() : time.atZone(zone).toInstant();
+  }
+
+  private ZonedDateTime matchAfter(ZonedDateTime after) {
+    ZonedDateTime time = after.truncatedTo(ChronoUnit.MINUTES).plus(1, ChronoUnit.MINUTES);
     for (int day = 0; day < MOST_DAYS; ) {
       if (!isDay(time)) {
-        time = time.toLocalDate().plusDays(1).atStartOfDay(zone);
+        time = time.toLocalDate().plusDays(1).atStartOfDay(time.getZone());
         day++;
       } else if (!hours.get(time.getHour())) {
         // The next full hour of the clock, also where it goes back or forward.
@@ -110,7 +145,7 @@ final class Cron implements Schedule {
         time = time.plusMinutes(1);
         day += time.getDayOfMonth() == date ? 0 : 1;
       } else {
-        return time.toInstant();
+        return time;
       }
     }
     throw wrong("is for no time that ever comes");

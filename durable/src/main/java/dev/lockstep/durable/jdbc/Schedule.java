@@ -34,10 +34,13 @@ public interface Schedule {
    * Returns a schedule for an expression of {@code cron} with five fields: minute, hour, day of the
    * month, month, day of the week. Each is {@code *}, or a list of numbers, ranges and steps such
    * as {@code 1-5} and {@code *}{@code /10}. Months and days of the week may have names such as
-   * {@code MON}, and 0 and 7 are Sunday. If both days are given, one of them is enough.
+   * {@code MON}, and 0 and 7 are Sunday, so {@code SAT-SUN} is a range. If both days are given, one
+   * of them is enough.
    *
-   * @param zone of the clock: a time that it leaves out in spring is left out, and one that it
-   *     shows twice in autumn comes twice
+   * @param zone of the clock. As in cron(8), a fixed time, whose minute and hour do not begin with
+   *     {@code *}, comes once when the clock is set: at the jump if the clock leaves it out in
+   *     spring, and the first time if it shows it twice in autumn. Other schedules follow the
+   *     clock, so {@code 0 * * * *} comes every hour
    * @throws IllegalArgumentException if it is no such expression, or no time ever matches
    */
   static Schedule cron(String expression, ZoneId zone) {
