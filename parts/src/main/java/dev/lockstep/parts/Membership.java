@@ -13,9 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -55,7 +53,8 @@ import java.util.stream.Stream;
  * process itself stops for a while, the clock goes on. So read what has arrived meanwhile before
  * calling {@link #suspect} or {@link #expire}: there may be answers and refutations in it.
  *
- * <p><b>Memory.</b> The dead are remembered until the application calls {@link #forget}.
+ * <p><b>Memory</b> is in proportion to the members. The dead are remembered until the application
+ * calls {@link #forget}.
  *
  * <p>Safe for use by several threads. Nothing here waits, and nobody is called back: each method
  * returns what it has changed. Where several threads get events, {@link #members} says which one
@@ -86,6 +85,9 @@ public final class Membership {
   private final SortedMap<NodeId, Known> all = new TreeMap<>();
   private long turns;
 
+  /** How often somebody has turned out to have missed a death. The time for {@link Turn}. */
+  private long misses;
+
   /** What is known of a member, and how often it was told. */
   private static final class Known {
 
@@ -108,25 +110,63 @@ public final class Membership {
     private boolean buried;
 
     /**
-     * Whom the last older rumour was about that this member was told. With one turn for all
-     * receivers, those that are told in a fixed order could get the same rumours each time.
+     * When somebody last turned out to have missed its death, or 0. Each of the living is told of
+     * it after that. Otherwise, messages to busy receivers could use up all repetitions each time.
      */
-    private NodeId toldUpTo;
+    private long missedAt;
 
-    /**
-     * Who may have missed its death, and has not been told since. Otherwise, messages to busy
-     * receivers could use up all repetitions each time.
-     */
-    private final Set<NodeId> owedTo = new HashSet<>();
+    private final Turn older;
 
-    private Known(NodeId member, Rumour rumour) {
+    private Known(NodeId member, Rumour rumour, long now) {
       this.member = member;
       this.rumour = rumour;
-      this.toldUpTo = member;
+      this.older = new Turn(member, now);
     }
 
     private News news() {
       return new News(member, rumour);
+    }
+  }
+
+  /**
+   * Where one receiver stands in the older rumours, which it is told in laps, in the order of the
+   * names. With one turn for all receivers, those that are told in a fixed order could get the same
+   * rumours each time.
+   *
+   * <p>The times of the laps show what it was surely told, without a note for each pair of members.
+   * The price is that it may be told of a death in one more lap than is needed.
+   */
+  private static final class Turn {
+
+    private NodeId upTo;
+    private long lapBegan;
+    private long lapBeforeBegan;
+
+    private Turn(NodeId upTo, long now) {
+      this.upTo = upTo;
+      this.lapBegan = now;
+      this.lapBeforeBegan = now;
+    }
+
+    private boolean hasPassed(NodeId member) {
+      return member.compareTo(upTo) <= 0;
+    }
+
+    private boolean hasPassedSince(NodeId member, long time) {
+      return time <= (hasPassed(member) ? lapBegan : lapBeforeBegan);
+    }
+
+    private void moveTo(NodeId member, long now) {
+      if (hasPassed(member)) {
+        lapBeforeBegan = lapBegan;
+        lapBegan = now;
+      }
+      upTo = member;
+    }
+
+    private void passAll(long now) {
+      lapBeforeBegan = now;
+      lapBegan = now;
     }
   }
 
@@ -176,7 +216,7 @@ public final class Membership {
     this.nanoTime = nanoTime;
     News first = new News(self, new Rumour(Status.ALIVE, incarnation));
     check(first);
-    all.put(self, new Known(self, first.rumour()));
+    all.put(self, new Known(self, first.rumour(), misses));
   }
 
   /**
@@ -221,7 +261,7 @@ public final class Membership {
   private void hear(News news, List<Event> events) {
     Known known = all.get(news.member());
     if (known == null) {
-      known = new Known(news.member(), news.rumour());
+      known = new Known(news.member(), news.rumour(), misses);
       all.put(news.member(), known);
       learn(known, news.rumour());
       note(known, Status.DEAD, events);
@@ -230,11 +270,8 @@ public final class Membership {
       if (known.rumour.status() == Status.DEAD && known.rumour.isNewerThan(news.rumour())) {
         known.told = 0;
         known.buried = false;
-        for (Known other : all.values()) {
-          if (other.rumour.status() != Status.DEAD) {
-            known.owedTo.add(other.member);
-          }
-        }
+        misses++;
+        known.missedAt = misses;
       }
       take(
           known,
@@ -303,23 +340,32 @@ public final class Membership {
     Known listener = receiver == null ? known(self) : receiver;
     List<Known> accusation =
         listener.rumour.status() == Status.ALIVE ? List.of() : List.of(listener);
-    Stream<Known> inTurn =
+    Turn older = listener.older;
+    boolean isLiving = receiver != null && receiver.rumour.status() != Status.DEAD;
+    List<Known> inTurn =
         all.values().stream()
-            .filter(known -> !known.buried || known.owedTo.contains(member))
+            .filter(
+                known ->
+                    !known.buried
+                        || (isLiving && !older.hasPassedSince(known.member, known.missedAt)))
             .sorted(
                 Comparator.comparingInt((Known known) -> Math.min(known.told, often))
                     .thenComparingLong(known -> known.told < often ? known.turn : 0)
-                    .thenComparing(known -> known.member.compareTo(listener.toldUpTo) <= 0));
-    List<Known> chosen = Stream.concat(accusation.stream(), inTurn).distinct().limit(max).toList();
+                    .thenComparing(known -> older.hasPassed(known.member)))
+            .toList();
+    List<Known> chosen =
+        Stream.concat(accusation.stream(), inTurn.stream()).distinct().limit(max).toList();
     for (Known known : chosen) {
       if (known.told >= often && !accusation.contains(known)) {
-        listener.toldUpTo = known.member;
+        older.moveTo(known.member, misses);
       }
       known.told = Math.min(known.told, OBITUARIES * often) + 1;
       known.buried |= known.rumour.status() == Status.DEAD && known.told >= OBITUARIES * often;
-      known.owedTo.remove(member);
       turns++;
       known.turn = turns;
+    }
+    if (isLiving && chosen.size() == inTurn.size()) {
+      older.passAll(misses);
     }
     return chosen.stream().map(Known::news).toList();
   }
@@ -383,7 +429,7 @@ public final class Membership {
     known.sinceNanos = nanoTime.getAsLong();
     known.told = 0;
     known.buried = false;
-    known.owedTo.clear();
+    known.missedAt = 0;
   }
 
   /** Says what has happened, so that whoever is suspected or dies was here before. */

@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -32,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * thousand, 30 %. {@link Rendezvous} spreads keys more evenly, but a lookup takes longer.
  *
  * <p><b>Cost.</b> A point takes 12 bytes, so a thousand nodes take 1.5 MB. A lookup is a binary
- * search. A change copies the whole table, so add many nodes at once with {@link #withAll}.
+ * search. A change copies the whole table, so add or replace many nodes at once with {@link
+ * #withAll}.
  *
  * <p>Safe for use by several threads.
  *
@@ -111,7 +114,7 @@ public final class Ring<N> {
    */
   public Ring<N> withAll(Map<? extends N, Integer> weights) {
     SortedMap<String, Weighted<N>> all = new TreeMap<>(nodes);
-    RingTable<N> others = table;
+    Set<N> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
     List<Point<N>> points = new ArrayList<>();
     SortedMap<String, N> added = new TreeMap<>();
     for (Map.Entry<? extends N, Integer> entry : weights.entrySet()) {
@@ -129,14 +132,28 @@ public final class Ring<N> {
       }
       Weighted<N> before = all.put(id, new Weighted<>(node, weight));
       if (before != null) {
-        others = others.without(before.node());
+        replaced.add(before.node());
       }
       long hash = KeyHash.of(id);
       for (int i = 0; i < weight * POINTS; i++) {
         points.add(new Point<>(KeyHash.of(hash, i), node));
       }
     }
-    return new Ring<>(name, all, others.with(points));
+    return new Ring<>(name, all, tableWithout(replaced).with(points));
+  }
+
+  /** Copies the table once, however many nodes leave. */
+  private RingTable<N> tableWithout(Set<N> leaving) {
+    return switch (leaving.size()) {
+      case 0 -> table;
+      case 1 -> table.without(leaving.iterator().next());
+      default ->
+          RingTable.empty(Comparator.<N, String>comparing(name))
+              .with(
+                  table.points().stream()
+                      .filter(point -> !leaving.contains(point.node()))
+                      .toList());
+    };
   }
 
   /** Returns a ring without the node of this name. If there is none, nothing changes. */

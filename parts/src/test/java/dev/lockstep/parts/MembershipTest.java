@@ -398,6 +398,34 @@ class MembershipTest {
     assertThat(group.tell(quiet, 6)).doesNotContain(news("a", DEAD, 0));
   }
 
+  @Property(tries = 30)
+  void each_of_the_living_is_told_each_missed_death_and_then_no_more(@ForAll long seed) {
+    Random random = new Random(seed);
+    Membership group = member("self");
+    List<News> deaths = IntStream.range(0, 5).mapToObj(i -> news("n" + 2 * i, DEAD, 0)).toList();
+    List<NodeId> living = List.of(new NodeId("n1"), new NodeId("n5"), new NodeId("n9"));
+    group.hear(deaths);
+    living.forEach(node -> group.hear(List.of(news(node.name(), ALIVE, 0))));
+    for (int round = 0; round < 3; round++) {
+      News missed = deaths.get(random.nextInt(deaths.size()));
+      group.hear(List.of(news(missed.member().name(), ALIVE, 0)));
+      IntStream.range(0, 150).forEach(i -> group.tell(B, 9));
+
+      for (NodeId node : living) {
+        List<News> told = new ArrayList<>();
+        // Wherever this ends in its lap, the next round begins there.
+        for (int i = 0; i < 5 && !told.contains(missed); i++) {
+          told.addAll(group.tell(node, 2 + random.nextInt(2)));
+        }
+        assertThat(told).contains(missed);
+      }
+    }
+    for (NodeId node : living) {
+      IntStream.range(0, 10).forEach(i -> group.tell(node, 2));
+      assertThat(group.tell(node, 9)).doesNotContainAnyElementsOf(deaths);
+    }
+  }
+
   @Test
   void many_threads_can_use_one_membership() {
     Membership group = member("self");
