@@ -77,6 +77,7 @@
     <elk.version>0.12.1</elk.version>
     <xtext.version>2.42.0</xtext.version>
     <guava.version>33.4.8-jre</guava.version>
+    <pcollections.version>5.0.0</pcollections.version>
     <h2.version>2.3.232</h2.version>
     <postgresql.version>42.7.13</postgresql.version>
     <dbos.version>1.1.0-m6</dbos.version>
@@ -285,6 +286,11 @@
         <groupId>org.eclipse.xtext</groupId>
         <artifactId>org.eclipse.xtext.xbase.lib</artifactId>
         <version>${xtext.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pcollections</groupId>
+        <artifactId>pcollections</artifactId>
+        <version>${pcollections.version}</version>
       </dependency>
       <dependency>
         <!-- Of ELK and japicmp, which each want another one. -->

@@ -24,6 +24,10 @@
       <artifactId>lockstep-impl</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.pcollections</groupId>
+      <artifactId>pcollections</artifactId>
+    </dependency>
+    <dependency>
       <!-- The log of the example is written and validated. -->
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-recorder</artifactId>
@@ -50,7 +54,7 @@
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <includeArtifactIds>lockstep-core,lockstep-impl,lockstep-recorder,jackson-core,jspecify</includeArtifactIds>
+              <includeArtifactIds>lockstep-core,lockstep-impl,lockstep-recorder,jackson-core,jspecify,pcollections</includeArtifactIds>
             </configuration>
           </execution>
         </executions>

@@ -1,22 +1,8 @@
 package dev.lockstep.parts;
 
 import dev.lockstep.core.NodeId;
-import dev.lockstep.core.Step;
-import dev.lockstep.time.causalbroadcast.CausalBroadcast;
-import dev.lockstep.time.causalbroadcast.CausalBroadcast.Input;
-import dev.lockstep.time.causalbroadcast.CausalBroadcast.State;
-import dev.lockstep.time.causalbroadcast.Message;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Puts the messages of a group in causal order: stamps what a node sends to all others, and hands
@@ -32,8 +18,8 @@ import java.util.stream.Stream;
  * other node whose turn it is: that one is never refused, since others may wait for it. While the
  * buffer is full, {@link #receive} throws {@link FullException}, and the message has to be given
  * again later. {@link #missing} says what the others wait for; as long as that does not come,
- * nothing that happened after it is handed out. Each call takes time in proportion to the number of
- * messages that wait, so a capacity of hundreds is fine, and one of many thousands is not.
+ * nothing that happened after it is handed out. A message takes time in proportion to the size of
+ * its clock, however many others wait.
  *
  * <p><b>Restart.</b> A node goes on with the {@link #clock} that it has stored, together with what
  * follows from the messages counted there. It has to store it before a message that it has sent
@@ -47,28 +33,14 @@ import java.util.stream.Stream;
  * <p>Safe for use by several threads. The order is that in which {@link #poll} returns, so only one
  * thread should take messages.
  *
- * @param <M> what the messages say
+ * @param <M> what the messages say. Arrays, also in records, are copied; all else must not change
  * @see "CausalBroadcast.tla; K. Birman, T. Joseph, 1987"
  */
 public final class CausalBuffer<M> {
 
   private final NodeId node;
-  private final CausalBroadcast core;
-
-  /** In the order of their arrival. */
-  private final Map<Id, Waiting<M>> waiting = new LinkedHashMap<>();
-
-  private State state;
-
-  private record Id(NodeId from, long number) {
-
-    static Id of(Message message) {
-      return new Id(message.from(), message.number());
-    }
-  }
-
-  /** A message for the core, and for the application. */
-  private record Waiting<M>(Message message, Stamped<M> stamped) {}
+  private final int capacity;
+  private final CausalQueue<M> queue;
 
   /**
    * A message with what its sender knew.
@@ -127,16 +99,15 @@ public final class CausalBuffer<M> {
       throw new IllegalArgumentException("there cannot be room for " + capacity + " messages");
     }
     this.node = node;
-    this.core = new CausalBroadcast(node, clock.counts().keySet(), capacity);
-    this.state = new State(clock.counts(), new TreeSet<>(), new TreeSet<>());
+    this.capacity = capacity;
+    this.queue = new CausalQueue<>(clock);
   }
 
   /** Returns {@code content} as a message, to be brought to all other nodes. */
   public synchronized Stamped<M> send(M content) {
-    Step<State, Message> step = core.step(state, new Input.Broadcast()).orElseThrow();
-    take(step);
-    Message sent = step.messages().getFirst();
-    return new Stamped<>(node, new VectorClock(sent.clock()), content);
+    M own = Contents.copy(content);
+    queue.sent(node);
+    return new Stamped<>(node, queue.clock(), own);
   }
 
   /**
@@ -148,44 +119,35 @@ public final class CausalBuffer<M> {
    *     node was started without its clock, or has the name of another one
    */
   public synchronized boolean receive(Stamped<M> message) {
-    Message received = new Message(message.from(), message.clock().counts());
-    if (message.clock().count(node) > state.count(node)) {
+    if (message.clock().count(node) > queue.count(node)) {
       throw new IllegalArgumentException(
-          name(received)
+          name(message)
               + " counts "
               + message.clock().count(node)
               + " messages of "
               + node
               + ", which has sent "
-              + state.count(node)
+              + queue.count(node)
               + ": was it started without its clock?");
     }
-    // A sender that has lost its clock uses numbers again. Only one message can have its turn.
-    if (!core.isNew(state, received) || waiting.containsKey(Id.of(received))) {
+    if (!queue.isNew(message)) {
       return false;
     }
-    Step<State, Message> step =
-        core.step(state, new Input.Received(received)).orElseThrow(() -> full(received));
-    take(step);
-    waiting.put(Id.of(received), new Waiting<>(received, message));
+    if (queue.size() >= capacity && !queue.isNext(message)) {
+      throw full(message);
+    }
+    queue.add(new Stamped<>(message.from(), message.clock(), Contents.copy(message.content())));
     return true;
   }
 
   /** Returns the next message, or nothing if there is none, or all wait for others. */
   public synchronized Optional<Stamped<M>> poll() {
-    Optional<Waiting<M>> next =
-        waiting.values().stream().filter(kept -> core.isNext(state, kept.message())).findFirst();
-    next.ifPresent(
-        kept -> {
-          take(core.step(state, new Input.Deliver(kept.message())).orElseThrow());
-          waiting.remove(Id.of(kept.message()));
-        });
-    return next.map(Waiting::stamped);
+    return queue.poll();
   }
 
   /** Returns, for each node, how many of its messages were sent or taken here. */
   public synchronized VectorClock clock() {
-    return new VectorClock(state.clock());
+    return queue.clock();
   }
 
   /**
@@ -193,52 +155,25 @@ public final class CausalBuffer<M> {
    * are missing, the number of the first of these. A node gives its first message the number 1.
    */
   public synchronized SortedMap<NodeId, Long> missing() {
-    return missing(waiting.values().stream().map(Waiting::message).toList());
+    return queue.missing();
   }
 
-  private SortedMap<NodeId, Long> missing(Collection<Message> here) {
-    Set<Id> known = here.stream().map(Id::of).collect(Collectors.toSet());
-    SortedMap<NodeId, Long> counted = new TreeMap<>();
-    here.forEach(
-        message -> message.clock().forEach((q, count) -> counted.merge(q, count, Math::max)));
-    SortedMap<NodeId, Long> missing = new TreeMap<>();
-    counted.forEach(
-        (from, count) -> {
-          long next = state.count(from) + 1;
-          while (known.contains(new Id(from, next))) {
-            next++;
-          }
-          if (next <= count) {
-            missing.put(from, next);
-          }
-        });
-    return Collections.unmodifiableSortedMap(missing);
-  }
-
-  /** The core also notes what it has handed out, which would grow for ever. */
-  private void take(Step<State, Message> step) {
-    state = new State(step.state().clock(), step.state().waiting(), new TreeSet<>());
-  }
-
-  private FullException full(Message refused) {
+  private FullException full(Stamped<M> refused) {
     // It may be the only one that waits for something.
-    SortedMap<NodeId, Long> missing =
-        missing(
-            Stream.concat(waiting.values().stream().map(Waiting::message), Stream.of(refused))
-                .toList());
+    SortedMap<NodeId, Long> missing = queue.missingWith(refused);
     return new FullException(
         node
             + " has no room for "
             + name(refused)
             + ": it keeps "
-            + waiting.size()
+            + queue.size()
             + " already, and "
             + (missing.isEmpty()
                 ? "all of them can be taken"
                 : "the next ones that it waits for are " + missing));
   }
 
-  private static String name(Message message) {
-    return "message " + message.number() + " of " + message.from();
+  private static String name(Stamped<?> message) {
+    return "message " + message.clock().count(message.from()) + " of " + message.from();
   }
 }

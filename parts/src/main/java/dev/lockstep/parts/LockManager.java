@@ -42,7 +42,9 @@ import org.jspecify.annotations.Nullable;
  * a thread does before it closes a transaction happens before what another one does after it has
  * got a lock that was freed by this.
  *
- * @param <K> the keys, whose {@code equals} and {@code hashCode} must not change
+ * @param <K> the keys, whose {@code equals} and {@code hashCode} must not change. A key with an
+ *     array in it stands for two locks: one on the object, whose contents may change, and one on
+ *     its present contents, which all copies share. A request may wait for each
  * @see LockRules
  * @see "TwoPhaseLocking.tla"
  */
@@ -67,8 +69,22 @@ public final class LockManager<K> {
   }
 
   private record Entry<K>(
-      K key, Map<Transaction<K>, Mode> holders, SequencedMap<Transaction<K>, Mode> queue)
+      Object key, Map<Transaction<K>, Mode> holders, SequencedMap<Transaction<K>, Mode> queue)
       implements KeyLock<Transaction<K>> {}
+
+  /** The lock on the very object of a key with an array in it. */
+  private record Itself(Object key) {
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Itself that && Contents.isSame(key, that.key);
+    }
+
+    @Override
+    public int hashCode() {
+      return System.identityHashCode(key);
+    }
+  }
 
   private final LockRules rules = new LockRules();
   private final AtomicLong begun = new AtomicLong();
@@ -76,7 +92,8 @@ public final class LockManager<K> {
   /** Guards the fields below, the entries, and the fields of all transactions. */
   private final ReentrantLock mutex = new ReentrantLock();
 
-  private Map<K, Entry<K>> table = new HashMap<>();
+  private Map<Object, Entry<K>> table = new HashMap<>();
+  private int objectLocks;
   private int largest;
 
   /** Creates a manager in which nothing is locked. */
@@ -116,7 +133,7 @@ public final class LockManager<K> {
   public int lockedKeys() {
     mutex.lock();
     try {
-      return table.size();
+      return table.size() - objectLocks;
     } finally {
       mutex.unlock();
     }
@@ -176,13 +193,7 @@ public final class LockManager<K> {
 
     /** Returns the lock that it has on a key, if any. */
     public Optional<Mode> held(K key) {
-      requireNonNull(key, "a key cannot be null");
-      manager.mutex.lock();
-      try {
-        return Optional.ofNullable(manager.table.get(key)).map(entry -> entry.holders().get(this));
-      } finally {
-        manager.mutex.unlock();
-      }
+      return manager.held(this, Contents.key(requireNonNull(key, "a key cannot be null")));
     }
 
     /** Says whether a request of it is in a queue at this moment. */
@@ -210,10 +221,56 @@ public final class LockManager<K> {
     }
   }
 
-  /** {@code Ask} of the spec, and then the wait for {@code Grant} or for another end. */
   private boolean ask(Transaction<K> t, K key, Mode mode, long nanos) throws InterruptedException {
-    requireNonNull(key, "a key cannot be null");
+    Object contents = Contents.key(requireNonNull(key, "a key cannot be null"));
     requireNonNull(mode, "a lock needs a mode");
+    if (Contents.isSame(contents, key)) {
+      return askFor(t, key, mode, nanos);
+    }
+    Itself itself = new Itself(key);
+    Optional<Mode> before = held(t, itself);
+    boolean hasBoth = false;
+    try {
+      hasBoth = askFor(t, itself, mode, nanos) && askFor(t, contents, mode, nanos);
+      return hasBoth;
+    } finally {
+      if (!hasBoth) {
+        takeBack(t, itself, before);
+      }
+    }
+  }
+
+  private Optional<Mode> held(Transaction<K> t, Object key) {
+    mutex.lock();
+    try {
+      return Optional.ofNullable(table.get(key)).map(entry -> entry.holders().get(t));
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /** Undoes a grant of which the application has not heard, so nothing was done under it. */
+  private void takeBack(Transaction<K> t, Itself key, Optional<Mode> before) {
+    mutex.lock();
+    try {
+      Entry<K> entry = table.get(key);
+      if (entry != null && entry.holders().containsKey(t)) {
+        if (before.isPresent()) {
+          entry.holders().put(t, before.get());
+        } else {
+          entry.holders().remove(t);
+          t.held.remove(t.held.lastIndexOf(entry));
+        }
+        grant(entry);
+      }
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /** {@code Ask} of the spec, and then the wait for {@code Grant} or for another end. */
+  private boolean askFor(Transaction<K> t, Object key, Mode mode, long nanos)
+      throws InterruptedException {
     mutex.lockInterruptibly();
     try {
       checkAlive(t);
@@ -221,7 +278,7 @@ public final class LockManager<K> {
         throw new IllegalStateException(
             t + " is asking for a lock in another thread: let that call return first");
       }
-      Entry<K> entry = table.computeIfAbsent(key, LockManager::unlocked);
+      Entry<K> entry = table.computeIfAbsent(key, this::unlocked);
       largest = Math.max(largest, table.size());
       if (!rules.needs(t, entry, mode)) {
         return true;
@@ -337,6 +394,7 @@ public final class LockManager<K> {
 
   private void forget(Entry<K> entry) {
     table.remove(entry.key());
+    objectLocks -= entry.key() instanceof Itself ? 1 : 0;
     // A hash table never shrinks by itself. The removals since it was largest pay for the copy.
     if (largest > SMALL && table.size() < largest / 8) {
       table = new HashMap<>(table);
@@ -358,7 +416,8 @@ public final class LockManager<K> {
   }
 
   /** Most keys have one holder, and nobody waits for them. */
-  private static <K> Entry<K> unlocked(K key) {
+  private Entry<K> unlocked(Object key) {
+    objectLocks += key instanceof Itself ? 1 : 0;
     return new Entry<>(key, new LinkedHashMap<>(2), new LinkedHashMap<>(2));
   }
 }

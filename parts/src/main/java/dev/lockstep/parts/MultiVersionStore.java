@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * end. A conflict shows only at the commit, as a {@link ConflictException}.
  *
  * <p>Keys and values must not be null, and must not change once they are in the store. Keys need
- * {@code equals} and {@code hashCode}. There are no scans, and nothing is saved.
+ * {@code equals} and {@code hashCode}. Arrays, also in records, are the exception: they are copied,
+ * and as keys they are compared by their contents. There are no scans, and nothing is saved.
  *
  * <p><b>Memory.</b> A version goes as soon as it is replaced and no open transaction can see it.
  * Nothing is kept of a transaction that has ended, but for a few numbers in the keys and versions
@@ -104,14 +105,14 @@ public final class MultiVersionStore<K, V> {
 
   /** A key, with its versions from the latest to the oldest. */
   private final class Cell {
-    final K key;
+    final Object key;
     volatile Entry latest = new Entry(0, null);
     long lastRead = NEVER;
 
     /** The clock when it last came into {@link #absent}. */
     long touched;
 
-    Cell(K key) {
+    Cell(Object key) {
       this.key = key;
     }
 
@@ -158,7 +159,9 @@ public final class MultiVersionStore<K, V> {
   }
 
   private final Level level;
-  private final Map<K, Cell> cells = new ConcurrentHashMap<>();
+
+  /** Here and in the transactions, keys are those of {@link Contents#key}. */
+  private final Map<Object, Cell> cells = new ConcurrentHashMap<>();
 
   /** Guards the fields below, and all changes of cells, entries and snapshots. */
   private final Object lock = new Object();
@@ -245,9 +248,9 @@ public final class MultiVersionStore<K, V> {
     private @Nullable Snapshot snapshot;
 
     /** The keys that it has read; only with {@link Level#SERIALIZABLE}. */
-    private final Map<K, Optional<Cell>> reads = new HashMap<>();
+    private final Map<Object, Optional<Cell>> reads = new HashMap<>();
 
-    private final Map<K, Optional<V>> writes = new HashMap<>();
+    private final Map<Object, Optional<V>> writes = new HashMap<>();
 
     Running(Snapshot snapshot) {
       this.snapshot = snapshot;
@@ -255,8 +258,12 @@ public final class MultiVersionStore<K, V> {
 
     @Override
     public synchronized Optional<V> get(K key) {
+      return read(Contents.key(requireNonNull(key, "a key cannot be null"))).map(Contents::copy);
+    }
+
+    private Optional<V> read(Object key) {
       long time = snapshot().time;
-      Optional<V> own = writes.get(requireNonNull(key, "a key cannot be null"));
+      Optional<V> own = writes.get(key);
       if (own != null) {
         return own;
       }
@@ -271,7 +278,8 @@ public final class MultiVersionStore<K, V> {
 
     @Override
     public void put(K key, V value) {
-      write(key, Optional.of(requireNonNull(value, "a value cannot be null: use remove")));
+      requireNonNull(value, "a value cannot be null: use remove");
+      write(key, Optional.of(Contents.copy(value)));
     }
 
     @Override
@@ -281,7 +289,7 @@ public final class MultiVersionStore<K, V> {
 
     private synchronized void write(K key, Optional<V> value) {
       snapshot();
-      writes.put(requireNonNull(key, "a key cannot be null"), value);
+      writes.put(Contents.key(requireNonNull(key, "a key cannot be null")), value);
     }
 
     @Override
@@ -322,7 +330,7 @@ public final class MultiVersionStore<K, V> {
 
     private Optional<Reason> checkAndInstall(long began) {
       long lastReadOfWrites = NEVER;
-      for (K key : writes.keySet()) {
+      for (Object key : writes.keySet()) {
         Cell cell = cells.get(key);
         if (cell != null) {
           if (!Store.isFirst(cell.latest.from, began)) {
@@ -334,7 +342,7 @@ public final class MultiVersionStore<K, V> {
 
       long time = Store.nextTime(!writes.isEmpty(), began, clock);
       long outConflict = NEVER;
-      for (Map.Entry<K, Optional<Cell>> read : reads.entrySet()) {
+      for (Map.Entry<Object, Optional<Cell>> read : reads.entrySet()) {
         Cell cell = read.getValue().isPresent() ? read.getValue().get() : cells.get(read.getKey());
         if (cell != null) {
           Entry seen = cell.at(began);
@@ -349,7 +357,7 @@ public final class MultiVersionStore<K, V> {
       }
 
       clock = Math.max(clock, time);
-      for (Map.Entry<K, Optional<V>> write : writes.entrySet()) {
+      for (Map.Entry<Object, Optional<V>> write : writes.entrySet()) {
         install(cell(write.getKey()), write.getValue().orElse(null), outConflict);
       }
       // A mark can only stop a transaction whose snapshot is older than the mark.
@@ -375,7 +383,7 @@ public final class MultiVersionStore<K, V> {
 
   // All that follows runs under the lock.
 
-  private Cell cell(K key) {
+  private Cell cell(Object key) {
     Cell cell = cells.get(key);
     if (cell == null) {
       // No open snapshot has seen a value of this key, so it counts as absent since time 0.

@@ -1,12 +1,14 @@
 package dev.lockstep.parts;
 
 import dev.lockstep.core.NodeId;
-import dev.lockstep.replication.crdt.Entry;
 import dev.lockstep.replication.crdt.Items;
+import java.util.AbstractSet;
 import java.util.Collections;
-import java.util.LinkedHashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -29,26 +31,64 @@ import org.jspecify.annotations.Nullable;
  * something that they have removed.
  *
  * <p><b>Cost.</b> Removed items take no memory, but each replica that has ever changed the set has
- * a count in it. A change and a merge copy all items, so this is for small sets, such as a cart.
- * The first call of {@link #contains} or {@link #items} on a set puts its items into a hash table,
- * and later calls on the same set take constant time.
+ * a count in it. {@link #add}, {@link #remove} and {@link #contains} take logarithmic time. A merge
+ * looks at the items of both sets. The first call of {@link #state} on a set, and the first
+ * iteration over its {@link #items}, sort all items.
  *
  * <p>Safe for use by several threads.
  *
- * @param <E> the items, which are immutable and have {@code equals} and {@code hashCode}
+ * @param <E> the items, which are immutable and have {@code equals} and {@code hashCode}. Arrays,
+ *     also in records, are copied, and compared by their contents
  * @see "Crdt.tla; A. Bieniusa et al., 2012"
  */
 public final class ReplicatedSet<E> {
 
   private final NodeId replica;
-  private final Items<E> state;
+  private final ItemTable<E> table;
 
-  /** Made when it is first needed. Threads that make it at the same time make equal ones. */
+  // Made when they are first needed. Threads that make one at the same time make equal ones.
+  private volatile @Nullable Items<E> state;
   private volatile @Nullable Set<E> items;
 
-  private ReplicatedSet(NodeId replica, Items<E> state) {
+  private ReplicatedSet(NodeId replica, ItemTable<E> table) {
     this.replica = replica;
-    this.state = state;
+    this.table = table;
+  }
+
+  /** The items of a table, which are put in order only if somebody iterates over them. */
+  private static final class View<E> extends AbstractSet<E> {
+
+    private final ItemTable<E> table;
+    private volatile @Nullable List<E> inOrder;
+
+    View(ItemTable<E> table) {
+      this.table = table;
+    }
+
+    @Override
+    public int size() {
+      return table.size();
+    }
+
+    @Override
+    public boolean contains(@Nullable Object item) {
+      return table.contains(item);
+    }
+
+    @Override
+    public Iterator<E> iterator() {
+      List<E> known = inOrder;
+      if (known == null) {
+        known = table.items();
+        inOrder = known;
+      }
+      return known.stream().map(Contents::copy).iterator();
+    }
+
+    @Override
+    public Spliterator<E> spliterator() {
+      return Spliterators.spliterator(this, Spliterator.DISTINCT | Spliterator.ORDERED);
+    }
   }
 
   /**
@@ -57,7 +97,7 @@ public final class ReplicatedSet<E> {
    * @param replica the name of the replica, which no other one has or had
    */
   public static <E> ReplicatedSet<E> of(NodeId replica) {
-    return of(replica, Items.none(List.of()));
+    return new ReplicatedSet<>(replica, ItemTable.empty());
   }
 
   /**
@@ -67,18 +107,14 @@ public final class ReplicatedSet<E> {
    * @param state what it has saved
    */
   public static <E> ReplicatedSet<E> of(NodeId replica, Items<E> state) {
-    return new ReplicatedSet<>(replica, state);
+    return ReplicatedSet.<E>of(replica).merge(state);
   }
 
   /** Returns the items, in an order that is the same for replicas with the same state. */
   public Set<E> items() {
     Set<E> known = items;
     if (known == null) {
-      Set<E> all = LinkedHashSet.newLinkedHashSet(state.entries().size());
-      for (Entry<E> entry : state.entries()) {
-        all.add(entry.item());
-      }
-      known = Collections.unmodifiableSet(all);
+      known = Collections.unmodifiableSet(new View<>(table));
       items = known;
     }
     return known;
@@ -86,7 +122,7 @@ public final class ReplicatedSet<E> {
 
   /** Says whether an item is in the set. */
   public boolean contains(E item) {
-    return items().contains(item);
+    return table.contains(item);
   }
 
   /**
@@ -94,18 +130,22 @@ public final class ReplicatedSet<E> {
    * stays if another replica removes it at the same time.
    */
   public ReplicatedSet<E> add(E item) {
-    return new ReplicatedSet<>(replica, state.add(replica, item));
+    return new ReplicatedSet<>(replica, table.add(replica, item));
   }
 
   /** Returns a set without this item. If it is not there, nothing changes. */
   public ReplicatedSet<E> remove(E item) {
-    // One look costs less than a table, which the next set could not use.
-    return state.contains(item) ? new ReplicatedSet<>(replica, state.remove(replica, item)) : this;
+    return contains(item) ? new ReplicatedSet<>(replica, table.remove(replica, item)) : this;
   }
 
-  /** Returns a set that also knows what another replica knew. */
+  /**
+   * Returns a set that also knows what another replica knew.
+   *
+   * @throws IllegalArgumentException if two different items have the same writer and number: two
+   *     replicas have the same name, or one has changed an old version of its set
+   */
   public ReplicatedSet<E> merge(Items<E> other) {
-    return new ReplicatedSet<>(replica, state.merge(other));
+    return new ReplicatedSet<>(replica, table.merge(other));
   }
 
   /**
@@ -113,7 +153,12 @@ public final class ReplicatedSet<E> {
    * each item a name and a number.
    */
   public Items<E> state() {
-    return state;
+    Items<E> known = state;
+    if (known == null) {
+      known = table.state();
+      state = known;
+    }
+    return known;
   }
 
   /**
@@ -124,7 +169,7 @@ public final class ReplicatedSet<E> {
    * @throws IllegalArgumentException if the name of a replica has more than 65,535 bytes
    */
   public byte[] toBytes(Function<? super E, byte[]> item) {
-    return CrdtBytes.of(state, item);
+    return CrdtBytes.of(table.state(), item);
   }
 
   /**
@@ -142,12 +187,12 @@ public final class ReplicatedSet<E> {
   public boolean equals(@Nullable Object other) {
     return other instanceof ReplicatedSet<?> that
         && replica.equals(that.replica)
-        && state.equals(that.state);
+        && table.equals(that.table);
   }
 
   @Override
   public int hashCode() {
-    return 31 * replica.hashCode() + state.hashCode();
+    return 31 * replica.hashCode() + table.hashCode();
   }
 
   @Override

@@ -7,13 +7,18 @@ import dev.lockstep.replication.antientropy.Version;
 import dev.lockstep.replication.antientropy.Versions;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
 
 /**
  * Keys and values that several replicas change without asking each other, and that become equal
@@ -39,22 +44,24 @@ import org.jspecify.annotations.Nullable;
  * writes until the replicas are equal and no message is under way, and start each replica with a
  * new store that has the {@link #values}.
  *
- * <p><b>Cost.</b> A change copies the table of keys, so change many keys at once with {@link
- * #putAll}. A digest has a stamp for each key.
+ * <p><b>Cost.</b> To get, change or merge a key takes logarithmic time. A digest has a stamp for
+ * each key, and its answer looks at each key.
  *
  * <p>Safe for use by several threads.
  *
- * @param <V> the values, which are immutable
+ * @param <V> the values. Arrays, also in records, are copied; all else is immutable
  * @see "AntiEntropy.tla; A. Demers et al., 1987"
  */
 public final class VersionedStore<V> {
 
   private final NodeId replica;
-  private final Versions<V> versions;
 
-  private VersionedStore(NodeId replica, Versions<V> versions) {
+  /** What {@link Versions} has, in a persistent map. A test compares the two. */
+  private final PSortedMap<String, Version<V>> byKey;
+
+  private VersionedStore(NodeId replica, PSortedMap<String, Version<V>> byKey) {
     this.replica = replica;
-    this.versions = versions;
+    this.byKey = byKey;
   }
 
   /**
@@ -73,21 +80,20 @@ public final class VersionedStore<V> {
    * @param versions what it has saved
    */
   public static <V> VersionedStore<V> of(NodeId replica, Collection<Version<V>> versions) {
-    return new VersionedStore<>(replica, Versions.of(versions));
+    return new VersionedStore<V>(replica, TreePMap.empty()).merge(versions);
   }
 
   /** Returns the value of a key, or nothing if it has none or was deleted. */
   public Optional<V> get(String key) {
-    return Optional.ofNullable(versions.byKey().get(new Key(key)))
-        .flatMap(version -> version.val().stream().findFirst());
+    return Optional.ofNullable(byKey.get(key))
+        .flatMap(version -> version.val().stream().findFirst())
+        .map(Contents::copy);
   }
 
   /** Returns all keys that have a value. */
   public SortedMap<String, V> values() {
     SortedMap<String, V> values = new TreeMap<>();
-    versions
-        .byKey()
-        .forEach((key, version) -> version.val().forEach(v -> values.put(key.name(), v)));
+    byKey.forEach((key, version) -> version.val().forEach(v -> values.put(key, Contents.copy(v))));
     return Collections.unmodifiableSortedMap(values);
   }
 
@@ -100,40 +106,71 @@ public final class VersionedStore<V> {
   public VersionedStore<V> putAll(Map<String, ? extends V> values) {
     return merge(
         values.entrySet().stream()
-            .map(
-                entry ->
-                    versions.successor(
-                        new Key(entry.getKey()),
-                        replica,
-                        Collections.<V>singleton(entry.getValue())))
+            .map(entry -> successor(entry.getKey(), Collections.<V>singleton(entry.getValue())))
             .toList());
   }
 
   /** Returns a store in which the key is deleted. If it has no value, nothing changes. */
   public VersionedStore<V> remove(String key) {
-    return get(key).isEmpty()
-        ? this
-        : merge(List.of(versions.successor(new Key(key), replica, Collections.emptySet())));
+    return get(key).isEmpty() ? this : merge(List.of(successor(key, Collections.emptySet())));
+  }
+
+  private Version<V> successor(String key, Set<V> val) {
+    Version<V> latest = byKey.get(key);
+    return Versions.<V>of(latest == null ? List.of() : List.of(latest))
+        .successor(new Key(key), replica, val);
   }
 
   /** Returns a stamp for each key, which shows others what is missing here. */
   public SortedSet<Stamp> digest() {
-    return versions.digest();
+    SortedSet<Stamp> digest = new TreeSet<>();
+    byKey.values().forEach(version -> digest.add(version.stamp()));
+    return Collections.unmodifiableSortedSet(digest);
   }
 
   /** Returns what a replica with this digest is missing. */
   public SortedSet<Version<V>> newerThan(Collection<Stamp> digest) {
-    return versions.lacking(digest);
+    Map<String, Version<V>> newer = new LinkedHashMap<>(byKey);
+    for (Stamp stamp : digest) {
+      newer.computeIfPresent(
+          stamp.key().name(), (key, own) -> own.stamp().isNewerThan(stamp) ? own : null);
+    }
+    return copies(newer.values());
   }
 
   /** Returns a store that also has these versions, unless it has newer ones. */
   public VersionedStore<V> merge(Collection<Version<V>> delta) {
-    return new VersionedStore<>(replica, versions.merge(delta));
+    PSortedMap<String, Version<V>> merged = byKey;
+    for (Version<V> other : delta) {
+      Version<V> own = merged.get(other.key().name());
+      if (own == null || other.stamp().isNewerThan(own.stamp())) {
+        merged = merged.plus(other.key().name(), copy(other));
+      }
+    }
+    return new VersionedStore<>(replica, merged);
   }
 
   /** Returns everything that a replica has to save, deleted keys included. */
   public SortedSet<Version<V>> versions() {
-    return versions.all();
+    return copies(byKey.values());
+  }
+
+  private static <V> SortedSet<Version<V>> copies(Collection<Version<V>> versions) {
+    SortedSet<Version<V>> copies = new TreeSet<>();
+    versions.forEach(version -> copies.add(copy(version)));
+    return Collections.unmodifiableSortedSet(copies);
+  }
+
+  /** A value that changes under its stamp would differ between the replicas for ever. */
+  private static <V> Version<V> copy(Version<V> version) {
+    if (version.val().isEmpty()) {
+      return version;
+    }
+    V value = version.val().iterator().next();
+    V copy = Contents.copy(value);
+    return Contents.isSame(copy, value)
+        ? version
+        : new Version<>(version.key(), version.number(), version.writer(), Set.of(copy));
   }
 
   /** Says whether the other one is the store of the same replica with the same versions. */
@@ -141,12 +178,16 @@ public final class VersionedStore<V> {
   public boolean equals(@Nullable Object other) {
     return other instanceof VersionedStore<?> that
         && replica.equals(that.replica)
-        && versions.equals(that.versions);
+        && contents().equals(that.contents());
   }
 
   @Override
   public int hashCode() {
-    return 31 * replica.hashCode() + versions.hashCode();
+    return 31 * replica.hashCode() + contents().hashCode();
+  }
+
+  private List<Object> contents() {
+    return byKey.values().stream().map(Contents::key).toList();
   }
 
   @Override

@@ -12,7 +12,10 @@
  * {@link dev.lockstep.parts.QuorumReplica} and {@link dev.lockstep.parts.Shell} call the
  * application back, so that it saves before it sends. {@link dev.lockstep.parts.LogFile} has no
  * core, and is the only class that keeps a file. {@link dev.lockstep.parts.MultiVersionStore}
- * applies the rules of a core to data structures of its own.
+ * applies the rules of a core to data structures of its own. So do {@link
+ * dev.lockstep.parts.ReplicatedSet}, {@link dev.lockstep.parts.VersionedStore} and {@link
+ * dev.lockstep.parts.CausalBuffer}, since a core copies its state in each step; tests compare them
+ * with their cores.
  *
  * <p>All follow the same conventions. A node is a {@link dev.lockstep.core.NodeId}, or anything
  * with a name where keys are looked up. Nothing here starts a thread or reads the system's clock. A

@@ -1,0 +1,158 @@
+package dev.lockstep.parts;
+
+import static dev.lockstep.transactions.twophaselocking.Mode.EXCLUSIVE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.core.NodeId;
+import dev.lockstep.parts.CausalBuffer.Stamped;
+import dev.lockstep.parts.MultiVersionStore.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Java compares arrays by identity, and they can always be changed. */
+class ArraysInValuesTest {
+
+  private static final NodeId A = new NodeId("a");
+  private static final NodeId B = new NodeId("b");
+
+  @SuppressWarnings("ArrayRecordComponent") // what is tested
+  private record Blob(String name, byte[] bytes) {}
+
+  private record Link(@Nullable Object next) {}
+
+  private static final class WithoutEquals {}
+
+  private static Blob blob(int content) {
+    return new Blob("blob", new byte[] {(byte) content});
+  }
+
+  @Test
+  void keys_are_equal_if_their_arrays_are() {
+    List<IntFunction<Object>> kinds =
+        List.of(
+            i -> new byte[] {(byte) i},
+            i -> new long[][] {{i}},
+            i -> new Link(blob(i)),
+            i -> List.of("x", blob(i)),
+            i -> Set.of(blob(i), blob(7)),
+            i -> Map.of("x", new int[] {i}),
+            i -> Optional.of(blob(i)));
+    for (IntFunction<Object> kind : kinds) {
+      assertThat(Contents.key(kind.apply(1)))
+          .isEqualTo(Contents.key(kind.apply(1)))
+          .hasSameHashCodeAs(Contents.key(kind.apply(1)))
+          .isNotEqualTo(Contents.key(kind.apply(2)));
+    }
+  }
+
+  @Test
+  void what_has_no_array_stays_the_same_object_however_deep_it_is() {
+    Link chain = new Link(null);
+    for (int i = 0; i < 100_000; i++) {
+      chain = new Link(chain);
+    }
+    for (Object value : List.of(chain, A, List.of(1), new WithoutEquals())) {
+      assertThat(Contents.copy(value)).isSameAs(value);
+      assertThat(Contents.key(value)).isSameAs(value);
+    }
+  }
+
+  @Test
+  void sets_merge_again_and_again_through_bytes_and_remove_by_contents() {
+    Blob added = blob(1);
+    ReplicatedSet<Blob> one = ReplicatedSet.<Blob>of(A).add(added).add(blob(2));
+    added.bytes()[0] = 9;
+    one.items().forEach(item -> item.bytes()[0] = 9);
+    ReplicatedSet<Blob> other = ReplicatedSet.of(B);
+    for (int round = 0; round < 2; round++) {
+      other = other.merge(ReplicatedSet.stateOf(one.toBytes(Blob::bytes), b -> blob(b[0])));
+    }
+
+    assertThat(one.merge(other.remove(blob(2)).state()).items())
+        .singleElement()
+        .satisfies(item -> assertThat(item.bytes()).containsExactly(1));
+  }
+
+  @Test
+  void two_updates_count_as_one_only_if_their_items_are_known_to_differ() {
+    ReplicatedSet<Object> old = ReplicatedSet.of(A);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> old.add(blob(1)).merge(old.add(blob(2)).state()));
+    assertThat(old.add(new WithoutEquals()).merge(old.add(new WithoutEquals()).state()).items())
+        .hasSize(1);
+  }
+
+  @Test
+  void a_value_does_not_change_under_its_stamp() {
+    Blob value = blob(1);
+    VersionedStore<Blob> store = VersionedStore.<Blob>of(A).put("key", value);
+    value.bytes()[0] = 2;
+    store.get("key").orElseThrow().bytes()[0] = 3;
+    store.values().values().forEach(blob -> blob.bytes()[0] = 4);
+    store.versions().first().val().forEach(blob -> blob.bytes()[0] = 5);
+
+    assertThat(store.get("key").orElseThrow().bytes()).containsExactly(1);
+    assertThat(VersionedStore.of(A, store.versions())).isEqualTo(store).hasSameHashCodeAs(store);
+  }
+
+  @Test
+  void a_message_does_not_change_while_it_waits() {
+    byte[] reused = {1};
+    CausalBuffer<byte[]> buffer = new CausalBuffer<>(B, 1);
+    buffer.receive(new Stamped<>(A, VectorClock.zero().tick(A), reused));
+    reused[0] = 2;
+
+    assertThat(buffer.poll().orElseThrow().content()).containsExactly(1);
+  }
+
+  @Test
+  void transactions_conflict_on_equal_arrays_and_an_aborted_one_leaves_nothing() {
+    MultiVersionStore<Blob, byte[]> store = new MultiVersionStore<>(Level.SNAPSHOT_ISOLATION);
+    try (var first = store.begin();
+        var second = store.begin()) {
+      byte[] value = {1};
+      first.put(blob(0), value);
+      value[0] = 2;
+      second.put(blob(0), value);
+      first.commit();
+      assertThatThrownBy(second::commit).isInstanceOf(ConflictException.class);
+    }
+    try (var aborted = store.begin()) {
+      aborted.get(blob(0)).orElseThrow()[0] = 3;
+    }
+    try (var reader = store.begin()) {
+      assertThat(reader.get(blob(0)).orElseThrow()).containsExactly(1);
+    }
+  }
+
+  @Test
+  void a_lock_on_an_array_keeps_others_from_its_copies_and_from_itself()
+      throws InterruptedException {
+    LockManager<byte[]> locks = new LockManager<>();
+    byte[] page = {1};
+    try (var first = locks.begin();
+        var second = locks.begin()) {
+      first.lock(page, EXCLUSIVE);
+      assertThat(locks.lockedKeys()).isEqualTo(1);
+      assertThat(first.held(new byte[] {1})).contains(EXCLUSIVE);
+      page[0] = 2;
+
+      byte[] copy = {1};
+      assertThat(second.tryLock(copy, EXCLUSIVE, Duration.ZERO)).isFalse();
+      assertThat(first.tryLock(copy, EXCLUSIVE, Duration.ZERO)).as("taken back").isTrue();
+      assertThat(second.tryLock(page, EXCLUSIVE, Duration.ZERO)).isFalse();
+      assertThat(second.held(page)).isEmpty();
+      assertThat(second.tryLock(new byte[] {3}, EXCLUSIVE, Duration.ZERO)).isTrue();
+    }
+    assertThat(locks.lockedKeys()).isZero();
+  }
+}
