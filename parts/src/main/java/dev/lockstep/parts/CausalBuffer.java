@@ -33,7 +33,8 @@ import java.util.SortedMap;
  * <p>Safe for use by several threads. The order is that in which {@link #poll} returns, so only one
  * thread should take messages.
  *
- * @param <M> what the messages say. Arrays, also in records, are copied; all else must not change
+ * @param <M> what the messages say. Arrays and the usual collections, also in records, are copied;
+ *     all else must not change
  * @see "CausalBroadcast.tla; K. Birman, T. Joseph, 1987"
  */
 public final class CausalBuffer<M> {
@@ -105,7 +106,7 @@ public final class CausalBuffer<M> {
 
   /** Returns {@code content} as a message, to be brought to all other nodes. */
   public synchronized Stamped<M> send(M content) {
-    M own = Contents.copy(content);
+    M own = Values.copy(content);
     queue.sent(node);
     return new Stamped<>(node, queue.clock(), own);
   }
@@ -136,7 +137,7 @@ public final class CausalBuffer<M> {
     if (queue.size() >= capacity && !queue.isNext(message)) {
       throw full(message);
     }
-    queue.add(new Stamped<>(message.from(), message.clock(), Contents.copy(message.content())));
+    queue.add(new Stamped<>(message.from(), message.clock(), Values.copy(message.content())));
     return true;
   }
 

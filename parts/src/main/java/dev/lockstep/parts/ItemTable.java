@@ -32,7 +32,7 @@ final class ItemTable<E> {
   private record Key(int hash, Object contents) {
 
     static Key of(Object item) {
-      Object contents = Contents.key(item);
+      Object contents = Values.content(item);
       return new Key(contents.hashCode(), contents);
     }
 
@@ -96,7 +96,7 @@ final class ItemTable<E> {
     }
     Set<Object> known = index;
     if (known != null) {
-      return known.contains(Contents.key(item));
+      return known.contains(Values.content(item));
     }
     if (++lookups > size()) {
       index = additions.keySet().stream().map(Key::contents).collect(Collectors.toSet());
@@ -106,7 +106,7 @@ final class ItemTable<E> {
 
   ItemTable<E> add(NodeId replica, E item) {
     long number = nextNumber(replica);
-    Entry<E> entry = new Entry<>(Contents.copy(item), replica, number);
+    Entry<E> entry = new Entry<>(Values.copy(item), replica, number);
     return new ItemTable<>(
         clock.plus(replica, number),
         additions.plus(Key.of(entry.item()), ConsPStack.singleton(entry)));
@@ -155,7 +155,7 @@ final class ItemTable<E> {
       PStack<Entry<E>> kept = ConsPStack.empty();
       for (Entry<E> entry : item.getValue()) {
         Entry<E> same = theirs.get(Update.of(entry));
-        if (same != null && Contents.differ(entry.item(), same.item())) {
+        if (same != null && Values.differ(entry.item(), same.item())) {
           throw new IllegalArgumentException(
               entry + " and " + same + " are two updates that count as one");
         }
@@ -184,8 +184,8 @@ final class ItemTable<E> {
   }
 
   private static <E> Entry<E> copy(Entry<E> entry) {
-    E item = Contents.copy(entry.item());
-    return Contents.isSame(item, entry.item())
+    E item = Values.copy(entry.item());
+    return Values.isIdentical(item, entry.item())
         ? entry
         : new Entry<>(item, entry.writer(), entry.number());
   }

@@ -43,8 +43,9 @@ import org.jspecify.annotations.Nullable;
  * got a lock that was freed by this.
  *
  * @param <K> the keys, whose {@code equals} and {@code hashCode} must not change. A key with an
- *     array in it stands for two locks: one on the object, whose contents may change, and one on
- *     its present contents, which all copies share. A request may wait for each
+ *     array or a mutable collection in it stands for two locks: one on the object, whose contents
+ *     may change, and one on its present contents, which all copies share. A request may wait for
+ *     each
  * @see LockRules
  * @see "TwoPhaseLocking.tla"
  */
@@ -72,12 +73,12 @@ public final class LockManager<K> {
       Object key, Map<Transaction<K>, Mode> holders, SequencedMap<Transaction<K>, Mode> queue)
       implements KeyLock<Transaction<K>> {}
 
-  /** The lock on the very object of a key with an array in it. */
+  /** The lock on the very object of a key whose contents can change. */
   private record Itself(Object key) {
 
     @Override
     public boolean equals(@Nullable Object other) {
-      return other instanceof Itself that && Contents.isSame(key, that.key);
+      return other instanceof Itself that && Values.isIdentical(key, that.key);
     }
 
     @Override
@@ -193,7 +194,7 @@ public final class LockManager<K> {
 
     /** Returns the lock that it has on a key, if any. */
     public Optional<Mode> held(K key) {
-      return manager.held(this, Contents.key(requireNonNull(key, "a key cannot be null")));
+      return manager.held(this, Values.content(requireNonNull(key, "a key cannot be null")));
     }
 
     /** Says whether a request of it is in a queue at this moment. */
@@ -222,9 +223,9 @@ public final class LockManager<K> {
   }
 
   private boolean ask(Transaction<K> t, K key, Mode mode, long nanos) throws InterruptedException {
-    Object contents = Contents.key(requireNonNull(key, "a key cannot be null"));
+    Object contents = Values.content(requireNonNull(key, "a key cannot be null"));
     requireNonNull(mode, "a lock needs a mode");
-    if (Contents.isSame(contents, key)) {
+    if (Values.isIdentical(contents, key)) {
       return askFor(t, key, mode, nanos);
     }
     Itself itself = new Itself(key);

@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * end. A conflict shows only at the commit, as a {@link ConflictException}.
  *
  * <p>Keys and values must not be null, and must not change once they are in the store. Keys need
- * {@code equals} and {@code hashCode}. Arrays, also in records, are the exception: they are copied,
- * and as keys they are compared by their contents. There are no scans, and nothing is saved.
+ * {@code equals} and {@code hashCode}. Arrays and the usual collections, also in records, are the
+ * exception: they are copied, and as keys they are compared by their contents. There are no scans,
+ * and nothing is saved.
  *
  * <p><b>Memory.</b> A version goes as soon as it is replaced and no open transaction can see it.
  * Nothing is kept of a transaction that has ended, but for a few numbers in the keys and versions
@@ -160,7 +161,7 @@ public final class MultiVersionStore<K, V> {
 
   private final Level level;
 
-  /** Here and in the transactions, keys are those of {@link Contents#key}. */
+  /** Here and in the transactions, keys are those of {@link Values#content}. */
   private final Map<Object, Cell> cells = new ConcurrentHashMap<>();
 
   /** Guards the fields below, and all changes of cells, entries and snapshots. */
@@ -258,7 +259,7 @@ public final class MultiVersionStore<K, V> {
 
     @Override
     public synchronized Optional<V> get(K key) {
-      return read(Contents.key(requireNonNull(key, "a key cannot be null"))).map(Contents::copy);
+      return read(Values.content(requireNonNull(key, "a key cannot be null"))).map(Values::copy);
     }
 
     private Optional<V> read(Object key) {
@@ -279,7 +280,7 @@ public final class MultiVersionStore<K, V> {
     @Override
     public void put(K key, V value) {
       requireNonNull(value, "a value cannot be null: use remove");
-      write(key, Optional.of(Contents.copy(value)));
+      write(key, Optional.of(Values.copy(value)));
     }
 
     @Override
@@ -289,7 +290,7 @@ public final class MultiVersionStore<K, V> {
 
     private synchronized void write(K key, Optional<V> value) {
       snapshot();
-      writes.put(Contents.key(requireNonNull(key, "a key cannot be null")), value);
+      writes.put(Values.content(requireNonNull(key, "a key cannot be null")), value);
     }
 
     @Override

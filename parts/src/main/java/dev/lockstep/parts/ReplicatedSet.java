@@ -82,7 +82,7 @@ public final class ReplicatedSet<E> {
         known = table.items();
         inOrder = known;
       }
-      return known.stream().map(Contents::copy).iterator();
+      return known.stream().map(Values::copy).iterator();
     }
 
     @Override

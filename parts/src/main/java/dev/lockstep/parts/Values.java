@@ -72,6 +72,26 @@ final class Values {
   }
 
   /**
+   * Says whether two values are known to differ. Those with a part that has no {@code equals} are
+   * not: one may be the other one after a trip through the network.
+   */
+  static boolean differ(Object one, Object other) {
+    return !same(one, other) && hasEquals(one);
+  }
+
+  private static boolean hasEquals(@Nullable Object value) {
+    return value == null
+        || (!LACKS_EQUALS.get(value.getClass())
+            && comparedParts(value).stream().allMatch(Values::hasEquals));
+  }
+
+  /** Says whether both are one object, as an immutable value is with its copy and its content. */
+  @SuppressWarnings("ReferenceEquality") // equals is what cannot be relied on
+  static boolean isIdentical(@Nullable Object one, @Nullable Object other) {
+    return one == other;
+  }
+
+  /**
    * Returns what stands for {@code key} in a hash map, whatever becomes of its arrays.
    *
    * @throws IllegalArgumentException if its class has no {@code equals}, or that of a part of it
@@ -86,9 +106,15 @@ final class Values {
       return;
     }
     requireEquals(key, "a key");
-    if (key instanceof Record ? COMPARES_COMPONENTS.get(key.getClass()) : DeepCopy.isNeeded(key)) {
-      parts(key).forEach(Values::checkKey);
-    }
+    comparedParts(key).forEach(Values::checkKey);
+  }
+
+  private static List<@Nullable Object> comparedParts(Object value) {
+    boolean comparesParts =
+        value instanceof Record
+            ? COMPARES_COMPONENTS.get(value.getClass())
+            : DeepCopy.isNeeded(value);
+    return comparesParts ? parts(value) : List.of();
   }
 
   /**
@@ -108,7 +134,7 @@ final class Values {
 
   /** Returns something immutable that is equal to the content of each value that is the same. */
   @SuppressWarnings("ReferenceEquality") // what needs no copy has no array
-  private static Object content(Object value) {
+  static Object content(Object value) {
     Object copy = copy(value);
     if (copy == value || (copy.equals(value) && copy.hashCode() == value.hashCode())) {
       return copy;

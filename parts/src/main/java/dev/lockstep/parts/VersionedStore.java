@@ -49,7 +49,8 @@ import org.pcollections.TreePMap;
  *
  * <p>Safe for use by several threads.
  *
- * @param <V> the values. Arrays, also in records, are copied; all else is immutable
+ * @param <V> the values. Arrays and the usual collections, also in records, are copied; all else is
+ *     immutable
  * @see "AntiEntropy.tla; A. Demers et al., 1987"
  */
 public final class VersionedStore<V> {
@@ -87,13 +88,13 @@ public final class VersionedStore<V> {
   public Optional<V> get(String key) {
     return Optional.ofNullable(byKey.get(key))
         .flatMap(version -> version.val().stream().findFirst())
-        .map(Contents::copy);
+        .map(Values::copy);
   }
 
   /** Returns all keys that have a value. */
   public SortedMap<String, V> values() {
     SortedMap<String, V> values = new TreeMap<>();
-    byKey.forEach((key, version) -> version.val().forEach(v -> values.put(key, Contents.copy(v))));
+    byKey.forEach((key, version) -> version.val().forEach(v -> values.put(key, Values.copy(v))));
     return Collections.unmodifiableSortedMap(values);
   }
 
@@ -167,8 +168,8 @@ public final class VersionedStore<V> {
       return version;
     }
     V value = version.val().iterator().next();
-    V copy = Contents.copy(value);
-    return Contents.isSame(copy, value)
+    V copy = Values.copy(value);
+    return Values.isIdentical(copy, value)
         ? version
         : new Version<>(version.key(), version.number(), version.writer(), Set.of(copy));
   }
@@ -187,7 +188,7 @@ public final class VersionedStore<V> {
   }
 
   private List<Object> contents() {
-    return byKey.values().stream().map(Contents::key).toList();
+    return byKey.values().stream().map(Values::content).toList();
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.parts.CausalBuffer.Stamped;
 import dev.lockstep.parts.MultiVersionStore.Level;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,10 +47,10 @@ class ArraysInValuesTest {
             i -> Map.of("x", new int[] {i}),
             i -> Optional.of(blob(i)));
     for (IntFunction<Object> kind : kinds) {
-      assertThat(Contents.key(kind.apply(1)))
-          .isEqualTo(Contents.key(kind.apply(1)))
-          .hasSameHashCodeAs(Contents.key(kind.apply(1)))
-          .isNotEqualTo(Contents.key(kind.apply(2)));
+      assertThat(Values.content(kind.apply(1)))
+          .isEqualTo(Values.content(kind.apply(1)))
+          .hasSameHashCodeAs(Values.content(kind.apply(1)))
+          .isNotEqualTo(Values.content(kind.apply(2)));
     }
   }
 
@@ -60,8 +61,8 @@ class ArraysInValuesTest {
       chain = new Link(chain);
     }
     for (Object value : List.of(chain, A, List.of(1), new WithoutEquals())) {
-      assertThat(Contents.copy(value)).isSameAs(value);
-      assertThat(Contents.key(value)).isSameAs(value);
+      assertThat(Values.copy(value)).isSameAs(value);
+      assertThat(Values.content(value)).isSameAs(value);
     }
   }
 
@@ -131,6 +132,21 @@ class ArraysInValuesTest {
     }
     try (var reader = store.begin()) {
       assertThat(reader.get(blob(0)).orElseThrow()).containsExactly(1);
+    }
+  }
+
+  @Test
+  void a_list_that_an_aborted_transaction_has_changed_stays_as_it_was() {
+    MultiVersionStore<String, List<Integer>> store = new MultiVersionStore<>(Level.SERIALIZABLE);
+    try (var first = store.begin()) {
+      first.put("key", new ArrayList<>(List.of(1)));
+      first.commit();
+    }
+    try (var aborted = store.begin()) {
+      aborted.get("key").orElseThrow().add(2);
+    }
+    try (var reader = store.begin()) {
+      assertThat(reader.get("key")).contains(List.of(1));
     }
   }
 
