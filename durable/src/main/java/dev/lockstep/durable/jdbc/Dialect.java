@@ -43,6 +43,15 @@ enum Dialect {
 
   private static final String READ_ONLY = "25006";
 
+  /** What PostgreSQL says of a prepared statement that is not there, or is there already. */
+  private static final Set<String> PREPARED = Set.of("26000", "42P05");
+
+  /**
+   * The classes of states with which a commit fails whatever it commits: those of operators and
+   * timeouts, and faults of H2 and PostgreSQL. A deferred trigger may choose any other.
+   */
+  private static final Set<String> NOT_OF_CHANGES = Set.of("57", "90", "HY", "XX");
+
   /** Exceptions can be each other's causes. */
   private static final int MOST_CAUSES = 20;
 
@@ -73,6 +82,17 @@ enum Dialect {
   /** Returns an expression for the same that an index can be searched for. */
   String nowOfStatement() {
     return now.replace("CLOCK_TIMESTAMP()", "STATEMENT_TIMESTAMP()");
+  }
+
+  /**
+   * Returns a column more for a statement that changes something: its commit then waits for the
+   * disk, also where PostgreSQL is set to answer first.
+   */
+  String durably() {
+    return this == POSTGRESQL
+        ? ", CASE WHEN current_setting('synchronous_commit') = 'off'"
+            + " THEN set_config('synchronous_commit', 'on', TRUE) END"
+        : "";
   }
 
   /** Returns the SQL that begins a transaction that changes something. */
@@ -147,7 +167,15 @@ enum Dialect {
   static boolean isUndone(SQLException e) {
     String state = e.getSQLState();
     return state != null
-        && (UNDONE.contains(state) || (state.startsWith("40") && !state.equals("40003")));
+        && (UNDONE.contains(state)
+            || (state.startsWith("40") && !state.equals("40003"))
+            || isOfProxy(e));
+  }
+
+  /** Says whether a statement that the driver has named came to another session of the server. */
+  static boolean isOfProxy(SQLException e) {
+    return PREPARED.contains(String.valueOf(e.getSQLState()))
+        && String.valueOf(e.getMessage()).contains("S_");
   }
 
   /** Says whether the connection broke, or the server does not serve: then nothing is known. */
@@ -180,6 +208,25 @@ enum Dialect {
         || (isUndone(e) && !isIdle(e))
         || (state != null
             && (state.startsWith("53") || state.startsWith("58") || state.equals(READ_ONLY)));
+  }
+
+  /**
+   * Says whether a transaction has failed because of what the action of a step did in it, although
+   * that has thrown nothing. Any other failure is one of the library's own statements.
+   */
+  static boolean isOfAction(SQLException e) {
+    String state = String.valueOf(e.getSQLState());
+    return state.equals(ABORTED)
+        || isIdle(e)
+        || (e instanceof Loan.CommitException
+            && !mayPass(e)
+            && !PREPARED.contains(state)
+            && NOT_OF_CHANGES.stream().noneMatch(state::startsWith));
+  }
+
+  /** Returns what PostgreSQL would have said of a transaction that it ended while it was idle. */
+  static SQLException idle(Exception instead) {
+    return new SQLException("the database has ended the transaction", IDLE, instead);
   }
 
   /** Returns what a database said, if that is the cause of {@code e} or {@code e} itself. */

@@ -232,7 +232,8 @@ public final class DurableBuilder {
 
   /**
    * Says how long a worker may not be heard of before another one may take what it runs, 30 seconds
-   * unless it is said. A worker says every third of it that it is there.
+   * unless it is said. A worker says every third of it that it is there. A connection to PostgreSQL
+   * that does not answer is given up after half of it, but not before 4 seconds.
    *
    * @throws IllegalArgumentException if it is shorter than 3 milliseconds
    */
@@ -340,19 +341,23 @@ public final class DurableBuilder {
    * @throws ValueException if a program with a schedule cannot read a time as its input
    * @throws BadNameException if the name of such a program is too long
    * @throws SchemaException if the tables are of another version, or must not be made
-   * @throws DatabaseException if the database cannot be reached
+   * @throws DatabaseException if the database cannot be reached, or is a file of H2 that writes
+   *     late and whose user may not change that
    */
   public Durable start() {
-    Store store = new Store(database, now);
+    Store store = new Store(new Connections(database, lease), now);
     for (String program : schedules.keySet()) {
       // With milliseconds, its text is as long as it gets.
       Row unused = Schedules.blank(this, program, Instant.ofEpochMilli(1));
     }
     store.open(createsTables);
+    for (String warning : store.connections().setup().warnings()) {
+      LOGGER.log(System.Logger.Level.WARNING, warning);
+    }
     for (String queue : queues.keySet()) {
       boolean unused = store.alter(tables -> tables.addQueue(queue));
     }
-    return new Durable(store, this, new Worker(store, this, database, name + suffix()));
+    return new Durable(store, this, new Worker(store, this, name + suffix()));
   }
 
   private static String suffix() {

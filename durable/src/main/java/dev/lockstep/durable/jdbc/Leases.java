@@ -60,6 +60,7 @@ final class Leases {
       }
       locked = Set.of();
       try {
+        store.abortStuck();
         if (!runs.isEmpty() && closing.count() == 0) {
           locked = prolong(runs);
         }
@@ -76,8 +77,7 @@ final class Leases {
   private Set<Replay> prolong(Collection<Replay> runs) {
     List<String> ids = runs.stream().map(Replay::id).toList();
     long lease = settings.lease.toMillis();
-    Set<String> prolonged =
-        Set.copyOf(store.alter(tables -> tables.prolong(name.name(), ids, lease)));
+    Set<String> prolonged = Set.copyOf(store.prolong(name.name(), ids, lease));
     Set<Replay> locked = new HashSet<>();
     for (Replay run : runs) {
       if (prolonged.contains(run.id())) {

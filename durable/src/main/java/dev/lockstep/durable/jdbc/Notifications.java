@@ -1,6 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -11,8 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells other processes on the same tables of PostgreSQL what they may wait for: that there is work
@@ -56,7 +53,6 @@ final class Notifications {
 
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-  private final DataSource database;
   private final Store store;
   private final DurableBuilder settings;
   private final boolean receives;
@@ -79,13 +75,7 @@ final class Notifications {
    * @param receives whether to hear what others tell, which takes a connection for good
    */
   Notifications(
-      DataSource database,
-      Store store,
-      DurableBuilder settings,
-      String name,
-      boolean receives,
-      Listener listener) {
-    this.database = database;
+      Store store, DurableBuilder settings, String name, boolean receives, Listener listener) {
     this.settings = settings;
     this.receives = receives;
     this.store = store;
@@ -193,23 +183,13 @@ final class Notifications {
     boolean isSaid = false;
     while (closing.count() == 0) {
       boolean isSilent = false;
-      try (Connection connection = database.getConnection()) {
-        Class<?> driver = driver();
-        if (driver == null || !connection.isWrapperFor(driver)) {
+      try (Loan loan = store.connections().borrow()) {
+        PostgresDriver driver = loan.setup().driver();
+        if (driver == null) {
           return;
         }
-        boolean wasAuto = connection.getAutoCommit();
-        connection.setAutoCommit(true);
-        try {
-          isSilent =
-              !hears(
-                  connection,
-                  connection.unwrap(driver),
-                  driver.getMethod("getNotifications", int.class));
-        } finally {
-          connection.setAutoCommit(wasAuto);
-        }
-      } catch (SQLException | ReflectiveOperationException | RuntimeException e) {
+        isSilent = !hears(loan, driver);
+      } catch (SQLException | RuntimeException e) {
         // Until that is possible again, this process asks again and again.
       }
       if (isConnected) {
@@ -241,10 +221,11 @@ final class Notifications {
   }
 
   /** Listens until this process closes, and returns true; or false if it does not hear itself. */
-  private boolean hears(Connection connection, Object postgres, Method next)
-      throws SQLException, ReflectiveOperationException {
+  private boolean hears(Loan loan, PostgresDriver driver) throws SQLException {
+    Connection connection = loan.connection();
     try (Statement statement = connection.createStatement()) {
-      String channel = Tables.channel(statement);
+      String channel = new Tables(loan, null).channel();
+      loan.listens();
       statement.execute("LISTEN " + channel);
       try {
         // Others may wait for this connection, so it is kept only if they get another one: whoever
@@ -254,16 +235,14 @@ final class Notifications {
           if (!isConnected) {
             send(HELLO);
           }
-          Object[] heard =
-              (Object[]) next.invoke(postgres, isConnected ? CHECK_MILLIS : FIRST_MILLIS);
-          if (heard == null || heard.length == 0) {
+          List<String> heard =
+              driver.notifications(connection, isConnected ? CHECK_MILLIS : FIRST_MILLIS);
+          if (heard.isEmpty()) {
             // Is the connection still one?
             statement.execute("LISTEN " + channel);
             continue;
           }
-          for (Object one : heard) {
-            hear((String) one.getClass().getMethod("getParameter").invoke(one));
-          }
+          heard.forEach(this::hear);
         }
         return closing.count() > 0;
       } finally {
@@ -295,18 +274,5 @@ final class Notifications {
     } catch (DurableException e) {
       // Whoever waits asks again by itself.
     }
-  }
-
-  /** Returns what connections of PostgreSQL's driver can do, which this library does not bring. */
-  private static @Nullable Class<?> driver() {
-    ClassLoader own = Notifications.class.getClassLoader();
-    for (ClassLoader loader : Arrays.asList(Thread.currentThread().getContextClassLoader(), own)) {
-      try {
-        return Class.forName("org.postgresql.PGConnection", false, loader);
-      } catch (ClassNotFoundException e) {
-        // The next one may have it.
-      }
-    }
-    return null;
   }
 }

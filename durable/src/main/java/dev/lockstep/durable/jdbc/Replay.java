@@ -13,7 +13,6 @@ import dev.lockstep.durable.execution.Message.Acquired;
 import dev.lockstep.durable.execution.Program;
 import dev.lockstep.durable.jdbc.StepName.Kind;
 import java.lang.reflect.Type;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -841,7 +840,7 @@ final class Replay implements Context {
       return asked.message();
     }
 
-    private @Nullable Object done(Connection connection) throws SQLException {
+    private @Nullable Object done(Loan connection) throws SQLException {
       try {
         Object value = acted(connection);
         checkHeld();
@@ -850,14 +849,15 @@ final class Replay implements Context {
         checkHeld();
         // Many libraries wrap what the database says.
         SQLException said = Dialect.causeOf(e);
-        if (said != null && (Dialect.isUndone(said) || Dialect.isLost(said, connection))) {
+        if (said != null
+            && (Dialect.isUndone(said) || Dialect.isLost(said, connection.connection()))) {
           throw said;
         }
         throw new ThrewInTransaction(e instanceof SQLException own ? Dialect.explained(own) : e);
       }
     }
 
-    private @Nullable Object acted(Connection connection) throws Exception {
+    private @Nullable Object acted(Loan connection) throws Exception {
       setInTransaction(true);
       try {
         return StepConnection.run(action, connection);
@@ -876,7 +876,7 @@ final class Replay implements Context {
     /** What the action did is the reason, unless another attempt may go better. */
     @Override
     public void failed(SQLException why) {
-      if (isDone && !Dialect.mayPass(why)) {
+      if (isDone && Dialect.isOfAction(why)) {
         throw new ThrewInTransaction(Dialect.explained(why));
       }
     }

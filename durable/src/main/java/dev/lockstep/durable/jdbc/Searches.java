@@ -59,7 +59,7 @@ final class Searches {
               + Tables.places(programs.size())
               + ") AND "
               + ofVersion(version);
-      String first = " ORDER BY due_at FETCH FIRST %d ROWS ONLY) UNION ALL ";
+      String first = " ORDER BY due_at FETCH FIRST %s ROWS ONLY) UNION ALL ";
       sql = pending + first.formatted(free);
       arguments.add("");
       arguments.addAll(programs);

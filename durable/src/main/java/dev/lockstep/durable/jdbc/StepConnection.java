@@ -32,13 +32,13 @@ final class StepConnection implements InvocationHandler {
    * @throws IllegalStateException if it has tried to end the transaction
    * @throws Exception what the action throws
    */
-  static <T> T run(InTransaction<T> action, Connection connection) throws Exception {
-    StepConnection own = new StepConnection(connection);
+  static <T> T run(InTransaction<T> action, Loan loan) throws Exception {
+    StepConnection own = new StepConnection(loan.connection());
     Connection given =
         (Connection)
             Proxy.newProxyInstance(
                 StepConnection.class.getClassLoader(), new Class<?>[] {Connection.class}, own);
-    T result = action.run(given);
+    T result = loan.acting(() -> action.run(given));
     if (own.called != null) {
       throw new IllegalStateException(
           ("the action has called %s on its connection, whose transaction also records the step;"

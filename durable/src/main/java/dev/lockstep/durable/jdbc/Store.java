@@ -6,11 +6,13 @@ import dev.lockstep.durable.TaskState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +32,10 @@ final class Store {
 
   private static final Duration FIRST_DELAY = Duration.ofMillis(10);
 
-  private final DataSource database;
+  private final Connections connections;
   private final @Nullable String now;
   private final Alarm work = new Alarm();
   private final Endings endings = new Endings();
-  private volatile @Nullable Dialect dialect;
   private volatile Consumer<Change> listener = change -> {};
 
   /**
@@ -42,8 +43,8 @@ final class Store {
    *
    * @param now an expression for the time; null for that of the database
    */
-  Store(DataSource database, @Nullable String now) {
-    this.database = database;
+  Store(Connections connections, @Nullable String now) {
+    this.connections = connections;
     this.now = now;
   }
 
@@ -84,8 +85,13 @@ final class Store {
     return endings;
   }
 
-  /** Makes the tables, or upgrades them, and sees that they are the right ones. */
+  Connections connections() {
+    return connections;
+  }
+
+  /** Examines the database, makes the tables or upgrades them, and sees that they are right. */
   void open(boolean create) {
+    Setup unused = retrying(connections::examine, false);
     if (create && !hasTables()) {
       retrying(
           () ->
@@ -102,14 +108,14 @@ final class Store {
       throw new SchemaException(
           "the tables of durable executions in the database have version %s, and this library needs"
                   .formatted(version)
-              + " version %d: %s"
+              + " version %s: %s"
                   .formatted(
                       Tables.SCHEMA_VERSION,
                       version < Tables.SCHEMA_VERSION
-                          ? "let the builder upgrade them, or run upgrade-%1$d-to-%2$d.sql and so on, then"
-                                  .formatted(Math.max(1, version), Math.max(1, version) + 1)
-                              + " schema.sql of this library, and write the version into"
-                              + " durable_schema"
+                          ? "let the builder upgrade them, or run "
+                              + Tables.upgradeFrom(Math.max(1, version))
+                              + " and so on, then schema.sql of this library, and write the version"
+                              + " into durable_schema"
                           : "use the library that made them, or another database or schema"),
           null);
     }
@@ -131,30 +137,36 @@ final class Store {
 
   /** Says whether the database can do in one trip what happens most often. */
   boolean isQuick() {
-    return dialect == Dialect.POSTGRESQL;
+    return connections.setup().dialect() == Dialect.POSTGRESQL;
   }
 
   /** Asks one question, which is a transaction by itself. */
   <T> T ask(Work<Tables, T> question) {
-    return retrying(
-        () -> {
-          try (Connection connection = connect()) {
-            Tables tables = new Tables(connection, dialect(connection), now);
-            if (connection.getAutoCommit()) {
-              return question.on(tables);
-            }
-            // A process that stood still before a commit of its own would keep its locks.
-            connection.setAutoCommit(true);
-            try {
-              return question.on(tables);
-            } finally {
-              if (!connection.isClosed()) {
-                connection.setAutoCommit(false);
-              }
-            }
-          }
-        },
-        false);
+    return retrying(() -> connected(Connection.TRANSACTION_NONE, question), false);
+  }
+
+  /**
+   * Prolongs leases, but not for those who are stuck on a connection.
+   *
+   * @return the executions that the worker still has, without those that somebody has locked
+   */
+  List<String> prolong(String worker, List<String> ids, long lease) {
+    List<Loan> loans = connections.loans();
+    List<Loan> acting = loans.stream().filter(Loan::isActing).toList();
+    Set<String> wanted = new LinkedHashSet<>(ids);
+    loans.stream().filter(Loan::isStuck).map(Loan::execution).forEach(wanted::remove);
+    List<String> held =
+        wanted.isEmpty() ? List.of() : alter(tables -> tables.prolong(worker, wanted, lease));
+    // An action may take any time, so its connection has no limit. But its execution is locked
+    // until its transaction ends: if it was not, no answer will come on that connection.
+    Set<String> unlocked = new HashSet<>(held);
+    acting.stream().filter(loan -> unlocked.contains(loan.execution())).forEach(Loan::abortAction);
+    return held;
+  }
+
+  /** Gives up the connections that are stuck where their own limit does not hold. */
+  void abortStuck() {
+    connections.loans().forEach(Loan::abortIfStuck);
   }
 
   /** Changes what the core does not know, within the same limits as any other change. */
@@ -281,56 +293,30 @@ final class Store {
     }
   }
 
+  /**
+   * Does something on a connection.
+   *
+   * @param isolation that of the transaction; none if each statement is one
+   */
   private <T> T connected(int isolation, Work<Tables, T> work) throws SQLException {
-    try (Connection connection = connect()) {
-      Dialect speaks = dialect(connection);
-      boolean wasAuto = connection.getAutoCommit();
-      int was = speaks.isolate(connection, isolation);
-      if (wasAuto) {
-        connection.setAutoCommit(false);
-      }
-      T result;
+    // The caller's interrupt would close a file of H2, too.
+    boolean isInterrupted = !connections.setup().survivesInterrupts() && Thread.interrupted();
+    try (Loan loan = connections.borrow()) {
       try {
-        result = work.on(new Tables(connection, speaks, now));
-        connection.commit();
-      } catch (SQLException | RuntimeException | Error e) {
-        try {
-          connection.rollback();
-          restore(connection, speaks, was, wasAuto);
-        } catch (SQLException broken) {
-          e.addSuppressed(broken);
+        if (isolation != Connection.TRANSACTION_NONE) {
+          loan.begin(isolation);
         }
-        throw e;
+        T result = work.on(new Tables(loan, now));
+        loan.commit();
+        return result;
+      } catch (SQLException e) {
+        connections.failed(e);
+        throw loan.reason(e);
       }
-      restore(connection, speaks, was, wasAuto);
-      return result;
-    }
-  }
-
-  private Dialect dialect(Connection connection) throws SQLException {
-    Dialect known = dialect;
-    if (known == null) {
-      known = Dialect.of(connection);
-      dialect = known;
-    }
-    return known;
-  }
-
-  private Connection connect() throws SQLException {
-    try {
-      return database.getConnection();
-    } catch (RuntimeException e) {
-      // Pools that are closed, for example.
-      throw new SQLException("the data source gives no connection: " + e, e);
-    }
-  }
-
-  /** Leaves a connection as it was, since a pool may give it to somebody else. */
-  private static void restore(Connection connection, Dialect speaks, int isolation, boolean auto)
-      throws SQLException {
-    speaks.restore(connection, isolation);
-    if (auto) {
-      connection.setAutoCommit(true);
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 
@@ -363,7 +349,7 @@ final class Store {
           "the database has no tables of durable executions ("
               + e.getMessage()
               + "), or those of another version; let the builder create them, or run schema.sql of"
-              + " this library and then INSERT INTO durable_schema VALUES (%d)"
+              + " this library and then INSERT INTO durable_schema VALUES (%s)"
                   .formatted(Tables.SCHEMA_VERSION),
           e);
     }
@@ -371,6 +357,13 @@ final class Store {
       return new ValueException(
           "the database cannot store a value, SQL state %s: %s. Make it smaller, or use UTF-8"
               .formatted(e.getSQLState(), e.getMessage()),
+          e);
+    }
+    if (Dialect.isOfProxy(e)) {
+      return new DatabaseException(
+          "the database failed, SQL state %s: %s. A proxy seems to give each transaction another"
+                  .formatted(e.getSQLState(), e.getMessage())
+              + " connection: add prepareThreshold=0 to the URL",
           e);
     }
     return new DatabaseException(

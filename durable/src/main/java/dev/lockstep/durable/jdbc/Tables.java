@@ -83,6 +83,7 @@ final class Tables {
       " WHERE e.id = ? AND e.revisions = ? AND e.started_at = ? AND e.worker = ? AND e.deadline >"
           + " t.at";
 
+  private final Loan loan;
   private final Connection connection;
   private final Dialect dialect;
   private final String now;
@@ -93,15 +94,16 @@ final class Tables {
    *
    * @param now an expression for the time; null for that of the database
    */
-  Tables(Connection connection, Dialect dialect, @Nullable String now) {
-    this.connection = connection;
-    this.dialect = dialect;
+  Tables(Loan loan, @Nullable String now) {
+    this.loan = loan;
+    this.connection = loan.connection();
+    this.dialect = loan.setup().dialect();
     this.now = now == null ? dialect.now() : now;
     this.nowOfStatement = now == null ? dialect.nowOfStatement() : now;
   }
 
-  Connection connection() {
-    return connection;
+  Loan loan() {
+    return loan;
   }
 
   /** Returns an expression for the time that an index can be searched for. */
@@ -127,7 +129,11 @@ final class Tables {
 
   /** Makes what is not there. Whoever finds tables of a later version leaves them as they are. */
   void create() throws SQLException {
+    loan.unlimited();
     execute(dialect.beforeUpgrade());
+    if (loan.setup().schema() != null) {
+      execute(List.of("SET LOCAL search_path = " + loan.setup().schema()));
+    }
     List<String> statements = statements("schema.sql");
     execute(statements.subList(0, 1));
     int version = version();
@@ -135,7 +141,7 @@ final class Tables {
       return;
     }
     for (int from = Math.max(1, version); version > 0 && from < SCHEMA_VERSION; from++) {
-      execute(statements("upgrade-%d-to-%d.sql".formatted(from, from + 1)));
+      execute(statements(upgradeFrom(from)));
     }
     execute(statements.subList(1, statements.size()));
     update("UPDATE durable_schema SET version = " + SCHEMA_VERSION);
@@ -143,6 +149,11 @@ final class Tables {
         "INSERT INTO durable_schema SELECT "
             + SCHEMA_VERSION
             + " WHERE NOT EXISTS (SELECT 1 FROM durable_schema)");
+  }
+
+  /** Returns the name of the script that upgrades tables of a version. */
+  static String upgradeFrom(int version) {
+    return "upgrade-" + version + "-to-" + (version + 1) + ".sql";
   }
 
   private void execute(List<String> statements) throws SQLException {
@@ -179,7 +190,7 @@ final class Tables {
 
   /** Returns what time it is. */
   long time() throws SQLException {
-    try (PreparedStatement select = prepare(dialect.locking("SELECT " + now));
+    try (PreparedStatement select = prepare(dialect.locking("SELECT " + now + dialect.durably()));
         ResultSet rows = Dialect.firstRows(select)) {
       rows.next();
       return rows.getLong(1);
@@ -193,7 +204,9 @@ final class Tables {
    */
   Head lock(String id, boolean waits) throws SQLException {
     String lock = waits ? " FOR UPDATE" : " FOR UPDATE SKIP LOCKED";
-    return head(id, dialect.locking("SELECT " + EXECUTION + ", " + now + FROM + lock));
+    loan.changes(id);
+    String columns = EXECUTION + ", " + now + dialect.durably();
+    return head(id, dialect.locking("SELECT " + columns + FROM + lock));
   }
 
   /**
@@ -524,8 +537,9 @@ final class Tables {
         text(value));
   }
 
+  /** Makes a change that ends with what it returns: a time. */
   private OptionalLong time(String sql, @Nullable Object... arguments) throws SQLException {
-    try (PreparedStatement statement = prepare(sql, arguments);
+    try (PreparedStatement statement = prepare(sql + dialect.durably(), arguments);
         ResultSet rows = statement.executeQuery()) {
       return rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty();
     }
@@ -669,20 +683,18 @@ final class Tables {
   // What processes tell each other, on PostgreSQL.
 
   /** An expression for the channel of these tables. */
-  private static final String CHANNEL = "'lockstep_durable_' || 'durable_execution'::regclass::oid";
+  private static final String CHANNEL = "'lockstep_durable_' || CAST(? AS TEXT)::regclass::oid";
 
-  /** Returns the channel of the tables that a connection sees. */
-  static String channel(Statement statement) throws SQLException {
-    try (ResultSet rows = statement.executeQuery("SELECT " + CHANNEL)) {
-      rows.next();
-      return rows.getString(1);
-    }
+  /** Returns the channel of these tables. */
+  String channel() throws SQLException {
+    return texts("SELECT " + CHANNEL, qualified(" durable_execution").strip()).getFirst();
   }
 
   /** Tells all processes that listen. Nobody waits until it is on disk. */
   boolean notifyOthers(String message) throws SQLException {
     return !texts(
             "SELECT set_config('synchronous_commit', 'off', TRUE), pg_notify(" + CHANNEL + ", ?)",
+            qualified(" durable_execution").strip(),
             message)
         .isEmpty();
   }
@@ -830,7 +842,8 @@ final class Tables {
   }
 
   PreparedStatement prepare(String sql, @Nullable Object... arguments) throws SQLException {
-    PreparedStatement statement = connection.prepareStatement(sql);
+    loan.asks();
+    PreparedStatement statement = connection.prepareStatement(qualified(sql));
     for (int i = 0; i < arguments.length; i++) {
       Object argument = arguments[i];
       if (argument == null) {
@@ -840,6 +853,12 @@ final class Tables {
       }
     }
     return statement;
+  }
+
+  /** Names the schema of each table, all of which stand after a blank. */
+  private String qualified(String sql) {
+    String schema = loan.setup().schema();
+    return schema == null ? sql : sql.replace(" durable_", " " + schema + ".durable_");
   }
 
   private static Value value(@Nullable String text) {

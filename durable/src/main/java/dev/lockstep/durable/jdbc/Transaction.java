@@ -16,7 +16,6 @@ import dev.lockstep.durable.execution.Message;
 import dev.lockstep.durable.execution.Message.Acquire;
 import dev.lockstep.durable.execution.Message.Acquired;
 import dev.lockstep.durable.execution.ProgramStep;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,8 +67,8 @@ final class Transaction {
   }
 
   /** Returns the connection, on which nothing is committed yet. */
-  Connection connection() {
-    return tables.connection();
+  Loan connection() {
+    return tables.loan();
   }
 
   /** Returns what time it is for this change. */

@@ -27,7 +27,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +81,7 @@ final class Worker {
   private final Schedules schedules;
   private final Notifications notifications;
 
-  Worker(Store store, DurableBuilder settings, DataSource database, String name) {
+  Worker(Store store, DurableBuilder settings, String name) {
     this.store = store;
     this.settings = settings;
     this.name = new NodeId(name);
@@ -98,8 +97,7 @@ final class Worker {
     timer.setRemoveOnCancelPolicy(true);
     this.schedules = new Schedules(store, settings);
     this.notifications =
-        new Notifications(
-            database, store, settings, name, /* receives= */ settings.isListening, new Ears());
+        new Notifications(store, settings, name, /* receives= */ settings.isListening, new Ears());
     store.whenChanged(this::hear);
   }
 

@@ -2,8 +2,11 @@ package dev.lockstep.durable.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -13,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 
@@ -31,6 +35,7 @@ final class Fixture implements AutoCloseable {
   final DataSource pool;
   final ConcurrentLinkedQueue<DurableException> problems = new ConcurrentLinkedQueue<>();
   private final Runnable connections;
+  private final List<HikariDataSource> pools = new ArrayList<>();
   private boolean isRecording;
   private final List<Durable> started = new ArrayList<>();
 
@@ -84,6 +89,33 @@ final class Fixture implements AutoCloseable {
     }
   }
 
+  /** Returns the first value that a question has. */
+  String text(String sql) {
+    try (Connection connection = pool.getConnection()) {
+      return text(connection, sql);
+    } catch (SQLException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  static String text(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      assertThat(rows.next()).as(sql).isTrue();
+      return String.valueOf(rows.getString(1));
+    }
+  }
+
+  /** Returns a pool of HikariCP, which is closed in the end. */
+  DataSource hikari(String jdbcUrl, Consumer<HikariConfig> settings) {
+    HikariConfig config = new HikariConfig();
+    config.setJdbcUrl(jdbcUrl);
+    config.setMaximumPoolSize(5);
+    settings.accept(config);
+    pools.add(new HikariDataSource(config));
+    return pools.getLast();
+  }
+
   /** Describes a process on the database of this test. */
   DurableBuilder builder() {
     return on(pool);
@@ -133,6 +165,7 @@ final class Fixture implements AutoCloseable {
   @Override
   public void close() {
     started.forEach(Durable::close);
+    pools.forEach(HikariDataSource::close);
     connections.run();
   }
 }

@@ -64,9 +64,13 @@ final class Postgres {
     return isExpected;
   }
 
+  int port() {
+    return port;
+  }
+
   /** Returns the URL of its only database, with the schema {@code schema}. */
   String url(String schema) {
-    return "jdbc:postgresql://127.0.0.1:%d/postgres?user=postgres&currentSchema=%s"
+    return "jdbc:postgresql://127.0.0.1:%s/postgres?user=postgres&currentSchema=%s"
         .formatted(port, schema);
   }
 
@@ -213,13 +217,13 @@ final class Postgres {
         .orElse(null);
   }
 
-  private static int freePort() throws IOException {
+  static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     }
   }
 
-  private static boolean isRoot() {
+  static boolean isRoot() {
     return System.getProperty("user.name").equals("root");
   }
 

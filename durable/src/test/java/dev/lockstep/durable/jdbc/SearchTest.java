@@ -74,7 +74,8 @@ class SearchTest {
                     throw new SQLException("that is all");
                   });
       try {
-        new Searches(new Tables(explaining, Dialect.of(connection), null)).find(search);
+        Loan loan = new Loan(explaining, Setup.assumed(Dialect.of(connection)), 1, returned -> {});
+        new Searches(new Tables(loan, null)).find(search);
       } catch (SQLException e) {
         // The statement is known.
       }

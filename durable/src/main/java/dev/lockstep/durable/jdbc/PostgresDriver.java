@@ -1,0 +1,86 @@
+package dev.lockstep.durable.jdbc;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What connections of PostgreSQL's driver can do beyond JDBC. This library does not bring it. */
+final class PostgresDriver {
+
+  private final Class<?> type;
+  private final Method backend;
+  private final Method getThreshold;
+  private final Method setThreshold;
+  private final Method notifications;
+
+  private PostgresDriver(Class<?> type) throws NoSuchMethodException {
+    this.type = type;
+    this.backend = type.getMethod("getBackendPID");
+    this.getThreshold = type.getMethod("getPrepareThreshold");
+    this.setThreshold = type.getMethod("setPrepareThreshold", int.class);
+    this.notifications = type.getMethod("getNotifications", int.class);
+  }
+
+  /** Returns the driver of a connection; null if it is another one, or the pool hides it. */
+  static @Nullable PostgresDriver of(Connection connection) {
+    ClassLoader own = PostgresDriver.class.getClassLoader();
+    for (ClassLoader loader : Arrays.asList(Thread.currentThread().getContextClassLoader(), own)) {
+      try {
+        Class<?> type = Class.forName("org.postgresql.PGConnection", false, loader);
+        return connection.isWrapperFor(type) ? new PostgresDriver(type) : null;
+      } catch (ReflectiveOperationException e) {
+        // The next one may have it.
+      } catch (SQLException | RuntimeException hidden) {
+        return null;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the number of the server's process, as the driver was told when it connected. */
+  int backend(Connection connection) throws SQLException {
+    return (Integer) call(backend, connection);
+  }
+
+  /**
+   * Says after how many uses the server is to keep a statement; 0 for never.
+   *
+   * @return what was said before
+   */
+  int prepareAfter(Connection connection, int uses) throws SQLException {
+    int was = (Integer) call(getThreshold, connection);
+    Object unused = call(setThreshold, connection, uses);
+    return was;
+  }
+
+  /** Waits for notifications, and returns their texts; none if none came in time. */
+  List<String> notifications(Connection connection, int millis) throws SQLException {
+    if (!(call(notifications, connection, millis) instanceof Object[] heard)) {
+      return List.of();
+    }
+    String[] texts = new String[heard.length];
+    try {
+      for (int i = 0; i < heard.length; i++) {
+        texts[i] = (String) heard[i].getClass().getMethod("getParameter").invoke(heard[i]);
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new SQLException("the driver's notifications cannot be read: " + e, e);
+    }
+    return List.of(texts);
+  }
+
+  private Object call(Method method, Connection connection, Object... arguments)
+      throws SQLException {
+    try {
+      return method.invoke(connection.unwrap(type), arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getCause() instanceof SQLException said ? said : new SQLException(e.getCause());
+    } catch (IllegalAccessException e) {
+      throw new SQLException(e);
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package dev.lockstep.durable.jdbc;
+
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the database and the way to it are set up, as a process finds them at its start.
+ *
+ * @param schema that of the tables, as SQL; null to leave it to each connection. A pool or an
+ *     application may give a connection another one, which may be that of another tenant
+ * @param driver null if it is not PostgreSQL's
+ * @param isProxied whether each transaction may get another connection of the server
+ * @param needsCheckpoints whether a commit may be in memory only
+ * @param survivesInterrupts whether a thread may be interrupted that uses the database
+ * @param warnings what is unsafe, and cannot be set right from here
+ */
+record Setup(
+    Dialect dialect,
+    @Nullable String schema,
+    @Nullable PostgresDriver driver,
+    boolean isProxied,
+    boolean needsCheckpoints,
+    boolean survivesInterrupts,
+    List<String> warnings) {
+
+  /** The file systems of H2 whose files an interrupt does not close. */
+  private static final Pattern UNINTERRUPTIBLE =
+      Pattern.compile("(^|:)(async|retry|memFS|memLZF|nioMemFS|nioMemLZF):");
+
+  private static final String NO_ADMIN = "90040";
+
+  /** Returns what is assumed of a database until it is examined. */
+  static Setup assumed(Dialect dialect) {
+    return new Setup(dialect, null, null, false, false, true, List.of());
+  }
+
+  /**
+   * Examines a database, and sets right what has to be.
+   *
+   * @param connection on which each statement is a transaction
+   * @param isManual whether the pool gives connections that are not so
+   * @throws DatabaseException if a crash of this process would lose what is committed
+   */
+  static Setup of(DataSource pool, Connection connection, boolean isManual) throws SQLException {
+    return Dialect.of(connection) == Dialect.POSTGRESQL
+        ? ofPostgres(connection, isManual ? schemaOf(pool) : null)
+        : ofH2(connection);
+  }
+
+  /** Returns the same for a database that has turned out to be behind a proxy. */
+  Setup proxied() {
+    return new Setup(dialect, schema, driver, true, needsCheckpoints, survivesInterrupts, warnings);
+  }
+
+  private static Setup ofPostgres(Connection connection, @Nullable String schema)
+      throws SQLException {
+    PostgresDriver driver = PostgresDriver.of(connection);
+    String sql =
+        "SELECT pg_backend_pid(), COALESCE(quote_ident(?), (SELECT relnamespace::regnamespace::text"
+            + " FROM pg_class WHERE oid = to_regclass('durable_schema')),"
+            + " quote_ident(current_schema()))";
+    int threshold = driver == null ? 0 : driver.prepareAfter(connection, 0);
+    try (PreparedStatement select = connection.prepareStatement(sql)) {
+      select.setString(1, schema);
+      try (ResultSet row = select.executeQuery()) {
+        row.next();
+        // A proxy that shares connections makes up the number that it tells its clients.
+        boolean isProxied = driver != null && driver.backend(connection) != row.getInt(1);
+        return new Setup(
+            Dialect.POSTGRESQL, row.getString(2), driver, isProxied, false, true, List.of());
+      }
+    } finally {
+      if (driver != null && !connection.isClosed()) {
+        int unused = driver.prepareAfter(connection, threshold);
+      }
+    }
+  }
+
+  /**
+   * Returns the schema that HikariCP was told. Without auto-commit it does not commit that setting,
+   * so the first rollback on a connection undoes it, also one of the application.
+   */
+  private static @Nullable String schemaOf(DataSource pool) {
+    try {
+      Method schema = pool.getClass().getMethod("getSchema");
+      return schema.getDeclaringClass().getName().equals("com.zaxxer.hikari.HikariConfig")
+          ? (String) schema.invoke(pool)
+          : null;
+    } catch (ReflectiveOperationException anotherPool) {
+      return null;
+    }
+  }
+
+  private static Setup ofH2(Connection connection) throws SQLException {
+    String url = String.valueOf(connection.getMetaData().getURL());
+    boolean isRemote = url.startsWith("jdbc:h2:tcp:") || url.startsWith("jdbc:h2:ssl:");
+    List<String> warnings = new ArrayList<>();
+    if (isRemote) {
+      warnings.add(
+          "H2 waits without limit for a server that has gone silent, unless its URL has a"
+              + " NETWORK_TIMEOUT; set that to half the lease, in milliseconds");
+    }
+    try (Statement statement = connection.createStatement()) {
+      String file = text(statement, "SELECT DATABASE_PATH()");
+      boolean needsCheckpoints =
+          file != null && !connection.isReadOnly() && writesAtOnce(statement, isRemote, warnings);
+      boolean survives = file == null || isRemote || UNINTERRUPTIBLE.matcher(file).find();
+      if (!survives) {
+        warnings.add(
+            "an interrupt would close the H2 file "
+                + file
+                + ", so steps are not interrupted when their time is over, their execution is"
+                + " canceled or this process closes. Let the URL begin with jdbc:h2:async:, which"
+                + " opens the same file");
+      }
+      return new Setup(
+          Dialect.H2, null, null, false, needsCheckpoints, survives, List.copyOf(warnings));
+    }
+  }
+
+  /**
+   * Has H2 write each commit at once, and says whether this user may ask for that. H2 forgets it
+   * whenever it closes the file, which it does with its last connection.
+   */
+  private static boolean writesAtOnce(Statement statement, boolean isRemote, List<String> warnings)
+      throws SQLException {
+    try {
+      statement.execute("SET WRITE_DELAY 0");
+      return true;
+    } catch (SQLException e) {
+      if (!NO_ADMIN.equals(e.getSQLState())) {
+        throw e;
+      }
+    }
+    // There is a row for what was set once, and one for what holds.
+    String delay =
+        text(
+            statement,
+            "SELECT MAX(SETTING_VALUE) FROM INFORMATION_SCHEMA.SETTINGS"
+                + " WHERE UPPER(SETTING_NAME) = 'WRITE_DELAY'");
+    if (!"0".equals(delay)) {
+      String problem =
+          "H2 writes a commit up to "
+              + delay
+              + " ms late, so a crash would lose executions, and this user may not set WRITE_DELAY."
+              + " Connect as an admin, or have one keep the database open with WRITE_DELAY=0";
+      if (!isRemote) {
+        throw new DatabaseException(problem, null);
+      }
+      warnings.add(problem);
+    }
+    return false;
+  }
+
+  private static @Nullable String text(Statement statement, String sql) throws SQLException {
+    try (ResultSet row = statement.executeQuery(sql)) {
+      return row.next() ? row.getString(1) : null;
+    }
+  }
+}

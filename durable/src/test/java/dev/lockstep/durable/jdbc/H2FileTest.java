@@ -1,0 +1,137 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.Fixture.LONG;
+import static dev.lockstep.durable.jdbc.Fixture.MUCH_PATIENCE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcConnectionPool;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** H2 in a file of the process that runs the executions: a crash takes the database along. */
+class H2FileTest {
+
+  private static final int KILLS = Integer.getInteger("lockstep.runs", 1) > 1 ? 12 : 2;
+
+  @TempDir
+  @SuppressWarnings("NullAway.Init")
+  Path directory;
+
+  private String url(String prefix) {
+    return "jdbc:h2:" + prefix + directory.resolve("orders");
+  }
+
+  /** A process that starts executions, and says what it was told, until it is killed. */
+  static final class Victim {
+
+    private Victim() {}
+
+    /** Takes the URL, the number of the first execution, and whether the file is opened anew. */
+    public static void main(String[] arguments) throws Exception {
+      String url = arguments[0];
+      boolean reopens = Boolean.parseBoolean(arguments[2]);
+      DataSource pool =
+          reopens ? Fixture.source(() -> DriverManager.getConnection(url)) : CrashWorker.pool(url);
+      Durable durable = CrashWorker.builder(pool, Path.of("")).lease(Duration.ofSeconds(1)).start();
+      if (reopens) {
+        // This one stays, and the file was closed before it.
+        Connection unused = pool.getConnection();
+      }
+      for (int i = Integer.parseInt(arguments[1]); !System.out.checkError(); i += 2) {
+        Handle<Integer> first = durable.run("t" + i, "sum", i, LONG);
+        System.out.println("started " + i);
+        durable.run("t" + (i + 1), "sum", i + 1, LONG);
+        System.out.println("started " + (i + 1));
+        first.get(MUCH_PATIENCE);
+        System.out.println("ended " + i);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void what_a_caller_was_told_is_there_after_a_kill(boolean reopens) throws Exception {
+    long seed = Long.getLong("seed", new Random().nextLong());
+    Random random = new Random(seed);
+    String url = url("");
+    execute(url, "CREATE TABLE booked (input INTEGER)");
+    for (int kill = 0; kill < KILLS; kill++) {
+      List<String> told = toldUntilKilled(url, 1000 * kill, reopens, 3 + random.nextInt(4));
+      try (Connection connection = DriverManager.getConnection(url)) {
+        for (String line : told) {
+          String id = "t" + line.substring(line.indexOf(' ') + 1);
+          String sql = "SELECT MAX(promise_state) FROM durable_execution WHERE id = '" + id + "'";
+          assertThat(Fixture.text(connection, sql))
+              .as("seed %d: %s", seed, line)
+              .matches(line.startsWith("ended") ? "RESOLVED" : "RESOLVED|PENDING");
+        }
+      }
+    }
+    JdbcConnectionPool pool = JdbcConnectionPool.create(url, "", "");
+    try (Durable durable = CrashWorker.builder(pool, directory).start();
+        Connection connection = pool.getConnection()) {
+      List<Summary> all = durable.find(ExecutionSearch.all());
+      for (Summary one : all) {
+        assertThat(durable.<Integer>handle(one.id()).get(MUCH_PATIENCE))
+            .as("seed %d", seed)
+            .isEqualTo(3 * Integer.parseInt(one.id().substring(1)) + 6);
+      }
+      assertThat(
+              Fixture.text(
+                  connection, "SELECT COUNT(*) || ' ' || COUNT(DISTINCT input) FROM booked"))
+          .as("seed %d: each step in a transaction is done once", seed)
+          .isEqualTo(all.size() + " " + all.size());
+    } finally {
+      pool.dispose();
+    }
+  }
+
+  private static List<String> toldUntilKilled(String url, int first, boolean reopens, int lines)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(QuickJvm.command());
+    command.addAll(List.of(Victim.class.getName(), url, "" + first, "" + reopens));
+    Process process =
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    try (BufferedReader output = process.inputReader(UTF_8)) {
+      List<String> told = output.lines().limit(lines).toList();
+      process.destroyForcibly();
+      assertThat(told).hasSize(lines);
+      return told;
+    } finally {
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  private static void execute(String url, String sql) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  @Test
+  void a_file_that_writes_late_is_refused_if_its_user_may_not_change_that() throws SQLException {
+    execute(url(""), "CREATE USER clerk PASSWORD ''");
+    DataSource clerk = Fixture.source(() -> DriverManager.getConnection(url(""), "clerk", ""));
+
+    assertThatExceptionOfType(DatabaseException.class)
+        .isThrownBy(() -> Durable.on(clerk).start())
+        .withMessageContaining("WRITE_DELAY=0");
+  }
+}

@@ -1,0 +1,43 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.Fixture.LONG;
+import static dev.lockstep.durable.jdbc.Fixture.MUCH_PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each transaction gets another connection of the server, and the driver has its defaults. */
+@Tag("long")
+class PgBouncerTest {
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void executions_end_without_a_problem(boolean autoCommit, @TempDir Path directory)
+      throws IOException, InterruptedException {
+    assumeTrue(Postgres.server().isPresent());
+    try (Fixture fixture = new Fixture(Database.POSTGRESQL);
+        PgBouncer bouncer = new PgBouncer(directory, fixture.text("SELECT current_schema()"))) {
+      DataSource pool = fixture.hikari(bouncer.url(), config -> config.setAutoCommit(autoCommit));
+      try (Durable durable = PoolsTest.everything(fixture.on(pool)).withoutListening().start()) {
+        List<Handle<String>> handles =
+            IntStream.range(0, 40)
+                .mapToObj(i -> durable.<String>run("e" + i, "p", "1", LONG))
+                .toList();
+
+        for (Handle<String> handle : handles) {
+          assertThat(handle.get(MUCH_PATIENCE)).isEqualTo("12");
+        }
+        assertThat(fixture.problems).isEmpty();
+      }
+    }
+  }
+}

@@ -1,0 +1,215 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.Fixture.LONG;
+import static dev.lockstep.durable.jdbc.Fixture.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.zaxxer.hikari.HikariConfig;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** HikariCP and PostgreSQL in the settings that applications give them. */
+class PoolsTest {
+
+  private final Fixture fixture = new Fixture(Database.POSTGRESQL);
+  private final String schema = fixture.text("SELECT current_schema()");
+  private final String bareUrl = fixture.url.replace("&currentSchema=" + schema, "");
+
+  @BeforeAll
+  static void needsPostgres() {
+    assumeTrue(Postgres.server().isPresent());
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  /** Returns a program that takes each kind of step. */
+  static DurableBuilder everything(DurableBuilder builder) {
+    return builder
+        .program("child", String.class, String.class, (context, input) -> input)
+        .program(
+            "p",
+            String.class,
+            String.class,
+            (context, input) -> {
+              String one = context.run("one", String.class, () -> input);
+              context.sleep("nap", Duration.ofMillis(1));
+              String two = context.transact("two", String.class, c -> Fixture.text(c, "SELECT 2"));
+              return context.startChild("c", "child", one + two, LONG, String.class).await();
+            })
+        .queue("q", 2, "child");
+  }
+
+  private void assertRuns(Durable durable, String id) throws InterruptedException {
+    assertThat(durable.<String>run(id, "p", "1", LONG).get(PATIENCE)).isEqualTo("12");
+    assertThat(durable.status(id).steps()).hasSize(5);
+    assertThat(fixture.text("SELECT promise_state FROM durable_execution WHERE id = '" + id + "'"))
+        .isEqualTo("RESOLVED");
+    assertThat(fixture.problems).isEmpty();
+  }
+
+  static List<Named<BiConsumer<HikariConfig, String>>> settings() {
+    return List.of(
+        Named.of("schema", HikariConfig::setSchema),
+        Named.of(
+            "connectionInitSql",
+            (config, schema) -> config.setConnectionInitSql("SET search_path = " + schema)),
+        Named.of(
+            "connectionTestQuery",
+            (config, schema) -> {
+              config.setSchema(schema);
+              config.setConnectionTestQuery("SELECT 1");
+            }),
+        Named.of("transactionIsolation", (config, schema) -> {
+              config.setSchema(schema);
+              config.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+            }),
+        Named.of(
+            "isolateInternalQueries",
+            (config, schema) -> {
+              config.setSchema(schema);
+              config.setConnectionTestQuery("SELECT 1");
+              config.setIsolateInternalQueries(true);
+            }));
+  }
+
+  @ParameterizedTest
+  @MethodSource("settings")
+  void a_pool_without_auto_commit_has_the_tables_in_its_schema(
+      BiConsumer<HikariConfig, String> settings) throws InterruptedException {
+    DataSource pool =
+        fixture.hikari(
+            bareUrl,
+            config -> {
+              config.setAutoCommit(false);
+              settings.accept(config, schema);
+            });
+    Durable durable = fixture.start(everything(fixture.on(pool)).polling(LONG));
+    assertRuns(durable, "e");
+    // The pool tests a connection that was not used for half a second.
+    Thread.sleep(600);
+
+    assertThat(durable.status("e").hasEnded()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void the_tables_stay_where_they_are_whatever_the_application_does_to_a_connection(
+      boolean autoCommit) throws InterruptedException, SQLException {
+    String tenant = "\"Tenant's " + schema + "\"";
+    fixture.execute("CREATE SCHEMA " + tenant);
+    DataSource pool =
+        fixture.hikari(
+            bareUrl,
+            config -> {
+              config.setAutoCommit(autoCommit);
+              config.setSchema("Tenant's " + schema);
+              config.setMaximumPoolSize(1);
+            });
+    if (!autoCommit) {
+      try (Connection connection = pool.getConnection()) {
+        connection.rollback();
+      }
+    }
+    fixture.start(fixture.builder()).close();
+    Durable durable = fixture.start(everything(fixture.on(pool)).withoutListening());
+    try (Connection connection = pool.getConnection()) {
+      connection.setAutoCommit(true);
+      Fixture.text(connection, "SELECT set_config('search_path', '" + schema + "', FALSE)");
+    }
+
+    assertThat(durable.<String>run("e", "p", "1", LONG).get(PATIENCE)).isEqualTo("12");
+    assertThat(fixture.text("SELECT COUNT(*) FROM durable_execution")).isEqualTo("0");
+    assertThat(fixture.text("SELECT COUNT(*) FROM " + tenant + ".durable_execution"))
+        .isEqualTo("2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_connection_goes_back_as_it_came(boolean autoCommit)
+      throws InterruptedException, SQLException {
+    try (Pool pool = new Pool(fixture.url + "&socketTimeout=99")) {
+      DataSource source = pool.source();
+      List<Connection> all = new CopyOnWriteArrayList<>();
+      DataSource watched =
+          Fixture.source(
+              () -> {
+                Connection connection = source.getConnection();
+                connection.setAutoCommit(autoCommit);
+                all.add(connection);
+                return connection;
+              });
+      try (Durable durable = everything(fixture.on(watched)).withoutListening().start()) {
+        assertRuns(durable, "e");
+      }
+
+      for (Connection connection : all) {
+        assertThat(connection.getAutoCommit()).isEqualTo(autoCommit);
+        assertThat(connection.getNetworkTimeout()).isEqualTo(99_000);
+      }
+    }
+  }
+
+  @Test
+  void a_commit_waits_for_the_disk_also_if_the_server_is_set_not_to() throws InterruptedException {
+    DataSource pool =
+        fixture.hikari(
+            fixture.url, config -> config.setConnectionInitSql("SET synchronous_commit = off"));
+    Durable durable = fixture.start(everything(fixture.on(pool)).lease(LONG));
+    fixture.execute(
+        "CREATE TABLE seen (setting TEXT)",
+        "CREATE FUNCTION see() RETURNS TRIGGER LANGUAGE plpgsql AS $$ BEGIN INSERT INTO seen"
+            + " VALUES (current_setting('synchronous_commit')); RETURN NULL; END $$");
+    for (String table : List.of("durable_execution", "durable_step")) {
+      fixture.execute(
+          "CREATE CONSTRAINT TRIGGER see AFTER INSERT OR UPDATE ON "
+              + table
+              + " INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION see()");
+    }
+    assertRuns(durable, "e");
+
+    assertThat(fixture.text("SELECT string_agg(DISTINCT setting, ' ') FROM seen")).isEqualTo("on");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"26000", "42P05", "57014", "42501", "0A000", "XX000"})
+  void a_failure_of_the_statement_that_records_a_step_is_not_its_result(String state)
+      throws InterruptedException {
+    Durable durable =
+        fixture.start(
+            fixture.running(
+                (context, input) ->
+                    context.transact(
+                        "book",
+                        String.class,
+                        c ->
+                            Fixture.text(c, "INSERT INTO booked VALUES ('done') RETURNING what"))));
+    fixture.execute(
+        "CREATE TABLE booked (what TEXT)",
+        "CREATE SEQUENCE tries",
+        "CREATE FUNCTION fail() RETURNS TRIGGER LANGUAGE plpgsql AS $$ BEGIN IF nextval('tries') ="
+            + " 1 THEN RAISE SQLSTATE '"
+            + state
+            + "'; END IF; RETURN NULL; END $$",
+        "CREATE TRIGGER fail AFTER INSERT ON durable_step EXECUTE FUNCTION fail()");
+
+    assertThat(durable.<String>run("e", "p", "", LONG).get(PATIENCE)).isEqualTo("done");
+    assertThat(fixture.text("SELECT COUNT(*) FROM booked")).isEqualTo("1");
+    assertThat(fixture.problems).singleElement().asString().contains(state);
+  }
+}

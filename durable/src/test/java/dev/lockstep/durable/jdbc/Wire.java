@@ -1,0 +1,95 @@
+package dev.lockstep.durable.jdbc;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A way to the PostgreSQL of the tests that counts bytes, and on which a connection can go silent,
+ * as after a failover or when a firewall has forgotten it.
+ */
+final class Wire implements AutoCloseable {
+
+  private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+  private final int target = Postgres.server().orElseThrow().port();
+  private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+  private final AtomicReference<@Nullable String> lastWord = new AtomicReference<>();
+  private final AtomicLong bytes = new AtomicLong();
+
+  Wire() throws IOException {
+    Thread.ofPlatform().daemon().start(this::accept);
+  }
+
+  /** Returns the URL of the same tables by this way. */
+  String url(Fixture fixture) {
+    return fixture.url.replace(":" + target + "/", ":" + server.getLocalPort() + "/")
+        + "&sslmode=disable";
+  }
+
+  /** Has the next connection go silent on which a word is sent. The server sees it end. */
+  void silenceAt(String word) {
+    lastWord.set(word);
+  }
+
+  boolean hasGoneSilent() {
+    return lastWord.get() == null;
+  }
+
+  /** Returns how many bytes have gone either way since the last call. */
+  long takeBytes() {
+    return bytes.getAndSet(0);
+  }
+
+  private void accept() {
+    try {
+      while (true) {
+        Socket client = server.accept();
+        Socket database = new Socket(server.getInetAddress(), target);
+        sockets.addAll(List.of(client, database));
+        Thread.ofPlatform().daemon().start(() -> copy(client, database, /* isUp= */ true));
+        Thread.ofPlatform().daemon().start(() -> copy(database, client, /* isUp= */ false));
+      }
+    } catch (IOException closed) {
+      // The test is over.
+    }
+  }
+
+  private void copy(Socket from, Socket to, boolean isUp) {
+    byte[] some = new byte[65_536];
+    try {
+      to.setTcpNoDelay(true);
+      for (int n = from.getInputStream().read(some); n > 0; n = from.getInputStream().read(some)) {
+        String word = lastWord.get();
+        if (isUp
+            && word != null
+            && new String(some, 0, n, ISO_8859_1).contains(word)
+            && lastWord.compareAndSet(word, null)) {
+          break;
+        }
+        bytes.addAndGet(n);
+        to.getOutputStream().write(some, 0, n);
+      }
+      if (isUp) {
+        to.close();
+      }
+    } catch (IOException closed) {
+      // The client hears nothing of that.
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    server.close();
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+  }
+}
