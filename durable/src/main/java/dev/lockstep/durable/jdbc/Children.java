@@ -50,9 +50,10 @@ final class Children {
   }
 
   /** Settles the call that waits for an execution, if it has ended with this change. */
-  static void tellParent(Transaction child) throws SQLException {
+  static void tellParent(Transaction child, Journals journals) throws SQLException {
     Row ended = child.row();
-    if (ended == null || !child.hasEnded() || ended.origin().parent() == null) {
+    String id = ended == null ? null : ended.origin().parent();
+    if (ended == null || id == null || !child.hasEnded()) {
       return;
     }
     Promise promise = ended.execution().promise();
@@ -60,13 +61,14 @@ final class Children {
       // Its call has the same deadline, and nobody has to wait for the parent's lock.
       return;
     }
-    Row row = child.tables().lockParent(ended.origin().parent(), ended.origin().parentStartedAt());
+    Tables tables = child.tables();
+    Journals.Lock lock = hasInput -> tables.lockParent(id, ended.origin().parentStartedAt());
+    Row row = journals.load(tables, id, Store.Journal.STATES, null, lock).row();
     if (row == null) {
       // It was deleted, and its id may be that of another one.
       return;
     }
-    Transaction parent =
-        new Transaction(child.tables(), row.id(), row, Store.time(row, child.time()));
+    Transaction parent = new Transaction(tables, id, row, Store.time(row, child.time()));
     int i = call(row.execution().steps(), String.valueOf(ended.origin().parentStep()));
     if (i == 0) {
       // As above, and both were started in the same millisecond.

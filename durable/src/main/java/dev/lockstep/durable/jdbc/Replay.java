@@ -16,7 +16,9 @@ import java.lang.reflect.Type;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -48,6 +50,10 @@ final class Replay implements Context {
   private final PromiseId e;
   private final Json json;
   private final List<Events.OfWorker> unwritten = new ArrayList<>();
+
+  /** The numbers of the calls that the program has begun, by their names. */
+  private final Map<String, Integer> calls = new HashMap<>();
+
   private final int version;
   private Run run;
   private int position;
@@ -314,7 +320,8 @@ final class Replay implements Context {
     }
     SortedSet<Integer> open = Program.openSteps(run.steps());
     while (!open.isEmpty()) {
-      suspend(open);
+      // It needs all of them. Each that woke it would be a replay, and a change of all others.
+      await(open.last());
       open = Program.openSteps(run.steps());
     }
     ask(() -> new Asked(Action.of("Fulfill", w, e), fulfill()), null);
@@ -394,15 +401,15 @@ final class Replay implements Context {
   /** Begins a call that somebody settles, or a child. */
   private <T> Call<T> call(String name, Duration within, Type type, @Nullable Row child) {
     StepName step = begin(Kind.CALL, name);
-    for (int other = 1; other <= taken(); other++) {
-      if (run.steps().get(other - 1).name().equals(step.text())) {
-        throw new IllegalArgumentException(
-            ("execution \"%s\" has a %s already, step %d; calls are settled by their names, so give"
-                    + " each one of its own")
-                .formatted(row.id(), step, other));
-      }
+    Integer other = calls.get(name);
+    if (other != null) {
+      throw new IllegalArgumentException(
+          ("execution \"%s\" has a %s already, step %d; calls are settled by their names, so give"
+                  + " each one of its own")
+              .formatted(row.id(), step, other));
     }
     int i = begun(step, within, child);
+    calls.put(name, i);
     return () -> {
       check();
       await(i);

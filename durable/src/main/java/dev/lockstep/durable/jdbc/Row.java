@@ -212,6 +212,10 @@ record Row(
     return new Row(id, origin, other, care, revision, changedAt);
   }
 
+  Row with(Origin other) {
+    return new Row(id, other, execution, care, revision, changedAt);
+  }
+
   Row with(Care other) {
     return new Row(id, origin, execution, other, revision, changedAt);
   }

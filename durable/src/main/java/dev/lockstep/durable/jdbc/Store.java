@@ -34,6 +34,7 @@ final class Store {
 
   private final Connections connections;
   private final @Nullable String now;
+  private final Journals journals = new Journals();
   private final Alarm work = new Alarm();
   private final Endings endings = new Endings();
   private volatile Consumer<Change> listener = change -> {};
@@ -55,7 +56,7 @@ final class Store {
 
   /** Which part of a journal a change needs. */
   enum Journal {
-    /** Names and states: whoever gives no journal to a worker needs no more. */
+    /** Names and states, and no input: whoever gives no journal to a worker needs no more. */
     STATES,
     /** Everything. */
     VALUES
@@ -201,7 +202,12 @@ final class Store {
   private <T> T change(
       String id, Journal journal, @Nullable Row known, boolean waits, Work<Transaction, T> change) {
     return committed(
-        tables -> begin(tables, tables.lock(id, waits), id, journal, known),
+        tables ->
+            begin(
+                tables,
+                id,
+                journals.load(
+                    tables, id, journal, known, hasInput -> tables.lock(id, waits, hasInput))),
         transaction -> {
           T done = change.on(transaction);
           transaction.flush();
@@ -226,7 +232,7 @@ final class Store {
                       Transaction transaction = begin.on(tables);
                       last.set(transaction);
                       T done = work.on(transaction);
-                      Children.tellParent(transaction);
+                      Children.tellParent(transaction, journals);
                       return done;
                     }),
             false);
@@ -234,18 +240,9 @@ final class Store {
     return result;
   }
 
-  private static Transaction begin(
-      Tables tables, Tables.Head head, String id, Journal journal, @Nullable Row known)
-      throws SQLException {
+  private static Transaction begin(Tables tables, String id, Tables.Head head) {
     Row row = head.row();
-    if (row == null) {
-      return new Transaction(tables, id, null, 0);
-    }
-    Row whole =
-        known != null && known.isSame(row) && known.revision() == row.revision()
-            ? row.with(known.execution())
-            : tables.withSteps(row, journal == Journal.VALUES);
-    return new Transaction(tables, id, whole, time(whole, head.time()));
+    return new Transaction(tables, id, row, row == null ? 0 : time(row, head.time()));
   }
 
   /** Returns the time of a change: the clock of the database may go back, that of nobody else. */
@@ -289,6 +286,9 @@ final class Store {
     } else if (state == TaskState.SUSPENDED) {
       work.ringIn(row.due() - time);
     } else if (state == TaskState.FULFILLED) {
+      if (hasEnded) {
+        journals.forget(row.id());
+      }
       endings.ended(row);
     }
   }
@@ -311,6 +311,9 @@ final class Store {
         return result;
       } catch (SQLException e) {
         connections.failed(e);
+        if (!Dialect.isUndone(e)) {
+          journals.forgetAll();
+        }
         throw loan.reason(e);
       }
     } finally {

@@ -26,7 +26,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,9 @@ final class Tables {
           + " settled_at, task_state, version, since, worker, lease_until, problem, mismatched,"
           + " losses, lost_at, early, queue, parent, parent_step, parent_started_at, fork_of,"
           + " started_at, revisions, changed_at";
+
+  /** The input may be long, and only a worker needs it, once. */
+  private static final String WITHOUT_INPUT = EXECUTION.replace("input", "''");
 
   /** What a change of an execution can change in its own row. */
   private static final List<String> CHANGING =
@@ -201,22 +206,22 @@ final class Tables {
    * Returns an execution without its journal, and lets nobody else change it.
    *
    * @param waits whether to wait for others; if not, what they have is not there
+   * @param hasInput whether to load its input; if not, that is empty
    */
-  Head lock(String id, boolean waits) throws SQLException {
+  Head lock(String id, boolean waits, boolean hasInput) throws SQLException {
     String lock = waits ? " FOR UPDATE" : " FOR UPDATE SKIP LOCKED";
     loan.changes(id);
-    String columns = EXECUTION + ", " + now + dialect.durably();
+    String columns = (hasInput ? EXECUTION : WITHOUT_INPUT) + ", " + now + dialect.durably();
     return head(id, dialect.locking("SELECT " + columns + FROM + lock));
   }
 
   /**
-   * Lets nobody else change one execution more, and returns it without what came of its steps. Does
-   * not wait for a later one of the same id, which may wait for this change.
+   * Lets nobody else change one execution more, and returns it without its input and its journal.
+   * Does not wait for a later one of the same id, which may wait for this change.
    */
-  @Nullable Row lockParent(String id, long startedAt) throws SQLException {
-    String sql = "SELECT " + EXECUTION + ", " + now + FROM + " AND started_at = ? FOR UPDATE";
-    Row row = head(id, sql, id, startedAt).row();
-    return row == null ? null : withSteps(row, /* hasValues= */ false);
+  Head lockParent(String id, long startedAt) throws SQLException {
+    String sql = "SELECT " + WITHOUT_INPUT + ", " + now + FROM + " AND started_at = ? FOR UPDATE";
+    return head(id, sql, id, startedAt);
   }
 
   /** Returns an execution without its journal; from now on all is read at one moment. */
@@ -298,14 +303,37 @@ final class Tables {
   Row withSteps(Row head, boolean hasValues) throws SQLException {
     SortedSet<Integer> awaited = new TreeSet<>();
     String columns = hasValues ? STEP : STEP.replace("promise_value", "NULL");
-    List<ProgramStep> steps =
-        steps(
-            "SELECT " + columns + " FROM durable_step WHERE execution = ? ORDER BY step",
-            awaited,
-            head.id());
+    String sql = "SELECT " + columns + " FROM durable_step WHERE execution = ?";
+    List<ProgramStep> steps = List.copyOf(steps(sql, awaited, head.id()).values());
     Execution execution = head.execution();
     return head.with(
         new Execution(execution.promise(), steps, execution.state(), execution.version(), awaited));
+  }
+
+  /**
+   * Returns steps by their numbers: all from {@code last} on, and from {@code first} on those that
+   * wake the execution or were settled since a time. What was settled before that time and is not
+   * after {@code last} comes without its value.
+   *
+   * @param awaited gets the numbers of those that wake it
+   */
+  SortedMap<Integer, ProgramStep> stepsSince(
+      String id, int first, int last, long time, boolean hasValues, SortedSet<Integer> awaited)
+      throws SQLException {
+    String value = "CASE WHEN ? AND (step > ? OR settled_at >= ?) THEN promise_value END";
+    return steps(
+        "SELECT "
+            + STEP.replace("promise_value", value)
+            + " FROM durable_step WHERE execution = ? AND step >= ? AND (step >= ? OR awaited OR"
+            + " (promise_state <> 'PENDING' AND settled_at >= ?))",
+        awaited,
+        hasValues,
+        last,
+        time,
+        id,
+        first,
+        last,
+        time);
   }
 
   /** Returns a step of an execution, which has it. */
@@ -315,25 +343,27 @@ final class Tables {
             new TreeSet<>(),
             id,
             i)
-        .getFirst();
+        .firstEntry()
+        .getValue();
   }
 
   /** Returns the numbers of the steps that wake an execution. */
   SortedSet<Integer> awaited(String id) throws SQLException {
     SortedSet<Integer> awaited = new TreeSet<>();
-    List<ProgramStep> unused =
+    SortedMap<Integer, ProgramStep> unused =
         steps("SELECT " + STEP + " FROM durable_step WHERE execution = ? AND awaited", awaited, id);
     return awaited;
   }
 
-  private List<ProgramStep> steps(String sql, SortedSet<Integer> awaited, Object... arguments)
-      throws SQLException {
-    List<ProgramStep> steps = new ArrayList<>();
+  private SortedMap<Integer, ProgramStep> steps(
+      String sql, SortedSet<Integer> awaited, Object... arguments) throws SQLException {
+    SortedMap<Integer, ProgramStep> steps = new TreeMap<>();
     try (PreparedStatement select = prepare(sql, arguments);
         ResultSet rows = select.executeQuery()) {
       while (rows.next()) {
         String name = rows.getString(2).toLowerCase(Locale.ROOT) + " " + rows.getString(3);
-        steps.add(
+        steps.put(
+            rows.getInt(1),
             new ProgramStep(
                 name,
                 new Promise(

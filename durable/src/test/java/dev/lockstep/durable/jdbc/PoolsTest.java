@@ -75,7 +75,9 @@ class PoolsTest {
               config.setSchema(schema);
               config.setConnectionTestQuery("SELECT 1");
             }),
-        Named.of("transactionIsolation", (config, schema) -> {
+        Named.of(
+            "transactionIsolation",
+            (config, schema) -> {
               config.setSchema(schema);
               config.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
             }),

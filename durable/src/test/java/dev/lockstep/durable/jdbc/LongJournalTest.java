@@ -1,0 +1,139 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.Fixture.LONG;
+import static dev.lockstep.durable.jdbc.Fixture.MUCH_PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.lockstep.durable.TaskState;
+import dev.lockstep.durable.jdbc.Store.Journal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Executions with many children, answers or sleeps, whose journals are not read each time. */
+class LongJournalTest {
+
+  private static final int FEW = Integer.getInteger("lockstep.runs", 1) > 1 ? 100 : 15;
+
+  /** Each step has some characters of the input, as if that was a list of what is to be done. */
+  private static final String ITEM = "x".repeat(200);
+
+  private static String program(Context context, String kind, int steps) {
+    List<Call<String>> calls = new ArrayList<>();
+    for (int i = 0; i < steps; i++) {
+      switch (kind) {
+        case "sleeps" -> context.sleep("s" + i, Duration.ofMillis(10));
+        case "children" -> calls.add(context.startChild("s" + i, "echo", ITEM, LONG, String.class));
+        case "answers" -> context.call("s" + i, LONG, String.class).await();
+        default -> context.call("s" + i, LONG, String.class);
+      }
+    }
+    calls.forEach(Call::await);
+    return "done";
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"children", "answers", "answers that nobody waits for", "sleeps"})
+  void ten_times_the_steps_take_about_ten_times_the_bytes(String kind)
+      throws IOException, InterruptedException {
+    assumeTrue(Postgres.server().isPresent());
+    try (Wire wire = new Wire();
+        Fixture fixture = new Fixture(Database.POSTGRESQL)) {
+      Durable durable =
+          fixture.start(
+              fixture
+                  .on(fixture.hikari(wire.url(fixture), config -> config.setMaximumPoolSize(2)))
+                  .polling(LONG)
+                  .withoutListening()
+                  .program("echo", String.class, String.class, (context, input) -> input)
+                  .program(
+                      "p",
+                      String.class,
+                      String.class,
+                      (context, input) -> program(context, kind, input.length() / ITEM.length())));
+      List<Long> bytes = new ArrayList<>();
+      for (int steps : List.of(FEW, 10 * FEW)) {
+        String id = "e" + steps;
+        long unused = wire.takeBytes();
+        Handle<String> handle = durable.run(id, "p", ITEM.repeat(steps), LONG);
+        for (int i = 0; i < steps && kind.startsWith("answers"); i++) {
+          awaitState(fixture, id, TaskState.SUSPENDED);
+          durable.resolve(id, "s" + i, ITEM);
+        }
+        awaitState(fixture, id, TaskState.FULFILLED);
+        bytes.add(wire.takeBytes());
+        assertThat(handle.get(MUCH_PATIENCE)).isEqualTo("done");
+      }
+
+      System.out.println("LongJournalTest: " + kind + ", " + FEW + " and ten times: " + bytes);
+      assertThat(bytes.getLast()).isLessThan(15 * bytes.getFirst());
+    }
+  }
+
+  /** Asks by a way on which no bytes are counted. */
+  private static void awaitState(Fixture fixture, String id, TaskState state)
+      throws InterruptedException {
+    String sql = "SELECT task_state FROM durable_execution WHERE id = '" + id + "'";
+    Fixture.until(() -> fixture.text(sql).equals(state.name()), MUCH_PATIENCE);
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.lockstep.durable.jdbc.Database#present")
+  void a_journal_that_was_kept_is_the_one_in_the_database_whatever_others_have_done(
+      Database database) throws InterruptedException {
+    long seed = Long.getLong("seed", new Random().nextLong());
+    Random random = new Random(seed);
+    try (Fixture fixture = new Fixture(database)) {
+      Fixture.HandClock clock = fixture.new HandClock();
+      DurableProgram<String, String> program =
+          (context, input) -> {
+            List<Call<String>> calls = new ArrayList<>();
+            for (int i = 0; i < 24; i++) {
+              calls.add(context.call("c" + i, Duration.ofSeconds(1 + i * 7 % 20), String.class));
+              context.run("r" + i, String.class, () -> input);
+              try {
+                if (i >= 10) {
+                  calls.get(i - 10).await();
+                }
+              } catch (StepFailedException e) {
+                // The journal is what matters.
+              }
+            }
+            return "";
+          };
+      Durable worker = fixture.start(clock.of(fixture.running(program).lease(LONG)));
+      Store watcher = fixture.start(clock.of(fixture.builder()).polling(LONG)).store();
+      // The second one has the same id, and other values.
+      for (String input : List.of("first", "second")) {
+        Handle<String> handle = worker.run("e", "p", input, LONG);
+        while (!handle.status().hasEnded()) {
+          worker.resolve("e", "c" + random.nextInt(24), input + random.nextInt(100));
+          clock.move(Duration.ofMillis(500L * random.nextInt(4)));
+          if (random.nextBoolean()) {
+            assertKeptIsStored(watcher, seed);
+          }
+        }
+        assertKeptIsStored(watcher, seed);
+        assertThat(worker.deleteEnded(Duration.ZERO)).isOne();
+      }
+    }
+  }
+
+  private static void assertKeptIsStored(Store store, long seed) {
+    store.change(
+        "e",
+        Journal.VALUES,
+        null,
+        transaction -> {
+          Tables tables = transaction.tables();
+          Row stored = tables.withSteps(tables.head("e"), /* hasValues= */ true);
+          return assertThat(transaction.get()).as("seed %d", seed).isEqualTo(stored);
+        });
+  }
+}
