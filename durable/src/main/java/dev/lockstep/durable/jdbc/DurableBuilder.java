@@ -352,7 +352,7 @@ public final class DurableBuilder {
     }
     store.open(createsTables);
     for (String warning : store.connections().setup().warnings()) {
-      LOGGER.log(System.Logger.Level.WARNING, warning);
+      Log.warn(warning);
     }
     for (String queue : queues.keySet()) {
       boolean unused = store.alter(tables -> tables.addQueue(queue));

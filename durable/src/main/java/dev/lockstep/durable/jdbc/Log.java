@@ -22,6 +22,15 @@ final class Log {
     }
   }
 
+  /** Logs a setting that is unsafe. */
+  static void warn(String message) {
+    if (hasProvider()) {
+      LoggerFactory.getLogger(NAME).warn(message);
+    } else {
+      System.getLogger(NAME).log(System.Logger.Level.WARNING, message);
+    }
+  }
+
   /** Logs what a listener of the user has thrown. */
   static void error(String message, Throwable problem) {
     if (hasProvider()) {

@@ -60,6 +60,9 @@ final class Replay implements Context {
   private final ReentrantLock inStep = new ReentrantLock();
   private boolean isInStep;
 
+  /** Whether the step waits for its next attempt, so that no code of the program runs. */
+  private volatile boolean isPausing;
+
   /** Whether the action of a step is under way in the transaction that records it. */
   private boolean isInTransaction;
 
@@ -113,10 +116,16 @@ final class Replay implements Context {
     try {
       Thread mine = thread;
       if (isInStep && mine != null) {
-        mine.interrupt();
+        interrupt(mine);
       }
     } finally {
       inStep.unlock();
+    }
+  }
+
+  private void interrupt(Thread mine) {
+    if (isPausing || worker.mayInterrupt()) {
+      mine.interrupt();
     }
   }
 
@@ -134,7 +143,7 @@ final class Replay implements Context {
       // A transaction has the lock of its execution: if that is lost, the database has ended it.
       if (isInStep || isInTransaction) {
         forget();
-        Objects.requireNonNull(thread).interrupt();
+        interrupt(Objects.requireNonNull(thread));
       }
       return isDropped;
     } finally {
@@ -554,7 +563,11 @@ final class Replay implements Context {
       enterStep();
       try {
         if (retry.hasTimeout()) {
-          timed = unfailing(() -> TimedAttempt.begin(action, worker.settings().attemptThreads));
+          timed =
+              unfailing(
+                  () ->
+                      TimedAttempt.begin(
+                          action, worker.settings().attemptThreads, worker.mayInterrupt()));
         }
         value = timed == null ? action.call() : timed.result(retry.timeout(), patience);
       } catch (ExecutionLostError lost) {
@@ -598,11 +611,13 @@ final class Replay implements Context {
 
   /** Waits for the next attempt. That is part of the step, and ends when the execution is lost. */
   private void pause(Duration delay) {
-    enterStep();
+    isPausing = true;
     try {
+      enterStep();
       worker.pause(delay);
     } finally {
       leaveStep();
+      isPausing = false;
     }
   }
 

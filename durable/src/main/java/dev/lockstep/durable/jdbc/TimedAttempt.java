@@ -20,6 +20,7 @@ final class TimedAttempt {
   private static final Duration TO_BEGIN = Duration.ofMillis(500);
 
   private final Callable<?> action;
+  private final boolean mayInterrupt;
   private final AtomicReference<@Nullable Thread> thread = new AtomicReference<>();
   private final CountDownLatch begun = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -30,13 +31,14 @@ final class TimedAttempt {
   /** Whether the action is to be interrupted as soon as it has a thread. */
   private volatile boolean isInterrupted;
 
-  private TimedAttempt(Callable<?> action) {
+  private TimedAttempt(Callable<?> action, boolean mayInterrupt) {
+    this.mayInterrupt = mayInterrupt;
     this.action = action;
   }
 
   /** Begins an action. If this throws, there is no thread for it, and it has not begun. */
-  static TimedAttempt begin(Callable<?> action, ThreadFactory threads) {
-    TimedAttempt attempt = new TimedAttempt(action);
+  static TimedAttempt begin(Callable<?> action, ThreadFactory threads, boolean mayInterrupt) {
+    TimedAttempt attempt = new TimedAttempt(action, mayInterrupt);
     String name = Thread.currentThread().getName() + ", an attempt";
     Thread first = threads.newThread(attempt::run);
     first.setName(name);
@@ -115,7 +117,7 @@ final class TimedAttempt {
   private void interrupt() {
     isInterrupted = true;
     Thread running = thread.get();
-    if (running != null) {
+    if (running != null && mayInterrupt) {
       running.interrupt();
     }
   }

@@ -185,6 +185,11 @@ final class Worker {
     return settings;
   }
 
+  /** Says whether an action may be interrupted: it may use a database that this would close. */
+  boolean mayInterrupt() {
+    return store.connections().setup().survivesInterrupts();
+  }
+
   boolean isClosing() {
     return closing.count() > 0;
   }
@@ -490,9 +495,14 @@ final class Worker {
     }
     settings.report(
         new StillRunningException(
-            ("%s: an attempt has had its time, ignores its interrupt, and still runs%s; it has"
+            ("%s: an attempt has had its time, %s, and still runs%s; it has"
                     + " failed. Give what it waits for a timeout of its own")
-                .formatted(where, queue == null ? "" : " in queue \"" + queue + "\"")));
+                .formatted(
+                    where,
+                    mayInterrupt()
+                        ? "ignores its interrupt"
+                        : "is not interrupted since the URL lacks jdbc:h2:async:",
+                    queue == null ? "" : " in queue \"" + queue + "\"")));
   }
 
   /**

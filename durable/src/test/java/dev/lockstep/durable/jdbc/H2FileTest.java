@@ -17,6 +17,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Test;
@@ -122,6 +128,73 @@ class H2FileTest {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       statement.execute(sql);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "async:"})
+  void a_step_that_is_ended_while_it_uses_the_file_does_not_close_it(String prefix)
+      throws InterruptedException, SQLException {
+    execute(url(prefix), "CREATE TABLE line (n INTEGER)");
+    JdbcConnectionPool pool = JdbcConnectionPool.create(url(prefix), "", "");
+    Semaphore begun = new Semaphore(0);
+    BlockingQueue<Boolean> interrupted = new LinkedBlockingQueue<>();
+    AtomicBoolean goesOn = new AtomicBoolean();
+    Callable<String> action =
+        () -> {
+          try (Connection connection = pool.getConnection();
+              Statement statement = connection.createStatement()) {
+            begun.release();
+            for (int more = 20; more > 0; more -= goesOn.get() ? 0 : 1) {
+              statement.execute("INSERT INTO line VALUES (1)");
+              // It keeps an interrupt, and the file small.
+              LockSupport.parkNanos(5_000_000);
+            }
+          } finally {
+            interrupted.add(Thread.interrupted());
+          }
+          return "";
+        };
+    Retry brief = Retry.none().within(Duration.ofMillis(200));
+    try (Durable durable =
+        Durable.on(pool)
+            .onProblem(problem -> {})
+            .program("echo", String.class, String.class, (context, input) -> input)
+            .program(
+                "brief",
+                String.class,
+                String.class,
+                (c, in) -> c.run("a", brief, String.class, action))
+            .program("any", String.class, String.class, (c, in) -> c.run("a", String.class, action))
+            .start()) {
+      goesOn.set(true);
+      durable.run("e", "any", "", LONG);
+      begun.acquire();
+      durable.cancel("e");
+      goesOn.set(false);
+      assertThat(interrupted.take()).isEqualTo(!prefix.isEmpty());
+
+      goesOn.set(true);
+      Handle<String> late = durable.run("f", "brief", "", LONG);
+      assertThatExceptionOfType(ExecutionFailedException.class)
+          .isThrownBy(() -> late.get(MUCH_PATIENCE))
+          .withMessageContaining("it took longer");
+      goesOn.set(false);
+      boolean unused = interrupted.take();
+
+      assertThat(durable.<String>run("g", "echo", "open", LONG).get(MUCH_PATIENCE))
+          .isEqualTo("open");
+      assertThat(
+              durable
+                  .store()
+                  .connections()
+                  .setup()
+                  .warnings()
+                  .toString()
+                  .contains("jdbc:h2:async:"))
+          .isEqualTo(prefix.isEmpty());
+    } finally {
+      pool.dispose();
     }
   }
 
