@@ -36,6 +36,9 @@ record Setup(
   private static final Pattern UNINTERRUPTIBLE =
       Pattern.compile("(^|:)(async|retry|memFS|memLZF|nioMemFS|nioMemLZF):");
 
+  /** No firewall and no failover is between a process and a server of the same machine. */
+  private static final Pattern LOOPBACK = Pattern.compile("//(localhost|127\\.0\\.0\\.1)[:/]");
+
   private static final String NO_ADMIN = "90040";
 
   /** Returns what is assumed of a database until it is examined. */
@@ -104,7 +107,7 @@ record Setup(
     String url = String.valueOf(connection.getMetaData().getURL());
     boolean isRemote = url.startsWith("jdbc:h2:tcp:") || url.startsWith("jdbc:h2:ssl:");
     List<String> warnings = new ArrayList<>();
-    if (isRemote) {
+    if (isRemote && !LOOPBACK.matcher(url).find()) {
       warnings.add(
           "H2 waits without limit for a server that has gone silent, unless its URL has a"
               + " NETWORK_TIMEOUT; set that to half the lease, in milliseconds");

@@ -2,6 +2,8 @@ package dev.lockstep.durable.jdbc;
 
 import static dev.lockstep.durable.jdbc.Fixture.LONG;
 import static dev.lockstep.durable.jdbc.Fixture.MUCH_PATIENCE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,6 +12,8 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -86,6 +90,29 @@ class SilenceTest {
         .isEqualTo("receipt");
     assertThat(wire.hasGoneSilent()).isTrue();
     assertThat(fixture.text("SELECT COUNT(*) FROM booked")).isEqualTo("1");
+  }
+
+  /** Its driver can neither limit a wait nor abort a connection. */
+  @Test
+  void on_a_server_of_h2_another_process_goes_on() throws Exception {
+    Server server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
+    DurableProgram<String, String> program =
+        (c, input) -> c.run("pay", String.class, () -> "receipt");
+    IntFunction<DurableBuilder> process =
+        port ->
+            fixture
+                .on(CrashWorker.pool("jdbc:h2:tcp://127.0.0.1:" + port + "/mem:silence"))
+                .lease(Duration.ofSeconds(3))
+                .program("p", String.class, String.class, program);
+    try (Durable healthy = process.apply(server.getPort()).start();
+        Wire toH2 = new Wire(server.getPort())) {
+      toH2.silenceAt(new String("receipt".getBytes(UTF_16BE), ISO_8859_1));
+      fixture.start(process.apply(toH2.port())).run("e", "p", "", LONG);
+
+      assertThat(healthy.<String>handle("e").get(MUCH_PATIENCE)).isEqualTo("receipt");
+    } finally {
+      server.stop();
+    }
   }
 
   @Test

@@ -13,25 +13,34 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A way to the PostgreSQL of the tests that counts bytes, and on which a connection can go silent,
- * as after a failover or when a firewall has forgotten it.
+ * A way to a server of the tests that counts bytes, and on which a connection can go silent, as
+ * after a failover or when a firewall has forgotten it.
  */
 final class Wire implements AutoCloseable {
 
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
-  private final int target = Postgres.server().orElseThrow().port();
+  private final int target;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final AtomicReference<@Nullable String> lastWord = new AtomicReference<>();
   private final AtomicLong bytes = new AtomicLong();
 
+  /** Leads to the PostgreSQL of the tests. */
   Wire() throws IOException {
+    this(Postgres.server().orElseThrow().port());
+  }
+
+  Wire(int target) throws IOException {
+    this.target = target;
     Thread.ofPlatform().daemon().start(this::accept);
+  }
+
+  int port() {
+    return server.getLocalPort();
   }
 
   /** Returns the URL of the same tables by this way. */
   String url(Fixture fixture) {
-    return fixture.url.replace(":" + target + "/", ":" + server.getLocalPort() + "/")
-        + "&sslmode=disable";
+    return fixture.url.replace(":" + target + "/", ":" + port() + "/") + "&sslmode=disable";
   }
 
   /** Has the next connection go silent on which a word is sent. The server sees it end. */
