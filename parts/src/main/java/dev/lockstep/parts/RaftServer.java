@@ -7,7 +7,6 @@ import dev.lockstep.consensus.raft.Entry;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Log;
 import dev.lockstep.consensus.raft.Message;
-import dev.lockstep.consensus.raft.PreVote;
 import dev.lockstep.consensus.raft.Raft;
 import dev.lockstep.consensus.raft.Role;
 import dev.lockstep.consensus.raft.Snapshot;
@@ -16,17 +15,12 @@ import dev.lockstep.consensus.raft.State;
 import dev.lockstep.consensus.raft.StateMachine;
 import dev.lockstep.consensus.raft.Value;
 import dev.lockstep.core.NodeId;
-import dev.lockstep.core.Step;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -34,9 +28,9 @@ import java.util.random.RandomGenerator;
  * A server of a Raft cluster for an application: elects a leader with the others, and applies what
  * clients ask for in the same order everywhere.
  *
- * <p>The checked core {@link Raft}, with {@link Snapshots} and {@link PreVote}, decides what a
- * server may do. This class decides when: it stands for election if no leader is heard of, sends
- * each follower what it lacks, and compacts the log. No safety property depends on that.
+ * <p>The checked core {@link Raft}, with {@link Snapshots}, decides what a server may do. This
+ * class decides when: it stands for election if no leader is heard of, sends each follower what it
+ * lacks, and compacts the log. No safety property depends on that.
  *
  * <p><b>The application</b> calls {@link #receive} for each message that arrives, {@link #tick}
  * some hundred times a second, and {@link #request} for what clients want. It saves and sends in
@@ -47,6 +41,13 @@ import java.util.random.RandomGenerator;
  * no crash, loss, delay or repetition of messages changes that, as long as what was saved is still
  * there. While a majority of the servers run and reach each other, requests are committed. {@link
  * #image} may be older on one server than on another one, on a leader that was succeeded, too.
+ *
+ * <p><b>Elections.</b> A server that has heard its leader within the patience, and a leader that
+ * has heard a majority, do not answer a candidate. So a server that cannot hear the leader does not
+ * depose it. When that server is back, its higher term causes one election.
+ *
+ * <p><b>Messages.</b> It sends only {@code RequestVote}, {@code Vote}, {@code AppendEntries},
+ * {@code Appended}, {@code Refused}, {@code InstallSnapshot} and {@code Stored}.
  *
  * <p><b>Values</b> need no {@code equals}. The server keeps its own copy of the arrays, {@code
  * ByteBuffer}s and common lists, sets and maps in a value, also inside records, so their owner may
@@ -62,11 +63,7 @@ import java.util.random.RandomGenerator;
  */
 public final class RaftServer {
 
-  /**
-   * What the application does for a server; see {@link Shell.Outside} for the order. {@code took}
-   * is told of the steps of {@code RaftSnapshot.tla}. Those of {@link PreVote} change nothing that
-   * this spec has, and are left out.
-   */
+  /** What the application does for a server; see {@link Shell.Outside} for the order. */
   public interface Outside extends Shell.Outside<State, Disk, Message> {
 
     /**
@@ -153,37 +150,7 @@ public final class RaftServer {
     }
   }
 
-  /** Keeps the steps of {@link PreVote} from the application, whose log is one of the spec. */
-  private record WithoutPreVote(Outside outside) implements Shell.Outside<State, Disk, Message> {
-
-    private static final Set<String> ACTIONS =
-        Set.of(
-            "LosePatience",
-            "AskForPreVotes",
-            "RcvRequestPreVote",
-            "RcvPreVoteGranted",
-            "CheckQuorum");
-
-    @Override
-    public void save(Disk disk) {
-      outside.save(disk);
-    }
-
-    @Override
-    public void send(Message message) {
-      outside.send(message);
-    }
-
-    @Override
-    public void took(Step<State, Message> step) {
-      if (!ACTIONS.contains(step.action().name())) {
-        outside.took(step);
-      }
-    }
-  }
-
-  private static final List<Input> STAND = List.of(new Input.Timeout());
-  private static final List<Input> LEAD_OR_STAND = List.of(new Input.Lead(), new Input.Timeout());
+  private static final List<Input> LEAD = List.of(new Input.Lead());
   private static final List<Input> COMMIT = List.of(new Input.Commit());
 
   /**
@@ -193,25 +160,13 @@ public final class RaftServer {
   private static final long LONGER = 4;
 
   private final Raft raft;
-  private final NavigableSet<NodeId> others;
+  private final List<NodeId> others;
   private final Shell<State, Disk, Input, Message> shell;
   private final Images images;
   private final Manner manner;
   private final Outside outside;
   private final LongSupplier nanoTime;
-  private final RandomGenerator random;
-
-  /**
-   * When this server asks for pre-votes, unless it hears of a leader; and when a leader steps down,
-   * unless it hears of a majority.
-   */
-  private long deadline;
-
-  /** Until when this server helps nobody to replace the leader that it has heard. */
-  private long contentUntil;
-
-  /** When this process was seen to run last. */
-  private long awakeAt;
+  private final ElectionTimers timers;
 
   /**
    * How far this server is with each follower in {@link #ledTerm}, the last term that it led in.
@@ -219,7 +174,6 @@ public final class RaftServer {
   private final Map<NodeId, Replication> followers = new TreeMap<>();
 
   private long ledTerm;
-  private Optional<NodeId> leader = Optional.empty();
 
   private RaftServer(
       NodeId i,
@@ -238,33 +192,26 @@ public final class RaftServer {
             return images.at(n);
           }
         };
-    this.raft = new Raft(i, servers, List.of(), manner.batch(), List.of(snapshots, new PreVote()));
+    this.raft = new Raft(i, servers, List.of(), manner.batch(), List.of(snapshots));
     this.shell =
         disk.isPresent()
-            ? Shell.restart(raft, RaftServer::atOnce, new WithoutPreVote(outside), disk.get())
-            : Shell.first(raft, RaftServer::atOnce, new WithoutPreVote(outside));
+            ? Shell.restart(raft, RaftServer::atOnce, outside, disk.get())
+            : Shell.first(raft, RaftServer::atOnce, outside);
     this.manner = manner;
     this.outside = outside;
     this.nanoTime = nanoTime;
-    this.random = random;
-    NavigableSet<NodeId> all = new TreeSet<>(servers);
-    all.remove(i);
-    this.others = Collections.unmodifiableNavigableSet(all);
-    bePatient();
+    this.others = raft.server().stream().filter(j -> !j.equals(i)).toList();
+    this.timers = new ElectionTimers(i, others, manner.patience().toNanos(), nanoTime, random);
     apply(0);
   }
 
   /** What waits for nothing. The core would refuse the rest, but this is asked after each step. */
   private static List<Input> atOnce(State state) {
     return switch (state.role()) {
-      case FOLLOWER -> touch(state).preVotes().isEmpty() ? List.of() : STAND;
-      case CANDIDATE -> LEAD_OR_STAND;
+      case FOLLOWER -> List.of();
+      case CANDIDATE -> LEAD;
       case LEADER -> COMMIT;
     };
-  }
-
-  private static PreVote.Touch touch(State state) {
-    return state.extra(PreVote.Touch.class);
   }
 
   /**
@@ -319,43 +266,35 @@ public final class RaftServer {
     if (!message.to().equals(raft.i()) || !others.contains(message.from())) {
       return false;
     }
-    excusePause();
-    State before = shell.state();
-    shell.give(raft.delivery(hasValues(message) ? Values.copy(message) : message));
-    State now = shell.state();
-    if (isFromLeader(message) && message.term() == now.currentTerm()) {
-      leader = Optional.of(message.from());
-      bePatient();
-    } else if (message instanceof Message.RequestVote
-        ? hasJustVoted(before, now)
-        : now.currentTerm() > before.currentTerm()) {
-      // An answer in a newer term, which may have a leader already; or the last pre-vote.
-      bePatient();
-    }
-    NodeId j = message.from();
-    if (now.role() == Role.LEADER
-        && message.term() == now.currentTerm()
-        && requireNonNull(followers(now).get(j)).note(message, now, awakeAt)) {
-      outside.lostEntries(j, now.progress().match(j));
+    timers.wake();
+    if (!timers.holdsBack(message, shell.state())) {
+      deliver(message);
     }
     // A follower that applies fewer entries than it gets would fall behind without a limit.
     workOff(message instanceof Message.AppendEntries m ? m.entries().size() : 0);
     return true;
   }
 
+  private void deliver(Message message) {
+    State before = shell.state();
+    try {
+      shell.give(raft.delivery(hasValues(message) ? Values.copy(message) : message));
+    } finally {
+      // A step counts even if sending its messages has failed.
+      timers.note(message, before, shell.state());
+    }
+    State now = shell.state();
+    NodeId j = message.from();
+    if (now.role() == Role.LEADER
+        && message.term() == now.currentTerm()
+        && requireNonNull(followers(now).get(j)).note(message, now, nanoTime.getAsLong())) {
+      outside.lostEntries(j, now.progress().match(j));
+    }
+  }
+
   private static boolean hasValues(Message message) {
     return message instanceof Message.InstallSnapshot
         || (message instanceof Message.AppendEntries m && !m.entries().isEmpty());
-  }
-
-  private static boolean hasJustVoted(State before, State now) {
-    return !now.disk().votedFor().equals(Raft.NOBODY)
-        && (now.currentTerm() > before.currentTerm()
-            || !now.disk().votedFor().equals(before.disk().votedFor()));
-  }
-
-  private static boolean isFromLeader(Message message) {
-    return message instanceof Message.AppendEntries || message instanceof Message.InstallSnapshot;
   }
 
   /**
@@ -365,38 +304,10 @@ public final class RaftServer {
    * its messages are read soon after.
    */
   public synchronized void tick() {
-    excusePause();
-    if (leads()) {
-      checkQuorum();
-    } else {
-      if (awakeAt - contentUntil >= 0) {
-        shell.give(new Input.LosePatience());
-      }
-      if (awakeAt - deadline >= 0) {
-        bePatient();
-        shell.give(new Input.AskForPreVotes());
-      }
-    }
+    timers.wake();
+    timers.release(shell.state()).forEach(this::deliver);
+    timers.due(shell.state()).ifPresent(shell::give);
     workOff(0);
-  }
-
-  /** A leader without a majority must not keep the others from electing another one. */
-  private void checkQuorum() {
-    if (shell.give(new Input.CheckQuorum())) {
-      deadline = awakeAt + 2 * manner.patience().toNanos();
-    } else if (awakeAt - deadline >= 0) {
-      bePatient();
-      shell.give(new Input.StepDown());
-    }
-  }
-
-  /** While this process stood still, others may have sent what is not read yet. */
-  private void excusePause() {
-    long now = nanoTime.getAsLong();
-    long excused = Math.max(0, now - awakeAt - manner.patience().toNanos() / 2);
-    deadline += excused;
-    contentUntil += excused;
-    awakeAt = now;
   }
 
   /**
@@ -415,8 +326,8 @@ public final class RaftServer {
    * @param value anything but {@link Value#NO_OP}
    * @return where it stands in the log of this leader; it is committed when {@link Outside#applied}
    *     names this position, which may be before this method returns. Empty if this server does not
-   *     lead; {@link #leader} may know who does. A leader steps down when it has not heard of a
-   *     majority for twice its patience
+   *     lead; {@link #leader} may know who does. Also empty if it leads, but has not heard of a
+   *     majority for twice its patience: another server may lead by now
    * @throws IllegalStateException if the state machine is seen to change a piece of the image. That
    *     is looked for at the first request to an image with pieces, and then ever more seldom
    */
@@ -425,7 +336,7 @@ public final class RaftServer {
       throw new IllegalArgumentException(value + " is what new leaders begin with");
     }
     State before = shell.state();
-    if (before.role() != Role.LEADER) {
+    if (before.role() != Role.LEADER || !timers.hearsMajority()) {
       return Optional.empty();
     }
     images.tryOut(value);
@@ -450,22 +361,19 @@ public final class RaftServer {
 
   /**
    * Says whether this server leads, as far as it knows: also for some time after it was succeeded,
-   * if it is cut off or stood still.
+   * if it is cut off or stood still. A leader steps down when it has not heard of a majority for
+   * four times its patience.
    */
   public boolean leads() {
     return shell.state().role() == Role.LEADER;
   }
 
   /**
-   * Returns who leads in the latest term that this server knows, if that is this server or was
-   * heard within the patience.
+   * Returns who leads in the latest term that this server knows, if it has heard of anybody. A
+   * leader names itself only while it hears of a majority, as in {@link #request}.
    */
   public synchronized Optional<NodeId> leader() {
-    State state = shell.state();
-    if (state.role() == Role.LEADER) {
-      return Optional.of(raft.i());
-    }
-    return touch(state).heard() ? leader : Optional.empty();
+    return timers.leader(shell.state());
   }
 
   /** Returns the state of the core, to look at. */
@@ -482,9 +390,13 @@ public final class RaftServer {
     State state = shell.state();
     if (state.role() == Role.LEADER) {
       long now = nanoTime.getAsLong();
-      for (Replication follower : followers(state).values()) {
-        follower.due(state, now).ifPresent(shell::give);
-      }
+      followers(state)
+          .forEach(
+              (j, follower) -> {
+                if (timers.maySendTo(j)) {
+                  follower.due(state, now).ifPresent(shell::give);
+                }
+              });
     }
     apply(atLeast);
     compact();
@@ -534,12 +446,5 @@ public final class RaftServer {
     if (images.index() - snapshot.index() >= most) {
       shell.give(new Input.Compact((int) (state.commitIndex() - images.oldestIndex())));
     }
-  }
-
-  private void bePatient() {
-    long least = manner.patience().toNanos();
-    awakeAt = nanoTime.getAsLong();
-    contentUntil = awakeAt + least;
-    deadline = contentUntil + random.nextLong(least);
   }
 }

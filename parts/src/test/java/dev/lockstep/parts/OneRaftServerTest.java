@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -71,18 +73,10 @@ class OneRaftServerTest {
     RaftServer server = startOfFive();
     pass(server, 2 * PATIENCE);
     for (NodeId voter : List.of(FRIEND, OTHER)) {
-      server.receive(new Message.PreVoteGranted(1, voter, ME));
-    }
-    for (NodeId voter : List.of(FRIEND, OTHER)) {
       server.receive(new Message.Vote(server.state().currentTerm(), voter, ME, true));
     }
     assertThat(server.leads()).isTrue();
-    sent.clear();
     return server;
-  }
-
-  private boolean wantsToLead() {
-    return sent.stream().anyMatch(Message.RequestPreVote.class::isInstance);
   }
 
   private static Message heartbeat(long term) {
@@ -97,13 +91,13 @@ class OneRaftServerTest {
 
     millis += 10L * PATIENCE;
     server.tick();
-    assertThat(wantsToLead()).isFalse();
+    assertThat(server.state().role()).isEqualTo(Role.FOLLOWER);
 
     server.receive(heartbeat(1));
     pass(server, PATIENCE - 1);
-    assertThat(wantsToLead()).isFalse();
+    assertThat(server.state().role()).isEqualTo(Role.FOLLOWER);
     pass(server, PATIENCE + 1);
-    assertThat(wantsToLead()).isTrue();
+    assertThat(server.state().role()).isEqualTo(Role.CANDIDATE);
   }
 
   @Test
@@ -113,50 +107,87 @@ class OneRaftServerTest {
     millis += 10L * PATIENCE;
     server.receive(heartbeat(1));
     pass(server, 2 * PATIENCE);
-    assertThat(wantsToLead()).isTrue();
+    assertThat(server.state().role()).isEqualTo(Role.CANDIDATE);
   }
 
   @Test
   void a_leader_that_learns_of_a_newer_term_lets_its_leader_lead() {
     RaftServer server = startLeader();
-    pass(server, 2 * PATIENCE - 10);
-    assertThat(server.leads()).isTrue();
+    pass(server, 3 * PATIENCE);
 
     server.receive(new Message.Refused(server.state().currentTerm() + 1, OTHER, ME, 0, 0));
     pass(server, PATIENCE - 1);
     assertThat(server.state().role()).isEqualTo(Role.FOLLOWER);
-    assertThat(wantsToLead()).isFalse();
   }
 
   @Test
-  void who_has_a_leader_helps_nobody_to_replace_it_before_its_patience_is_over() {
-    RaftServer server = startOfFive();
-    server.receive(heartbeat(1));
-    pass(server, PATIENCE - 1);
-    sent.clear();
+  void a_leader_that_is_deposed_by_somebody_who_cannot_lead_stands_again_at_once() {
+    RaftServer server = startLeader();
+    pass(server, 3 * PATIENCE);
 
-    server.receive(new Message.RequestPreVote(2, FRIEND, ME, 0, 0));
-    server.receive(new Message.RequestVote(2, FRIEND, ME, 0, 0));
-    assertThat(sent).isEmpty();
+    server.receive(new Message.RequestVote(server.state().currentTerm() + 1, OTHER, ME, 0, 0));
+    assertThat(server.leads()).isFalse();
     pass(server, 1);
-    server.receive(new Message.RequestPreVote(2, FRIEND, ME, 0, 0));
-    assertThat(sent).contains(new Message.PreVoteGranted(2, ME, FRIEND));
+    assertThat(server.state().role()).isEqualTo(Role.CANDIDATE);
   }
 
   @Test
   void a_leader_without_a_majority_takes_no_requests_and_lets_the_others_elect_another_one() {
     RaftServer server = startLeader();
     long term = server.state().currentTerm();
+    assertThat(server.request("early")).isPresent();
 
-    for (int i = 0; i <= 2 * PATIENCE; i++) {
-      assertThat(server.leads()).isTrue();
+    for (int i = 0; i < 2 * PATIENCE; i++) {
       server.receive(new Message.Appended(term, FRIEND, ME, 0));
       pass(server, 1);
     }
     assertThat(server.request("late")).isEmpty();
     sent.clear();
     pass(server, 200);
+    Set<NodeId> told = sent.stream().map(Message::to).collect(Collectors.toSet());
+    assertThat(told).containsExactly(FRIEND);
+
+    server.receive(new Message.Appended(term, OTHER, ME, 0));
+    assertThat(server.request("late")).isPresent();
+  }
+
+  @Test
+  void a_leader_without_a_majority_steps_down_in_the_end() {
+    RaftServer server = startLeader();
+    long term = server.state().currentTerm();
+
+    for (int i = 0; i < 4 * PATIENCE; i++) {
+      assertThat(server.leads()).isTrue();
+      server.receive(new Message.Appended(term, FRIEND, ME, 0));
+      pass(server, 1);
+    }
+    assertThat(server.state().role()).isEqualTo(Role.FOLLOWER);
+    assertThat(server.state().currentTerm()).isEqualTo(term);
+    assertThat(server.leader()).isEmpty();
+  }
+
+  @Test
+  void who_has_a_leader_answers_a_candidate_only_when_its_patience_is_over() {
+    RaftServer server = startOfFive();
+    server.receive(heartbeat(1));
+    sent.clear();
+
+    assertThat(server.receive(new Message.RequestVote(2, FRIEND, ME, 0, 0))).isTrue();
+    pass(server, PATIENCE - 1);
     assertThat(sent).isEmpty();
+    pass(server, 1);
+    assertThat(sent).containsExactly(new Message.Vote(2, ME, FRIEND, true));
+  }
+
+  @Test
+  void who_hears_its_leader_again_forgets_the_candidate() {
+    RaftServer server = startOfFive();
+    server.receive(heartbeat(1));
+    server.receive(new Message.RequestVote(9, FRIEND, ME, 0, 0));
+    server.receive(heartbeat(1));
+
+    pass(server, PATIENCE);
+    assertThat(server.state().currentTerm()).isEqualTo(1);
   }
 
   @Test
@@ -266,7 +297,8 @@ class OneRaftServerTest {
     RaftServer server = startLeader();
     assertThat(server.leader()).contains(ME);
 
-    pass(server, 2 * PATIENCE + 1);
+    pass(server, 2 * PATIENCE);
+    assertThat(server.leads()).isTrue();
     assertThat(server.leader()).isEmpty();
   }
 

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.consensus.raft.Disk;
 import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.core.NodeId;
 import dev.lockstep.parts.OrderedCluster.Node;
 import dev.lockstep.parts.RaftServer.Manner;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,15 +92,49 @@ class RaftServerUnderLoadTest {
     assertThat(cluster.term()).isEqualTo(term + 1);
   }
 
-  @Test
-  void a_follower_that_hears_nothing_disturbs_nobody_not_even_when_it_is_back() {
-    cluster.lost = message -> message.to().equals(follower.name);
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_follower_that_does_not_hear_the_leader_disturbs_nobody_and_rejoins(boolean isDeaf) {
+    Set<NodeId> link = Set.of(leader.name, follower.name);
+    cluster.lost =
+        m -> isDeaf ? m.to().equals(follower.name) : link.equals(Set.of(m.from(), m.to()));
     cluster.request(50, 100);
+    assertThat(leader.server().state().currentTerm()).isEqualTo(term);
+    assertThat(leader.count()).isEqualTo(50);
     assertThat(follower.server().leader()).isEmpty();
+    long ahead = cluster.term();
+    assertThat(ahead).isGreaterThan(term + 1);
 
     cluster.lost = message -> false;
-    cluster.pass(500);
-    assertAllHaveWithoutAnElection(50);
+    cluster.pass(150);
+    assertThat(cluster.nodes).map(Node::count).containsOnly(50L);
+    assertThat(cluster.leader()).isSameAs(leader);
+    assertThat(cluster.term()).isEqualTo(ahead + 1);
+  }
+
+  /** Programs encode these kinds and no others, and so do the older servers of a cluster. */
+  @Test
+  void only_seven_kinds_of_messages_are_sent() {
+    Set<String> kinds = new HashSet<>();
+    for (Node away : List.of(follower, leader)) {
+      cluster.lost =
+          message -> {
+            kinds.add(message.getClass().getSimpleName());
+            return message.to().equals(away.name);
+          };
+      cluster.pass(4_000);
+      cluster.request(1_100, 1);
+    }
+    assertThat(kinds)
+        .contains("RequestVote", "Vote", "AppendEntries", "Appended", "Refused", "InstallSnapshot")
+        .isSubsetOf(
+            "RequestVote",
+            "Vote",
+            "AppendEntries",
+            "Appended",
+            "Refused",
+            "InstallSnapshot",
+            "Stored");
   }
 
   @Test
