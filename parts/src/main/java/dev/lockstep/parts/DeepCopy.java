@@ -30,14 +30,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes one copy of a value: of its arrays, {@link ByteBuffer}s, {@link BitSet}s, {@link Date}s and
  * the usual lists, sets and maps of {@code java.util}, also inside each other, a record or an
- * {@link Optional}. An object of any other class is taken to be immutable, and is shared.
+ * {@link Optional}. An object of any other class is taken to be immutable, and is shared. So is a
+ * value that contains itself, and a record that cannot be made again from its components.
  */
 // Copies have the classes of their originals, and identity tells that nothing had to be copied.
 @SuppressWarnings({"JdkObsolete", "JavaUtilDate", "ReferenceEquality"})
 final class DeepCopy {
 
   /** What lies deeper is shared: a long chain of records must not overflow the stack. */
-  private static final int MAX_DEPTH = 200;
+  static final int MAX_DEPTH = 200;
 
   private static final Set<Class<?>> COLLECTIONS =
       Set.of(
@@ -68,10 +69,16 @@ final class DeepCopy {
         }
       };
 
+  /** Stands in {@link #copies} for a copy that is being made. */
+  private static final Object UNFINISHED = new Object();
+
   /** So that what a value has twice is copied once, and a cycle comes to an end. */
   private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(2);
 
   private int depth;
+  private boolean hasCycle;
+
+  private DeepCopy() {}
 
   /** Spares the most common records, of numbers and strings, to be taken apart. */
   private static boolean hasOnlyConstants(Class<?> record) {
@@ -90,8 +97,18 @@ final class DeepCopy {
   }
 
   /** Returns the copy of a value for which one {@linkplain #isNeeded is needed}. */
-  Object of(Object value) {
-    Object known = copies.putIfAbsent(value, value);
+  static Object of(Object value) {
+    DeepCopy copier = new DeepCopy();
+    Object copy = copier.copy(value);
+    return copier.hasCycle ? value : copy;
+  }
+
+  private Object copy(Object value) {
+    Object known = copies.putIfAbsent(value, UNFINISHED);
+    hasCycle |= known == UNFINISHED;
+    if (hasCycle) {
+      return value;
+    }
     if (known != null) {
       return known;
     }
@@ -113,7 +130,7 @@ final class DeepCopy {
   }
 
   private @Nullable Object part(@Nullable Object part) {
-    return part != null && depth < MAX_DEPTH && isNeeded(part) ? of(part) : part;
+    return part != null && depth < MAX_DEPTH && isNeeded(part) ? copy(part) : part;
   }
 
   /** Replaces each part by its copy, and says whether any of them is another object. */
@@ -129,7 +146,7 @@ final class DeepCopy {
   private Object record(Record record) {
     RecordType type = RecordType.of(record);
     List<@Nullable Object> components = type.components(record);
-    return replace(components) ? type.create(components) : record;
+    return replace(components) ? type.create(components).orElse(record) : record;
   }
 
   private Object optional(Optional<?> optional) {

@@ -1,5 +1,7 @@
 package dev.lockstep.parts;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -21,7 +23,8 @@ import java.util.function.Function;
  * the client is.
  *
  * <p>Arrays in keys and payloads are compared by their elements, also inside records and
- * collections.
+ * collections. An object whose class has no {@code equals} is recognized only if the same instance
+ * comes again; the {@link System.Logger} of this class gets one warning for each such class.
  *
  * <p>Safe for use by several threads, as far as the function that executes requests is. Requests
  * with different keys are executed side by side.
@@ -60,6 +63,14 @@ public final class IdempotentHandler<K, P, R> {
     record Forgotten<R>() implements Outcome<R> {}
   }
 
+  /** The payload that the work has and may change, and a copy of it from before. */
+  private record Payload<P>(P given, P copy) {
+
+    boolean matches(P other) {
+      return Values.isIdentical(given, other) || Values.same(copy, other);
+    }
+  }
+
   private final RequestRecords<K, P, R> records;
   private final Function<? super P, ? extends R> work;
 
@@ -67,7 +78,7 @@ public final class IdempotentHandler<K, P, R> {
    * The keys that a thread is busy with. The payload is missing until it is known to be the first
    * one with its key: before that, it may be the one that is a mistake.
    */
-  private final ConcurrentMap<Object, Optional<P>> running = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Object, Optional<Payload<P>>> running = new ConcurrentHashMap<>();
 
   /**
    * Creates a handler.
@@ -83,15 +94,12 @@ public final class IdempotentHandler<K, P, R> {
   /**
    * Executes a request, unless it was or is being executed. Whatever executing it throws is thrown
    * on.
-   *
-   * @throws IllegalArgumentException if the class of the key has no {@code equals}; or that of the
-   *     payload, when it has to be compared with another object
    */
   public Outcome<R> handle(K key, P payload) {
     Object id = Values.key(key);
-    Optional<P> other = running.putIfAbsent(id, Optional.empty());
+    Optional<Payload<P>> other = running.putIfAbsent(id, Optional.empty());
     if (other != null) {
-      return other.map(before -> isSame(before, payload)).orElse(true)
+      return other.map(before -> before.matches(payload)).orElse(true)
           ? new Outcome.StillRunning<>()
           : new Outcome.OtherPayload<>();
     }
@@ -99,16 +107,15 @@ public final class IdempotentHandler<K, P, R> {
       // Only now: a record that was written before the key was free is seen.
       return switch (records.find(key)) {
         case RequestRecords.Entry.Executed<P, R>(P before, R response) ->
-            isSame(before, payload)
+            isSame(key, before, payload)
                 ? new Outcome.Answered<>(response)
                 : new Outcome.OtherPayload<>();
         case RequestRecords.Entry.Forgotten<P, R> ignored -> new Outcome.Forgotten<>();
         case RequestRecords.Entry.Unknown<P, R> ignored -> {
-          // The work may change the payload, and the key with it if they share an array.
-          P asked = Values.copy(payload);
-          running.put(id, Optional.of(asked));
-          yield new Outcome.Answered<>(
-              records.execute(Values.copy(key), asked, () -> work.apply(payload)));
+          running.put(
+              id, Optional.of(new Payload<>(requireNonNull(payload), Values.copy(payload))));
+          // No copies: the records of an application may know these objects by their identity.
+          yield new Outcome.Answered<>(records.execute(key, payload, () -> work.apply(payload)));
         }
       };
     } finally {
@@ -116,11 +123,12 @@ public final class IdempotentHandler<K, P, R> {
     }
   }
 
-  private boolean isSame(P before, P payload) {
-    if (Values.same(before, payload)) {
+  private boolean isSame(K key, P before, P payload) {
+    if (Values.same(before, payload)
+        || (records instanceof RecentRequests<K, P, R> recent && recent.hasLeft(key, payload))) {
       return true;
     }
-    Values.requireEquals(payload, "a payload");
+    Values.warnWithoutEquals(payload, "a payload");
     return false;
   }
 }

@@ -39,8 +39,8 @@ import java.util.function.ToLongFunction;
  * effects outlive the process, keep records with them: {@link RequestRecords}.
  *
  * <p>A record has its own copy of the arrays, {@code ByteBuffer}s and common lists, sets and maps
- * in key, payload and response. Arrays in keys are compared by their elements, and a key whose
- * class has no {@code equals} is refused with an {@link IllegalArgumentException}.
+ * in key, payload and response. Arrays in keys are compared by their elements. A key whose class
+ * has no {@code equals} is compared by identity, and a warning is logged once for the class.
  *
  * <p>Safe for use by several threads. Requests with different keys are executed side by side.
  *
@@ -53,9 +53,12 @@ public final class RecentRequests<K, P, R> implements RequestRecords<K, P, R> {
   /** The number of a key, and what stands for it in {@link #executed}. */
   private record Numbered(long number, Object id) {}
 
+  /** A request, and its payload as the work has left it: a buffer that was read, for example. */
+  private record Kept<P, R>(P payload, P afterwards, R response) {}
+
   private final int capacity;
   private final ToLongFunction<? super K> number;
-  private final Map<Object, Entry.Executed<P, R>> executed = new HashMap<>();
+  private final Map<Object, Kept<P, R>> executed = new HashMap<>();
   private final Queue<Numbered> oldestFirst =
       new PriorityQueue<>(Comparator.comparingLong(Numbered::number));
 
@@ -79,11 +82,17 @@ public final class RecentRequests<K, P, R> implements RequestRecords<K, P, R> {
 
   @Override
   public synchronized Entry<P, R> find(K key) {
-    Entry.Executed<P, R> entry = executed.get(Values.key(key));
+    Kept<P, R> entry = executed.get(Values.key(key));
     if (entry != null) {
       return new Entry.Executed<>(Values.copy(entry.payload()), Values.copy(entry.response()));
     }
     return isTooOld(number.applyAsLong(key)) ? new Entry.Forgotten<>() : new Entry.Unknown<>();
+  }
+
+  /** Says whether {@code payload} is what the work made of the payload of this key. */
+  synchronized boolean hasLeft(K key, P payload) {
+    Kept<P, R> entry = executed.get(Values.content(key));
+    return entry != null && Values.same(entry.afterwards(), payload);
   }
 
   private boolean isTooOld(long itsNumber) {
@@ -96,11 +105,12 @@ public final class RecentRequests<K, P, R> implements RequestRecords<K, P, R> {
     Numbered numbered = new Numbered(number.applyAsLong(key), Values.key(key));
     P asked = Values.copy(payload);
     R response = work.get();
-    keep(numbered, new Entry.Executed<>(asked, Values.copy(response)));
+    P afterwards = Values.same(asked, payload) ? asked : Values.copy(payload);
+    keep(numbered, new Kept<>(asked, afterwards, Values.copy(response)));
     return response;
   }
 
-  private synchronized void keep(Numbered key, Entry.Executed<P, R> entry) {
+  private synchronized void keep(Numbered key, Kept<P, R> entry) {
     executed.put(key.id(), entry);
     oldestFirst.add(key);
     if (executed.size() > capacity) {

@@ -7,11 +7,13 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the records of a class apart, and makes new ones. A record of a module that is not open to
- * this one seems to have no components.
+ * this one, or whose accessor throws, seems to have no components.
  */
 final class RecordType {
 
@@ -52,17 +54,20 @@ final class RecordType {
         components.add(accessor.invoke(record));
       }
     } catch (ReflectiveOperationException e) {
-      throw new IllegalArgumentException("a " + record.getClass().getName() + " cannot be read", e);
+      components.clear();
     }
     return components;
   }
 
-  Object create(List<@Nullable Object> components) {
+  /** Returns a record with these components; none if its constructor refuses or changes them. */
+  Optional<Record> create(List<@Nullable Object> components) {
     try {
-      return constructor.newInstance(components.toArray());
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalArgumentException(
-          "a " + constructor.getName() + " cannot be made from copies of its components", e);
+      Record record = (Record) constructor.newInstance(components.toArray());
+      return Objects.deepEquals(components(record).toArray(), components.toArray())
+          ? Optional.of(record)
+          : Optional.empty();
+    } catch (ReflectiveOperationException | IllegalArgumentException e) {
+      return Optional.empty();
     }
   }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,17 @@ final class Values {
         }
       };
 
+  private static final ClassValue<AtomicBoolean> WAS_REPORTED =
+      new ClassValue<>() {
+        @Override
+        protected AtomicBoolean computeValue(Class<?> type) {
+          return new AtomicBoolean();
+        }
+      };
+
+  /** How deep a key is searched for classes without {@code equals}. It may contain itself. */
+  private static final int KEY_DEPTH = 8;
+
   /** Stands for a value that is not equal to its copy. */
   private record Content(Class<?> type, Object parts) {}
 
@@ -63,7 +75,7 @@ final class Values {
    */
   @SuppressWarnings("unchecked") // a copy has each type that its original can be declared with
   static <T> T copy(T value) {
-    return DeepCopy.isNeeded(value) ? (T) new DeepCopy().of(value) : value;
+    return DeepCopy.isNeeded(value) ? (T) DeepCopy.of(value) : value;
   }
 
   /** Says whether two values are equal, or would be if arrays were compared by their elements. */
@@ -92,21 +104,19 @@ final class Values {
   }
 
   /**
-   * Returns what stands for {@code key} in a hash map, whatever becomes of its arrays.
-   *
-   * @throws IllegalArgumentException if its class has no {@code equals}, or that of a part of it
+   * Returns the {@linkplain #content content} of the key of a request, and {@linkplain
+   * #warnWithoutEquals warns} of each part of it that has no {@code equals}.
    */
   static Object key(Object key) {
-    checkKey(key);
+    checkKey(key, 0);
     return content(key);
   }
 
-  private static void checkKey(@Nullable Object key) {
-    if (key == null) {
-      return;
+  private static void checkKey(@Nullable Object key, int depth) {
+    if (key != null && depth < KEY_DEPTH) {
+      warnWithoutEquals(key, "a key");
+      comparedParts(key).forEach(part -> checkKey(part, depth + 1));
     }
-    requireEquals(key, "a key");
-    comparedParts(key).forEach(Values::checkKey);
   }
 
   private static List<@Nullable Object> comparedParts(Object value) {
@@ -118,32 +128,43 @@ final class Values {
   }
 
   /**
-   * Refuses a value that would not be recognized when it comes again.
+   * Logs a warning, once for each class, if a value has no {@code equals}. It is not refused: a
+   * token of which there is only one instance needs none.
    *
    * @param what what the value is to the caller
-   * @throws IllegalArgumentException if its class has no {@code equals}
    */
-  static void requireEquals(Object value, String what) {
-    if (LACKS_EQUALS.get(value.getClass())) {
-      throw new IllegalArgumentException(
-          ("%s has no equals, so %s with it is not recognized when it comes again: make it a"
-                  + " record, or give it equals and hashCode")
-              .formatted(value.getClass().getName(), what));
+  static void warnWithoutEquals(Object value, String what) {
+    Class<?> type = value.getClass();
+    if (LACKS_EQUALS.get(type) && !WAS_REPORTED.get(type).getAndSet(true)) {
+      System.getLogger(IdempotentHandler.class.getName())
+          .log(
+              System.Logger.Level.WARNING,
+              ("%s has no equals, so %s with it is recognized only if the same instance comes"
+                      + " again: unless it does, make it a record, or give it equals and hashCode")
+                  .formatted(type.getName(), what));
     }
   }
 
   /** Returns something immutable that is equal to the content of each value that is the same. */
-  @SuppressWarnings("ReferenceEquality") // what needs no copy has no array
   static Object content(Object value) {
+    return content(value, 0);
+  }
+
+  private static Object content(Object value, int depth) {
+    if (depth == DeepCopy.MAX_DEPTH) {
+      return value;
+    }
     Object copy = copy(value);
-    if (copy == value || (copy.equals(value) && copy.hashCode() == value.hashCode())) {
+    if (isIdentical(copy, value) || (copy.equals(value) && copy.hashCode() == value.hashCode())) {
       return copy;
     }
     if (copy instanceof byte[] bytes) {
       return new Content(byte[].class, ByteBuffer.wrap(bytes));
     }
     List<Optional<Object>> parts = new ArrayList<>();
-    parts(copy).forEach(part -> parts.add(Optional.ofNullable(part).map(Values::content)));
+    for (Object part : parts(value)) {
+      parts.add(part == null ? Optional.empty() : Optional.of(content(part, depth + 1)));
+    }
     return switch (copy) {
       case Map<?, ?> map -> {
         Map<Object, Object> byKey = new HashMap<>();

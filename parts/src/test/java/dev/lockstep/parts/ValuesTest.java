@@ -1,7 +1,6 @@
 package dev.lockstep.parts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.lockstep.core.NodeId;
 import dev.lockstep.parts.IdempotentHandler.Outcome;
@@ -22,6 +21,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,32 @@ class ValuesTest {
 
   /** Has no {@code equals}. */
   private static final class Ticket {}
+
+  /** Its constructor changes a component. */
+  private record Prefixed(String name, Object item) {
+    Prefixed {
+      name = "x" + name;
+    }
+  }
+
+  /** Its constructor refuses a copy. */
+  private record Picky(Object item) {
+    static final Object ONLY = bytes(1);
+
+    Picky {
+      if (!ONLY.equals(item)) {
+        throw new IllegalArgumentException("a copy");
+      }
+    }
+  }
+
+  private record Secret(Object item) {
+    @Override
+    @SuppressWarnings("UnusedMethod") // called by reflection
+    public Object item() {
+      throw new UnsupportedOperationException();
+    }
+  }
 
   /** Its {@code equals} leaves out a component. */
   private record Name(String text, Object remark) {
@@ -111,16 +138,92 @@ class ValuesTest {
   }
 
   @Test
-  void a_key_or_a_payload_that_cannot_be_recognized_is_refused() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> handler.handle(new Box(new Ticket()), "pay"))
-        .withMessageContaining("Ticket has no equals, so a key");
-    assertThat(executed).isEmpty();
+  void a_class_without_equals_is_compared_by_identity_and_reported_once() {
+    class Token {}
+    List<String> warnings = new ArrayList<>();
+    Logger logger = Logger.getLogger(IdempotentHandler.class.getName());
+    logger.setFilter(warning -> !warnings.add(warning.getMessage()));
+    try {
+      Token token = new Token();
+      answer(new Box(token), token);
+      answer(new Box(token), token);
+      assertThat(handler.handle(new Box(token), new Token()))
+          .isInstanceOf(Outcome.OtherPayload.class);
+    } finally {
+      logger.setFilter(null);
+    }
+    assertThat(executed).hasSize(1);
+    assertThat(warnings).singleElement().asString().contains("Token has no equals, so a key");
+  }
 
-    answer("key", new Ticket());
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> handler.handle("key", new Ticket()))
-        .withMessageContaining("Ticket has no equals, so a payload");
+  static Stream<Object> instances() {
+    Object[] cycle = {bytes(1), null};
+    cycle[1] = new Box(cycle);
+    return Stream.of(
+        Thread.State.NEW,
+        String.class,
+        new Object(),
+        new Ticket(),
+        (Runnable) () -> {},
+        new Box(cycle),
+        new Prefixed("a", bytes(1)),
+        new Picky(Picky.ONLY),
+        new Secret(bytes(1)));
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("instances")
+  void the_same_instance_is_the_same_key_and_the_same_payload(Object instance) {
+    assertThat(answer(instance, instance)).containsExactly(1);
+    assertThat(answer(instance, instance)).containsExactly(1);
+    assertThat(Values.copy(instance)).isSameAs(instance);
+  }
+
+  @Test
+  void a_long_chain_of_arrays_is_the_same_payload_when_it_comes_again() {
+    Object chain = "end";
+    for (int n = 0; n < 100_000; n++) {
+      chain = new Object[] {chain};
+    }
+    assertThat(answer("key", chain)).containsExactly(1);
+    assertThat(answer("key", chain)).containsExactly(1);
+  }
+
+  @Test
+  void a_payload_that_the_work_has_used_up_is_recognized_and_so_is_a_fresh_one() {
+    IdempotentHandler<String, ByteBuffer, Byte> reader =
+        new IdempotentHandler<>(new RecentRequests<>(10, key -> 0), ByteBuffer::get);
+    ByteBuffer payload = ByteBuffer.wrap(bytes(7));
+
+    for (ByteBuffer again : List.of(payload, payload, ByteBuffer.wrap(bytes(7)))) {
+      assertThat(reader.handle("key", again)).isEqualTo(new Outcome.Answered<>((byte) 7));
+    }
+    assertThat(reader.handle("key", payload.clear().put(0, (byte) 8)))
+        .isInstanceOf(Outcome.OtherPayload.class);
+  }
+
+  @Test
+  void the_records_of_an_application_get_the_very_key_that_they_are_asked_for() {
+    Map<Object, RequestRecords.Entry<Object, Boolean>> byKey = new HashMap<>();
+    RequestRecords<Object, Object, Boolean> records =
+        new RequestRecords<>() {
+          @Override
+          public RequestRecords.Entry<Object, Boolean> find(Object key) {
+            return byKey.getOrDefault(key, new RequestRecords.Entry.Unknown<>());
+          }
+
+          @Override
+          public Boolean execute(Object key, Object payload, Supplier<? extends Boolean> work) {
+            byKey.put(key, new RequestRecords.Entry.Executed<>(payload, work.get()));
+            return true;
+          }
+        };
+    var own = new IdempotentHandler<Object, Object, Boolean>(records, executed::add);
+    Box key = new Box(bytes(1));
+
+    own.handle(key, "pay");
+    own.handle(key, "pay");
+    assertThat(executed).hasSize(1);
   }
 
   @Test
