@@ -33,12 +33,6 @@ public final class DurableBuilder {
   final Map<String, Queue> queues = new LinkedHashMap<>();
   final Map<String, Scheduled> schedules = new LinkedHashMap<>();
   ThreadFactory threads = Thread.ofPlatform().daemon().factory();
-
-  /**
-   * For attempts with a time limit: only in a virtual thread does an interrupt end a socket read.
-   */
-  ThreadFactory attemptThreads = Thread.ofVirtual().factory();
-
   Metrics metrics = new Metrics() {};
   boolean isListening = true;
   int concurrency = 16;
@@ -273,11 +267,12 @@ public final class DurableBuilder {
    * Says in which threads programs run, in daemon threads of the platform unless it is said. With
    * {@code Thread.ofVirtual().factory()}, thousands can run at a time; before Java 24, a virtual
    * thread that waits for H2, or in a {@code synchronized} block, keeps a thread of the platform.
-   * An attempt with a time limit has a thread of its own from this factory, or else a virtual one.
+   * Steps run in the thread of their program, and only in a virtual one does an interrupt end a
+   * read from a socket. A program that goes on without an attempt (see {@link Retry#within}) gets a
+   * new thread from this factory.
    */
   public DurableBuilder threads(ThreadFactory factory) {
     threads = Objects.requireNonNull(factory);
-    attemptThreads = factory;
     return this;
   }
 

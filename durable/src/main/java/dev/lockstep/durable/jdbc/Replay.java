@@ -20,9 +20,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -33,12 +35,6 @@ import org.jspecify.annotations.Nullable;
  * on. What it does by itself is written down with the request that follows.
  */
 final class Replay implements Context {
-
-  /** How long to wait for an attempt that was interrupted, before the program goes on. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
-
-  /** The same in a queue, whose place other processes take for free when the execution ends. */
-  private static final Duration PATIENCE_IN_QUEUE = Duration.ofSeconds(10);
 
   private final Worker worker;
   private final Row row;
@@ -83,6 +79,15 @@ final class Replay implements Context {
   private int fork;
 
   private volatile @Nullable Thread thread;
+
+  /** The threads that had this run before a hand-over. They change nothing of it any more. */
+  private final Set<Thread> leftBehind = ConcurrentHashMap.newKeySet();
+
+  /** The attempt because of which the run was last handed over. */
+  private @Nullable TimedAttempt abandoned;
+
+  /** Whether the program repeats what it did before a hand-over, and asks the store nothing. */
+  private volatile boolean isCatchingUp;
 
   Replay(Worker worker, Row row, Acquired answer) {
     this.worker = worker;
@@ -134,7 +139,7 @@ final class Replay implements Context {
    * For the execution, this worker has crashed and is back. A run that is not in a step hears it
    * from the store.
    *
-   * @return whether it has; if not, it is not in a step
+   * @return whether it has; if not, it is neither in a step nor catching up
    */
   boolean lose() {
     inStep.lock();
@@ -144,6 +149,9 @@ final class Replay implements Context {
       if (isInStep || isInTransaction) {
         forget();
         interrupt(Objects.requireNonNull(thread));
+      } else if (isCatchingUp) {
+        // The program may wait for a lock that the thread before it has.
+        forget();
       }
       return isDropped;
     } finally {
@@ -209,7 +217,9 @@ final class Replay implements Context {
   private void leaveStep() {
     inStep.lock();
     try {
-      isInStep = false;
+      if (!isLeftBehind()) {
+        isInStep = false;
+      }
       // Whoever has interrupted the action, or the action itself, did not mean the database.
       boolean unused = Thread.interrupted();
     } finally {
@@ -234,20 +244,65 @@ final class Replay implements Context {
     }
   }
 
-  /** Runs the program until it has ended, has to wait, or is lost. */
+  /**
+   * Leaves the thread in an attempt behind, and starts one that plays the program from its
+   * beginning. For whoever has the lock {@code inStep}. If it throws, nothing has changed.
+   */
+  void handOver(TimedAttempt attempt, Thread next) {
+    if (isOver || worker.isClosing()) {
+      return;
+    }
+    next.start();
+    leftBehind.add(Objects.requireNonNull(thread));
+    thread = null;
+    abandoned = attempt;
+    isInStep = false;
+    isCatchingUp = true;
+    position = 0;
+    calls.clear();
+  }
+
+  /** Says whether the run was handed over from the thread that asks. */
+  boolean isLeftBehind() {
+    return leftBehind.contains(Thread.currentThread());
+  }
+
+  /** Says that what the program does from here on is new. */
+  private void caughtUp() {
+    if (isCatchingUp) {
+      inStep.lock();
+      try {
+        isCatchingUp = false;
+      } finally {
+        inStep.unlock();
+      }
+      check();
+    }
+  }
+
+  /** Runs the program until it has ended, has to wait, is lost, or is handed over. */
   void play() {
-    thread = Thread.currentThread();
+    // Whoever hands the run over has the lock until all is ready.
+    inStep.lock();
+    try {
+      thread = Thread.currentThread();
+    } finally {
+      inStep.unlock();
+    }
     try {
       ends(result());
     } catch (ExecutionLostError lost) {
       // That is how runs end.
     } catch (RuntimeException | Error problem) {
-      breaksOff(problem);
-    } finally {
-      thread = null;
+      if (!isLeftBehind()) {
+        breaksOff(problem);
+      }
     }
-    if (row.recorded() && !run.isHeld()) {
-      tell();
+    if (!isLeftBehind()) {
+      thread = null;
+      if (row.recorded() && !run.isHeld()) {
+        tell();
+      }
     }
   }
 
@@ -361,8 +416,10 @@ final class Replay implements Context {
     StepName step = begin(Kind.RUN, name);
     int i = next();
     if (!isThere(i, step)) {
-      long start = System.nanoTime();
-      Result result = attempt(i, step, retry, type, action);
+      TimedAttempt before =
+          abandoned != null && abandoned.position().step() == i ? abandoned : null;
+      long start = before == null ? System.nanoTime() : before.position().start();
+      Result result = attempt(i, step, retry, type, action, start, before);
       ended(name, result.state(), start);
       boolean unused = done(i, step, result, /* isLast= */ false);
     }
@@ -398,6 +455,7 @@ final class Replay implements Context {
 
   private <T> Call<T> startChild(
       String name, String program, Object input, Duration within, Type type) {
+    check();
     String id = row.id() + "/" + name;
     // A child that was started needs nothing of this process, which may not have its program.
     boolean isStarted =
@@ -455,7 +513,7 @@ final class Replay implements Context {
   }
 
   private void check() {
-    if (isLost || worker.isClosing()) {
+    if (isLost || worker.isClosing() || isLeftBehind()) {
       throw new ExecutionLostError(row.id());
     }
     if (!Thread.currentThread().equals(thread) || isInStep || isInTransaction) {
@@ -485,6 +543,7 @@ final class Replay implements Context {
   /** Says whether a step is in the journal; if there is another one, nobody goes on. */
   private boolean isThere(int i, StepName asked) {
     if (i > run.steps().size()) {
+      caughtUp();
       return false;
     }
     String recorded = run.steps().get(i - 1).name();
@@ -552,49 +611,64 @@ final class Replay implements Context {
     return new ExecutionLostError(row.id());
   }
 
-  /** Does a step, as often as it takes. */
-  private Result attempt(int i, StepName name, Retry retry, Type type, Callable<?> action) {
+  /**
+   * Does a step, as often as it takes.
+   *
+   * @param before its latest attempt, if that was left behind
+   */
+  private Result attempt(
+      int i,
+      StepName name,
+      Retry retry,
+      Type type,
+      Callable<?> action,
+      long start,
+      @Nullable TimedAttempt before) {
     String where = "execution \"%s\", step %d (%s)".formatted(row.id(), i, name);
-    Duration patience = isOfQueue() ? PATIENCE_IN_QUEUE : PATIENCE;
-    for (int attempt = 1; ; attempt++) {
+    int attempt = before == null ? 0 : before.position().attempt();
+    // In a queue, it still has the place that the next attempt would need.
+    if (before != null && (attempt >= retry.attempts() || isOfQueue())) {
+      return failed(before.failure(null));
+    }
+    while (true) {
+      if (attempt > 0) {
+        pause(retry.delayAfter(attempt));
+        check();
+      }
+      attempt++;
       Throwable failure = null;
       Object value = null;
       TimedAttempt timed = null;
       enterStep();
       try {
         if (retry.hasTimeout()) {
-          timed =
-              unfailing(
-                  () ->
-                      TimedAttempt.begin(
-                          action, worker.settings().attemptThreads, worker.mayInterrupt()));
+          var at = new TimedAttempt.Position(i, attempt, start, where);
+          timed = unfailing(new TimedAttempt(worker, this, inStep, at, retry.timeout())::begin);
         }
-        value = timed == null ? action.call() : timed.result(retry.timeout(), patience);
+        value = action.call();
       } catch (ExecutionLostError lost) {
         throw lost;
       } catch (Throwable problem) {
         // An error is what came of the step, too: it would be the same in the next process.
         failure = problem;
       } finally {
+        if (timed != null) {
+          timed.end();
+        }
         leaveStep();
+      }
+      if (timed != null && timed.isLate()) {
+        failure = timed.failure(failure);
       }
       if (failure == null && !isLost) {
         // What was done is recorded, also while this process closes.
         return written(where, value, type);
       }
-      // What a process throws that closes is not what came of the step.
+      // What a process throws that closes, or a thread left behind, is not what came of the step.
       check();
-      boolean isLast = attempt == retry.attempts() || failure instanceof ValueException;
-      if (timed != null && timed.isRunning()) {
-        worker.leaveBehind(timed, where, row.queue());
-        // It still has the place that the next attempt would need.
-        isLast |= isOfQueue();
-      }
-      if (isLast) {
+      if (attempt == retry.attempts() || failure instanceof ValueException) {
         return failed(Objects.requireNonNull(failure));
       }
-      pause(retry.delayAfter(attempt));
-      check();
     }
   }
 
@@ -777,6 +851,7 @@ final class Replay implements Context {
   }
 
   private Message sent(Requests.Request request, @Nullable String problem, @Nullable Row child) {
+    caughtUp();
     try {
       Requests.Answer answer = worker.requests().ask(known, request, unwritten, problem, child);
       known = answer.row() == null ? known : answer.row();

@@ -52,10 +52,13 @@ public record Retry(int attempts, Duration firstDelay, Duration longestDelay, Du
 
   /**
    * Returns the same, but an attempt that takes longer than this is interrupted, and has failed
-   * with a {@link java.util.concurrent.TimeoutException}. It runs in a thread of its own, without
-   * the thread-local values of the program. If it ignores the interrupt, the program goes on
-   * without it after 2 seconds. In a queue it does after 10 seconds, and there is no further
-   * attempt.
+   * with a {@link java.util.concurrent.TimeoutException}. Like every action, it runs in the thread
+   * of the program, with its thread-local values and locks.
+   *
+   * <p>If it has not ended 2 seconds after the interrupt, a new thread runs the program again from
+   * its beginning, and goes on after that attempt. In a queue this happens after 10 seconds, and
+   * there is no further attempt. The old thread keeps its locks until the action returns. Then it
+   * gets an {@link ExecutionLostError}, and nothing is recorded.
    */
   public Retry within(Duration time) {
     return new Retry(attempts, firstDelay, longestDelay, time);

@@ -1,124 +1,132 @@
 package dev.lockstep.durable.jdbc;
 
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attempt with a time limit. It runs in a thread of its own, so that the program can go on if
- * the action ignores its interrupt. For the thread of the program.
+ * The time limit of an attempt. The action runs in the thread of the program, since it may need its
+ * thread-local values and locks. The worker's timer interrupts it, and if that does not end it,
+ * hands the run over to a new thread.
  */
 final class TimedAttempt {
 
-  /** How long a thread may take to begin. A virtual one does not while others keep the carriers. */
-  private static final Duration TO_BEGIN = Duration.ofMillis(500);
+  /** How long to wait for an attempt that was interrupted, before the program goes on. */
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  private final Callable<?> action;
-  private final boolean mayInterrupt;
-  private final AtomicReference<@Nullable Thread> thread = new AtomicReference<>();
-  private final CountDownLatch begun = new CountDownLatch(1);
-  private final CountDownLatch ended = new CountDownLatch(1);
-  private final CompletableFuture<Boolean> afterwards = new CompletableFuture<>();
-  private volatile @Nullable Object value;
-  private volatile @Nullable Throwable thrown;
-
-  /** Whether the action is to be interrupted as soon as it has a thread. */
-  private volatile boolean isInterrupted;
-
-  private TimedAttempt(Callable<?> action, boolean mayInterrupt) {
-    this.mayInterrupt = mayInterrupt;
-    this.action = action;
-  }
-
-  /** Begins an action. If this throws, there is no thread for it, and it has not begun. */
-  static TimedAttempt begin(Callable<?> action, ThreadFactory threads, boolean mayInterrupt) {
-    TimedAttempt attempt = new TimedAttempt(action, mayInterrupt);
-    String name = Thread.currentThread().getName() + ", an attempt";
-    Thread first = threads.newThread(attempt::run);
-    first.setName(name);
-    first.start();
-    if (!attempt.await(attempt.begun, TO_BEGIN) && first.isVirtual()) {
-      try {
-        Thread.ofPlatform().daemon().name(name).start(attempt::run);
-      } catch (OutOfMemoryError noThread) {
-        // The first one is still to come.
-      }
-    }
-    return attempt;
-  }
-
-  private void run() {
-    if (!thread.compareAndSet(null, Thread.currentThread())) {
-      return;
-    }
-    begun.countDown();
-    try {
-      if (isInterrupted) {
-        throw new InterruptedException("the attempt was interrupted before it began");
-      }
-      value = action.call();
-    } catch (Throwable problem) {
-      thrown = problem;
-    } finally {
-      ended.countDown();
-      afterwards.complete(true);
-    }
-  }
+  /** The same in a queue, whose place other processes take for free when the execution ends. */
+  private static final Duration PATIENCE_IN_QUEUE = Duration.ofSeconds(10);
 
   /**
-   * Returns what the action returns, or throws what it throws.
+   * Which attempt it is.
    *
-   * @param patience how long to wait for its end after the interrupt
-   * @throws TimeoutException if it has taken longer than {@code timeout}; it may still run
+   * @param step the number of its step
+   * @param attempt its own number, from 1
+   * @param start of the first attempt, by {@link System#nanoTime}
+   * @param where the execution and the step, for messages
    */
-  @Nullable Object result(Duration timeout, Duration patience) throws Throwable {
-    if (!await(ended, timeout)) {
-      interrupt();
-      boolean unused = await(ended, patience);
-      TimeoutException late = new TimeoutException("it took longer than " + timeout);
-      late.initCause(thrown);
-      throw late;
-    }
-    Throwable problem = thrown;
-    if (problem != null) {
-      throw problem;
-    }
-    return value;
+  record Position(int step, int attempt, long start, String where) {}
+
+  private final Worker worker;
+  private final Replay run;
+  private final Lock inStep;
+  private final Position position;
+  private final Duration timeout;
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+  private @Nullable Future<?> timer;
+  private volatile boolean isLate;
+
+  /** Prepares one; {@code inStep} is the lock under which the run enters and leaves its steps. */
+  TimedAttempt(Worker worker, Replay run, Lock inStep, Position position, Duration timeout) {
+    this.worker = worker;
+    this.run = run;
+    this.inStep = inStep;
+    this.position = position;
+    this.timeout = timeout;
   }
 
-  boolean isRunning() {
-    return ended.getCount() > 0;
+  Position position() {
+    return position;
   }
 
-  /** Does something when the action has ended, or now if it has. */
+  /** Lets its time begin, and returns it. */
+  TimedAttempt begin() {
+    unlessEnded(() -> timer = worker.after(timeout, this::timeOut));
+    return this;
+  }
+
+  /** Says that the action has returned or thrown: no interrupt or hand-over comes after this. */
+  void end() {
+    unlessEnded(
+        () -> {
+          ended.complete(true);
+          if (timer != null) {
+            timer.cancel(false);
+          }
+        });
+  }
+
+  /** Says whether its time was over before it ended. */
+  boolean isLate() {
+    return isLate;
+  }
+
+  /** Returns what an attempt that is late has failed with, whatever its action has thrown. */
+  TimeoutException failure(@Nullable Throwable thrown) {
+    TimeoutException late = new TimeoutException("it took longer than " + timeout);
+    late.initCause(thrown);
+    return late;
+  }
+
+  /** Does something brief when the action has ended, or now if it has. */
   void whenEnded(Runnable what) {
-    var unused = afterwards.thenRun(what);
+    var unused = ended.thenRun(what);
   }
 
-  /** Waits, and passes interrupts on: whoever interrupts a step means its action. */
-  private boolean await(CountDownLatch latch, Duration atMost) {
-    long start = System.nanoTime();
-    long nanos = TimeUnit.NANOSECONDS.convert(atMost);
-    while (true) {
-      try {
-        return latch.await(nanos - (System.nanoTime() - start), TimeUnit.NANOSECONDS);
-      } catch (InterruptedException e) {
-        interrupt();
-      }
+  private void timeOut() {
+    unlessEnded(
+        () -> {
+          isLate = true;
+          run.interrupt();
+          handOverLater();
+        });
+  }
+
+  private void handOverLater() {
+    timer = worker.after(run.isOfQueue() ? PATIENCE_IN_QUEUE : PATIENCE, this::handOver);
+  }
+
+  private void handOver() {
+    try {
+      // The listener of problems may be slow, and the timer is that of all attempts.
+      Thread next =
+          worker.threadFor(
+              run, () -> worker.leaveBehind(this, position.where(), run.row().queue()));
+      unlessEnded(() -> run.handOver(this, next));
+    } catch (RuntimeException | Error e) {
+      unlessEnded(this::handOverLater);
+      worker
+          .settings()
+          .report(
+              new DatabaseException(
+                  ("%s: an attempt has had its time, and there is no thread to go on without it:"
+                          + " %s; it is tried again")
+                      .formatted(position.where(), e),
+                  e));
     }
   }
 
-  private void interrupt() {
-    isInterrupted = true;
-    Thread running = thread.get();
-    if (running != null && mayInterrupt) {
-      running.interrupt();
+  private void unlessEnded(Runnable what) {
+    inStep.lock();
+    try {
+      if (!ended.isDone()) {
+        what.run();
+      }
+    } finally {
+      inStep.unlock();
     }
   }
 }

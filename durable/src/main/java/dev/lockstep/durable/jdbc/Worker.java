@@ -93,7 +93,7 @@ final class Worker {
             store, settings, this.name, closing, id -> mismatched.put(id, System.nanoTime()));
     Leases leases = new Leases(store, settings, this.name, closing, running, this::drop);
     this.heart = thread(name + " prolongs leases", leases::prolongUntilClosed);
-    this.timer = new ScheduledThreadPoolExecutor(1, work -> thread(name + " tries again", work));
+    this.timer = new ScheduledThreadPoolExecutor(1, work -> thread(name + " ends attempts", work));
     timer.setRemoveOnCancelPolicy(true);
     this.schedules = new Schedules(store, settings);
     this.notifications =
@@ -108,6 +108,8 @@ final class Worker {
   void start() {
     poller.start();
     heart.start();
+    // Started by a program, it would pass the thread-local values of that one on to others.
+    timer.prestartCoreThread();
     if (store.isQuick()) {
       notifications.start();
     }
@@ -605,9 +607,7 @@ final class Worker {
       drop(before);
     }
     try {
-      Thread thread = settings.threads.newThread(() -> play(replay));
-      thread.setName(name + " runs " + row.id());
-      thread.start();
+      threadFor(replay, () -> {}).start();
     } catch (RuntimeException | Error e) {
       settings.report(
           new DatabaseException(
@@ -623,14 +623,24 @@ final class Worker {
     }
   }
 
-  private void play(Replay replay) {
+  /** Returns a thread, not yet started, that does something first and then plays a run. */
+  Thread threadFor(Replay replay, Runnable first) {
+    Thread thread = settings.threads.newThread(() -> play(replay, first));
+    thread.setName(name + " runs " + replay.id());
+    return thread;
+  }
+
+  private void play(Replay replay, Runnable first) {
     try {
+      first.run();
       replay.play();
     } finally {
-      if (isClosing()) {
-        giveBack(replay.row());
+      if (!replay.isLeftBehind()) {
+        if (isClosing()) {
+          giveBack(replay.row());
+        }
+        leave(replay);
       }
-      leave(replay);
     }
   }
 
@@ -678,7 +688,7 @@ final class Worker {
   }
 
   /** Does something after a time, unless it is cancelled. */
-  private Future<?> after(Duration time, Runnable what) {
+  Future<?> after(Duration time, Runnable what) {
     return timer.schedule(what, TimeUnit.NANOSECONDS.convert(time), TimeUnit.NANOSECONDS);
   }
 

@@ -5,29 +5,45 @@ import static dev.lockstep.durable.jdbc.Fixture.MUCH_PATIENCE;
 import static dev.lockstep.durable.jdbc.Fixture.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.lockstep.durable.TaskState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** An action that does not end in time is started no more often than its retry and queue allow. */
+/**
+ * An action with a time limit runs in the thread of its program. One that does not end in time is
+ * started no more often than its retry and queue allow.
+ */
 class TimedAttemptTest {
 
   private static final Retry TWICE = Retry.of(2, Duration.ZERO).within(Duration.ofMillis(500));
   private static final String TIMEOUT = TimeoutException.class.getName();
+  private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
 
-  private final Fixture fixture = new Fixture(Database.H2);
+  private final Fixture fixture = new Fixture(Database.H2).recording();
   private final AtomicInteger begun = new AtomicInteger();
   private final Semaphore goOn = new Semaphore(0);
+  private final List<Thread> threads = new CopyOnWriteArrayList<>();
+
+  @TempDir
+  @SuppressWarnings("NullAway.Init")
+  Path directory;
 
   @AfterEach
   void close() {
@@ -52,8 +68,34 @@ class TimedAttemptTest {
     return "done";
   }
 
+  private void assertIsRun(Durable durable) throws IOException {
+    Path log = directory.resolve("e.ndjson");
+    durable.writeLog("e", log);
+    SpecRuns.assertIsRun(log);
+  }
+
   @Test
-  void a_read_from_a_socket_is_ended() throws IOException, InterruptedException {
+  void an_action_has_the_thread_local_values_and_the_locks_of_its_program()
+      throws InterruptedException {
+    Object lock = new Object();
+    Retry ample = Retry.none().within(PATIENCE);
+    Durable durable =
+        fixture.start(
+            fixture.running(
+                (context, input) -> {
+                  TENANT.set(input);
+                  synchronized (lock) {
+                    return context.run(
+                        "a", ample, String.class, () -> TENANT.get() + Thread.holdsLock(lock));
+                  }
+                }));
+
+    assertThat(durable.<String>run("e", "p", "acme ", LONG).get(PATIENCE)).isEqualTo("acme true");
+  }
+
+  @Test
+  void a_read_from_a_socket_is_ended_in_a_virtual_thread()
+      throws IOException, InterruptedException {
     try (ServerSocket mute = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
       Callable<String> read =
           () -> {
@@ -62,7 +104,8 @@ class TimedAttemptTest {
               return "" + socket.getInputStream().read();
             }
           };
-      Durable durable = fixture.start(trying(read).queue("bank", 1, "p"));
+      Durable durable =
+          fixture.start(trying(read).threads(Thread.ofVirtual().factory()).queue("bank", 1, "p"));
 
       assertThat(durable.<String>run("e", "p", "", LONG).get(PATIENCE)).isEqualTo(TIMEOUT);
       assertThat(begun).hasValue(2);
@@ -72,14 +115,160 @@ class TimedAttemptTest {
 
   @Test
   void the_program_goes_on_without_an_action_that_ignores_its_interrupt()
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     Durable durable = fixture.start(trying(this::ignoreInterrupts));
 
     assertThat(durable.<String>run("e", "p", "", LONG).get(PATIENCE)).isEqualTo(TIMEOUT);
     assertThat(begun).hasValue(2);
+    assertThat(durable.status("e").attempts()).isEqualTo(1);
     assertThat(fixture.problems)
         .hasSize(2)
         .allSatisfy(problem -> assertThat(problem).hasMessageContaining("ignores its interrupt"));
+    assertIsRun(durable);
+  }
+
+  @Test
+  void the_next_attempt_has_the_values_too_and_the_late_one_changes_nothing()
+      throws IOException, InterruptedException {
+    AtomicInteger before = new AtomicInteger();
+    Semaphore finish = new Semaphore(0);
+    List<Throwable> heard = new CopyOnWriteArrayList<>();
+    Callable<String> action =
+        () -> threads.size() == 1 ? ignoreInterrupts() : "second of " + TENANT.get();
+    Durable durable =
+        fixture.start(
+            fixture.running(
+                (context, input) -> {
+                  threads.add(Thread.currentThread());
+                  TENANT.set(input);
+                  context.run("before", Integer.class, before::incrementAndGet);
+                  Call<String> call = context.call("ask", LONG, String.class);
+                  String charged;
+                  try {
+                    charged = context.run("charge", TWICE, String.class, action);
+                  } catch (ExecutionLostError lost) {
+                    heard.add(lost);
+                    heard.add(catchThrowable(() -> context.run("undo", String.class, () -> "")));
+                    heard.add(catchThrowable(() -> context.transact("t", String.class, c -> "")));
+                    heard.add(
+                        catchThrowable(() -> context.startChild("c", "q", "", LONG, String.class)));
+                    heard.add(catchThrowable(call::await));
+                    throw new OutOfMemoryError("of the thread that was left behind");
+                  }
+                  context.run("after", Boolean.class, () -> hasWaited(finish));
+                  return charged + call.await();
+                }));
+    Handle<String> handle = durable.run("e", "p", "acme", LONG);
+    durable.resolve("e", "ask", "!");
+    Fixture.until(finish::hasQueuedThreads);
+
+    goOn.release();
+    assertThat(threads.getFirst().join(PATIENCE)).isTrue();
+    assertThat(heard).hasSize(5).hasOnlyElementsOfType(ExecutionLostError.class);
+    assertThat(handle.status().steps()).hasSize(3);
+    finish.release();
+
+    assertThat(handle.get(PATIENCE)).isEqualTo("second of acme!");
+    assertThat(before).hasValue(1);
+    assertThat(handle.status().attempts()).isEqualTo(1);
+    assertThat(fixture.problems).singleElement().isInstanceOf(StillRunningException.class);
+    assertIsRun(durable);
+  }
+
+  private static boolean hasWaited(Semaphore until) throws InterruptedException {
+    until.acquire();
+    return true;
+  }
+
+  /** Where a run is, with regard to its hand-over. */
+  enum Moment {
+    BEFORE,
+    DURING,
+    AFTER
+  }
+
+  /** Starts an execution whose first attempt hangs, in a process with one place. */
+  private Durable startedUntil(Moment moment) throws InterruptedException {
+    Retry retry = moment == Moment.BEFORE ? Retry.none().within(LONG) : TWICE;
+    Semaphore never = new Semaphore(0);
+    Durable durable =
+        fixture.start(
+            fixture
+                .running(
+                    (context, input) -> {
+                      threads.add(Thread.currentThread());
+                      if (moment == Moment.DURING && threads.size() == 2) {
+                        // As for a lock that the first thread has.
+                        goOn.acquireUninterruptibly();
+                      }
+                      context.run(
+                          "charge",
+                          retry,
+                          String.class,
+                          () -> threads.size() == 1 ? ignoreInterrupts() : "");
+                      return context.run("wait", String.class, () -> "" + hasWaited(never));
+                    })
+                .program("echo", String.class, String.class, (context, input) -> input)
+                .lease(Duration.ofSeconds(3))
+                .concurrency(1));
+    durable.run("e", "p", "", LONG);
+    Fixture.until(
+        () ->
+            switch (moment) {
+              case BEFORE -> goOn.getQueueLength() == 1;
+              case DURING -> goOn.getQueueLength() == 2;
+              case AFTER -> never.hasQueuedThreads();
+            });
+    return durable;
+  }
+
+  private void endThreads() throws InterruptedException {
+    goOn.release(2);
+    for (Thread thread : threads) {
+      assertThat(thread.join(PATIENCE)).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_cancel_frees_the_place(Moment moment) throws IOException, InterruptedException {
+    Durable durable = startedUntil(moment);
+
+    durable.cancel("e");
+
+    assertThat(durable.<String>run("next", "echo", "x", LONG).get(PATIENCE)).isEqualTo("x");
+    endThreads();
+    assertThat(durable.status("e").steps()).hasSize(moment == Moment.AFTER ? 1 : 0);
+    assertIsRun(durable);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void so_does_the_loss_of_the_execution_by_another_process(Moment moment)
+      throws IOException, InterruptedException {
+    Durable durable = startedUntil(moment);
+
+    fixture.start(fixture.builder().concurrency(0)).halt("e", "to look at it");
+
+    assertThat(durable.<String>run("next", "echo", "x", LONG).get(PATIENCE)).isEqualTo("x");
+    endThreads();
+    assertThat(durable.status("e").steps()).hasSize(moment == Moment.AFTER ? 1 : 0);
+    assertIsRun(durable);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_process_that_closes_gives_the_execution_back(Moment moment)
+      throws IOException, InterruptedException {
+    Durable durable = startedUntil(moment);
+
+    durable.close();
+
+    Durable other = fixture.start(fixture.builder().concurrency(0));
+    assertThat(other.status("e").taskState()).isEqualTo(TaskState.PENDING);
+    endThreads();
+    assertThat(other.status("e").steps()).hasSize(moment == Moment.AFTER ? 1 : 0);
+    assertIsRun(other);
   }
 
   @Test
@@ -97,21 +286,20 @@ class TimedAttemptTest {
   }
 
   @Test
-  void a_thread_that_cannot_be_made_is_not_what_came_of_the_step() throws InterruptedException {
-    AtomicInteger threads = new AtomicInteger();
+  void a_hand_over_without_a_thread_is_tried_again() throws InterruptedException {
+    AtomicInteger made = new AtomicInteger();
     Durable durable =
         fixture.start(
-            trying(() -> "done")
-                .lease(Duration.ofSeconds(1))
+            trying(() -> begun.get() == 0 ? ignoreInterrupts() : "second")
                 .threads(
                     work -> {
-                      if (threads.incrementAndGet() == 2) {
+                      if (made.incrementAndGet() == 2) {
                         throw new OutOfMemoryError("unable to create native thread");
                       }
                       return Thread.ofPlatform().daemon().unstarted(work);
                     }));
 
-    assertThat(durable.<String>run("e", "p", "", LONG).get(PATIENCE)).isEqualTo("done");
-    assertThat(fixture.problems.peek()).hasMessageContaining("the run broke off");
+    assertThat(durable.<String>run("e", "p", "", LONG).get(PATIENCE)).isEqualTo("second");
+    assertThat(fixture.problems.peek()).hasMessageContaining("there is no thread");
   }
 }
