@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -87,6 +88,44 @@ final class Census {
       }
     }
     return null;
+  }
+
+  /**
+   * Returns the objects in a value whose declared types only its reader knows: the value itself, or
+   * what is in its containers and generic classes.
+   *
+   * @param length of its JSON
+   */
+  static List<Object> undeclared(ObjectMapper mapper, @Nullable Object value, int length) {
+    Census census = new Census(mapper.getSerializerProviderInstance());
+    List<Object> found = new ArrayList<>();
+    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    Deque<Object> open = new ArrayDeque<>();
+    if (value != null) {
+      open.add(value);
+    }
+    while (!open.isEmpty() && seen.size() <= length) {
+      Object one = open.remove();
+      if (isSimple(one) || one instanceof Enum || !seen.add(one)) {
+        continue;
+      }
+      Collection<?> parts = contents(one);
+      if (parts == null && !isOfJava(one.getClass())) {
+        found.add(one);
+        parts = one.getClass().getTypeParameters().length > 0 ? census.properties(one) : null;
+      }
+      if (parts != null) {
+        parts.stream().filter(Objects::nonNull).forEach(open::add);
+      }
+    }
+    return found;
+  }
+
+  /** Returns the supertypes of a class that are not those of Java. */
+  static List<Class<?>> supertypes(Class<?> type) {
+    return ClassUtil.findRawSuperTypes(type, Object.class, false).stream()
+        .filter(one -> !isOfJava(one))
+        .toList();
   }
 
   private List<Kind> withSign(int sign) {

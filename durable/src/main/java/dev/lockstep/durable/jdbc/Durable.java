@@ -205,7 +205,8 @@ public final class Durable implements AutoCloseable {
    * @throws UnknownExecutionException if there is no such execution
    * @throws UnknownStepException if it has ended without a call of that name
    * @throws NotACallException if the step is one that the program does itself, or a sleep
-   * @throws ValueException if the value cannot be written as JSON
+   * @throws ValueException if the value cannot be written as JSON, or if a call for its class or a
+   *     supertype would get an object of a related class instead
    */
   public Outcome resolve(String id, String step, @Nullable Object value) {
     String where = "execution \"%s\", step \"%s\"".formatted(id, step);

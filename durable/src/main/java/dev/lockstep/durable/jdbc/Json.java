@@ -48,9 +48,37 @@ final class Json {
    * Returns the text of a value whose type only its reader knows.
    *
    * @param what it is, for the message
+   * @throws ValueException if it cannot be written, or would come back as something else to a
+   *     reader that declares its class or a supertype
    */
   String write(String what, @Nullable Object value) {
-    return text(what, value, Object.class);
+    String text = text(what, value, Object.class);
+    Set<Class<?>> tried = new HashSet<>();
+    for (Object part : Census.undeclared(mapper, value, text.length())) {
+      String own = text(what, part, Object.class);
+      Class<?> type = part.getClass();
+      refuseChange(what, part, readOrNull(own, type), own, type);
+      if (tried.add(type)) {
+        for (Class<?> supertype : Census.supertypes(type)) {
+          Object back = readOrNull(own, supertype);
+          // A mapper that skips unknown fields reads anything as its base class.
+          if (back != null
+              && (back.getClass() != supertype || own.equals(text(what, back, Object.class)))) {
+            refuseChange(what, part, back, own, supertype);
+          }
+        }
+      }
+    }
+    return text;
+  }
+
+  private @Nullable Object readOrNull(String text, Type type) {
+    try {
+      return read("", text, type);
+    } catch (ValueException unreadable) {
+      // A reader of that type hears of it.
+      return null;
+    }
   }
 
   /**
@@ -62,7 +90,24 @@ final class Json {
    */
   String write(String what, @Nullable Object value, Type type) {
     String text = text(what, value, type);
-    Object back = read(what, text, type);
+    refuseChange(what, value, read(what, text, type), text, type);
+    return text;
+  }
+
+  /**
+   * Checks a text that is read as another type than it was written as.
+   *
+   * @param back what was read of it as {@code type}
+   * @throws ValueException if an object in it has come back as a relative
+   */
+  void checkRead(String what, String text, Type written, Type type, @Nullable Object back) {
+    if (!written.equals(type)) {
+      refuseChange(what, readOrNull(text, written), back, text, type);
+    }
+  }
+
+  private void refuseChange(
+      String what, @Nullable Object value, @Nullable Object back, String text, Type type) {
     String change = Census.change(mapper, value, back, text.length());
     if (change != null) {
       throw new ValueException(
@@ -71,7 +116,6 @@ final class Json {
               .formatted(what, change, shortened(text), type.getTypeName()),
           null);
     }
-    return text;
   }
 
   private String text(String what, @Nullable Object value, Type type) {

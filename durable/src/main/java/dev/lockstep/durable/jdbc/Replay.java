@@ -340,7 +340,7 @@ final class Replay implements Context {
   private Result result() {
     Registered<?, ?> program = worker.settings().program(row.program());
     try {
-      Object input = value(0, "the input", row.input(), program.inputType());
+      Object input = value(0, "the input", row.input(), program.inputType(), program.inputType());
       Object returned = program.run(this, input);
       String where = "execution \"%s\", the result".formatted(row.id());
       Result result =
@@ -423,7 +423,7 @@ final class Replay implements Context {
       ended(name, result.state(), start);
       boolean unused = done(i, step, result, /* isLast= */ false);
     }
-    return outcome(i, step, type);
+    return outcome(i, step, type, type);
   }
 
   private void ended(String step, PromiseState state, long start) {
@@ -433,12 +433,12 @@ final class Replay implements Context {
 
   @Override
   public <T> Call<T> call(String name, Duration within, Class<T> type) {
-    return call(name, within, type, null);
+    return call(name, within, type, type, null);
   }
 
   @Override
   public <T> Call<T> call(String name, Duration within, TypeReference<T> type) {
-    return call(name, within, type.getType(), null);
+    return call(name, within, type.getType(), type.getType(), null);
   }
 
   @Override
@@ -462,11 +462,13 @@ final class Replay implements Context {
         taken() < run.steps().size()
             && run.steps().get(taken()).name().equals(new StepName(Kind.CALL, name).text());
     Row child = isStarted ? null : worker.settings().blank(id, program, input).childOf(row, name);
-    return call(name, within, type, child);
+    Registered<?, ?> writer = worker.settings().programs.get(program);
+    return call(name, within, writer == null ? type : writer.resultType(), type, child);
   }
 
-  /** Begins a call that somebody settles, or a child. */
-  private <T> Call<T> call(String name, Duration within, Type type, @Nullable Row child) {
+  /** Begins a call that somebody settles, or a child whose result has the type {@code written}. */
+  private <T> Call<T> call(
+      String name, Duration within, Type written, Type type, @Nullable Row child) {
     StepName step = begin(Kind.CALL, name);
     Integer other = calls.get(name);
     if (other != null) {
@@ -480,7 +482,7 @@ final class Replay implements Context {
     return () -> {
       check();
       await(i);
-      return outcome(i, step, type);
+      return outcome(i, step, written, type);
     };
   }
 
@@ -562,7 +564,7 @@ final class Replay implements Context {
 
   // The public methods see to it that T is the type.
   @SuppressWarnings("TypeParameterUnusedInFormals")
-  private <T> T outcome(int i, StepName name, Type type) {
+  private <T> T outcome(int i, StepName name, Type written, Type type) {
     Promise promise = run.steps().get(i - 1).promise();
     if (promise.state() == PromiseState.TIMED_OUT) {
       throw new StepTimedOutException(row.id(), i, name);
@@ -570,7 +572,7 @@ final class Replay implements Context {
     if (promise.state() != PromiseState.RESOLVED) {
       throw new StepFailedException(row.id(), i, name, Failure.read(promise.value().name()));
     }
-    return value(i, "step %d (%s)".formatted(i, name), promise.value().name(), type);
+    return value(i, "step %d (%s)".formatted(i, name), promise.value().name(), written, type);
   }
 
   /**
@@ -581,9 +583,12 @@ final class Replay implements Context {
    */
   // Null is what came of a step that says so in its own type.
   @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})
-  private <T> T value(int i, String what, String text, Type type) {
+  private <T> T value(int i, String what, String text, Type written, Type type) {
     try {
-      return json.read("execution \"%s\", %s".formatted(row.id(), what), text, type);
+      String where = "execution \"%s\", %s".formatted(row.id(), what);
+      T value = json.read(where, text, type);
+      json.checkRead(where, text, written, type, value);
+      return value;
     } catch (ValueException unreadable) {
       MismatchException problem = new MismatchException(row.id(), i, unreadable);
       worker.settings().report(problem);
@@ -899,7 +904,7 @@ final class Replay implements Context {
       }
       ended(name, run.steps().get(i - 1).promise().state(), start);
     }
-    return outcome(i, step, type);
+    return outcome(i, step, type, type);
   }
 
   /** A step in the transaction that records it. */

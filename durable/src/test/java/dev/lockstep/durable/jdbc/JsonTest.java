@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
@@ -83,6 +84,38 @@ class JsonTest {
     assertThatExceptionOfType(ValueException.class)
         .isThrownBy(() -> json.write("it", new No("Bob"), Yes.class));
     assertThat(back(json, yes, Vote.class)).isEqualTo(yes);
+  }
+
+  record Ballot(Vote vote) {}
+
+  record Vault(Locked locked) {}
+
+  static final class Numbered extends Open {
+    public int number = 7;
+  }
+
+  @Test
+  void so_is_an_answer_that_a_reader_of_its_class_or_a_supertype_would_mistake() {
+    No no = new No("Bob");
+    for (Object answer :
+        List.of(
+            no, new Locked(), Map.of("a", List.of(no)), new Ballot(no), new Box<>(no, List.of()))) {
+      assertThatExceptionOfType(ValueException.class)
+          .isThrownBy(() -> json.write("an answer", answer))
+          .withMessageContaining("would come back as");
+    }
+  }
+
+  @Test
+  void other_answers_are_taken() {
+    Json lenient =
+        new Json(new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
+
+    assertThat(json.write("an answer", new Ballot(new Yes("Ann")))).contains("Ann");
+    assertThat(json.write("an answer", new Vault(new Locked()))).contains("front");
+    assertThat(json.write("an answer", new Numbered())).contains("7");
+    assertThat(lenient.write("an answer", new Numbered())).contains("7");
+    assertThat(json.write("an answer", null)).isEqualTo("null");
   }
 
   @Test

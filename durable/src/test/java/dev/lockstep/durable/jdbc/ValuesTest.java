@@ -117,6 +117,25 @@ class ValuesTest {
   }
 
   @Test
+  void a_parent_does_not_take_the_result_of_a_child_for_a_relative() throws InterruptedException {
+    Durable durable =
+        fixture.start(
+            fixture
+                .running((c, i) -> c.startChild("c", "child", "", LONG, Open.class).await().door)
+                .program("child", String.class, Locked.class, (c, i) -> new Locked())
+                .program(
+                    "map",
+                    String.class,
+                    String.class,
+                    (c, i) -> "" + c.startChild("c", "child", "", LONG, Object.class).await()));
+    Handle<String> handle = durable.run("e", "p", "", LONG);
+
+    Fixture.until(() -> handle.status().taskState() == TaskState.HALTED);
+    assertThat(handle.status().problem()).contains("$Locked would come back as");
+    assertThat(durable.<String>run("f", "map", "", LONG).get(PATIENCE)).isEqualTo("{door=front}");
+  }
+
+  @Test
   void the_same_set_in_another_order_is_the_same_request() throws InterruptedException {
     Durable durable =
         fixture.start(fixture.builder().program("p", Set.class, int.class, (c, set) -> set.size()));
