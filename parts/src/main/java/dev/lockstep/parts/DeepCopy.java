@@ -1,70 +1,46 @@
 package dev.lockstep.parts;
 
 import java.lang.reflect.Array;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Date;
-import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one copy of a value: of its arrays, {@link ByteBuffer}s, {@link BitSet}s, {@link Date}s and
- * the usual lists, sets and maps of {@code java.util}, also inside each other, a record or an
- * {@link Optional}. An object of any other class is taken to be immutable, and is shared. So is a
- * value that contains itself, and a record that cannot be made again from its components.
+ * the collections that {@link CollectionCopy} knows, also inside each other, a record or an {@link
+ * Optional}. An object of any other class is taken to be immutable, and is shared. So is a value
+ * that contains itself, and whatever cannot be made again as it is: copying never fails.
  */
 // Copies have the classes of their originals, and identity tells that nothing had to be copied.
-@SuppressWarnings({"JdkObsolete", "JavaUtilDate", "ReferenceEquality"})
+@SuppressWarnings({"JavaUtilDate", "ReferenceEquality"})
 final class DeepCopy {
 
   /** What lies deeper is shared: a long chain of records must not overflow the stack. */
   static final int MAX_DEPTH = 200;
 
-  private static final Set<Class<?>> COLLECTIONS =
-      Set.of(
-          ArrayList.class,
-          LinkedList.class,
-          HashSet.class,
-          LinkedHashSet.class,
-          TreeSet.class,
-          HashMap.class,
-          LinkedHashMap.class,
-          TreeMap.class);
+  /** So many bytes outside the window of a buffer are worth copying, however small that is. */
+  private static final int SPARE_BYTES = 1024;
+
+  /** So many numbers in an array take about as long to copy as one object. */
+  private static final int NUMBERS_PER_OBJECT = 64;
 
   private static final ClassValue<Boolean> IS_KNOWN =
       new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-          // Nobody can declare a class that is not public, so another one can take its place.
-          boolean isView =
-              type.getPackageName().equals("java.util")
-                  && !Modifier.isPublic(type.getModifiers())
-                  && !EnumSet.class.isAssignableFrom(type)
-                  && isAny(type, List.class, Set.class, Map.class);
           return type.isArray()
               || (type.isRecord() && !hasOnlyConstants(type))
-              || isView
-              || COLLECTIONS.contains(type)
+              || CollectionCopy.knows(type)
               || isAny(type, Optional.class, ByteBuffer.class, BitSet.class, Date.class);
         }
       };
@@ -78,7 +54,20 @@ final class DeepCopy {
   private int depth;
   private boolean hasCycle;
 
-  private DeepCopy() {}
+  /** About how many more objects may be visited. What does not fit is shared. */
+  private long budget;
+
+  private final BiConsumer<Object, Object> onCopy;
+
+  /**
+   * Creates a copier for values that may have parts in common.
+   *
+   * @param onCopy gets the original and the copy of each part that is copied
+   */
+  DeepCopy(long budget, BiConsumer<Object, Object> onCopy) {
+    this.budget = budget;
+    this.onCopy = onCopy;
+  }
 
   /** Spares the most common records, of numbers and strings, to be taken apart. */
   private static boolean hasOnlyConstants(Class<?> record) {
@@ -98,9 +87,13 @@ final class DeepCopy {
 
   /** Returns the copy of a value for which one {@linkplain #isNeeded is needed}. */
   static Object of(Object value) {
-    DeepCopy copier = new DeepCopy();
-    Object copy = copier.copy(value);
-    return copier.hasCycle ? value : copy;
+    return new DeepCopy(Long.MAX_VALUE, (original, copy) -> {}).whole(value);
+  }
+
+  /** Returns the copy of any value. After one that contains itself, all are shared. */
+  Object whole(Object value) {
+    Object copy = isNeeded(value) ? copy(value) : value;
+    return hasCycle ? value : copy;
   }
 
   private Object copy(Object value) {
@@ -112,21 +105,52 @@ final class DeepCopy {
     if (known != null) {
       return known;
     }
+    Object copy;
     depth++;
-    Object copy =
-        switch (value) {
-          case Record record -> record(record);
-          case Optional<?> optional -> optional(optional);
-          case ByteBuffer buffer -> buffer(buffer);
-          case BitSet bits -> bits.clone();
-          case Date date -> date.clone();
-          case Collection<?> collection -> collection(collection);
-          case Map<?, ?> map -> map(map);
-          default -> array(value);
-        };
-    depth--;
+    try {
+      copy = affords(value) ? make(value) : value;
+    } catch (RuntimeException | StackOverflowError e) {
+      // A comparator or a hashCode has thrown, or another thread is changing a collection.
+      copy = value;
+    } finally {
+      depth--;
+    }
     copies.put(value, copy);
+    if (copy != value) {
+      onCopy.accept(value, copy);
+    }
     return copy;
+  }
+
+  private boolean affords(Object value) {
+    int size =
+        switch (value) {
+          case Record record -> 0;
+          case Collection<?> collection -> collection.size();
+          case Map<?, ?> map -> map.size();
+          case Object[] items -> items.length;
+          case ByteBuffer buffer -> buffer.remaining() / NUMBERS_PER_OBJECT;
+          case BitSet bits -> bits.size() / Long.SIZE / NUMBERS_PER_OBJECT;
+          default -> value.getClass().isArray() ? Array.getLength(value) / NUMBERS_PER_OBJECT : 0;
+        };
+    if (size >= budget) {
+      return false;
+    }
+    budget -= size + 1L;
+    return true;
+  }
+
+  private Object make(Object value) {
+    return switch (value) {
+      case Record record -> record(record);
+      case Optional<?> optional -> optional(optional);
+      case ByteBuffer buffer -> buffer(buffer).order(buffer.order());
+      case BitSet bits -> bits.clone();
+      case Date date -> date.clone();
+      case Collection<?> collection -> collection(collection);
+      case Map<?, ?> map -> map(map);
+      default -> array(value);
+    };
   }
 
   private @Nullable Object part(@Nullable Object part) {
@@ -155,9 +179,20 @@ final class DeepCopy {
     return copy == item ? optional : Optional.ofNullable(copy);
   }
 
+  /**
+   * Each byte keeps its index. Where that would cost far more than the window, or memory outside
+   * the heap, only position and limit are the copy's own.
+   */
   private static ByteBuffer buffer(ByteBuffer buffer) {
-    ByteBuffer copy = ByteBuffer.allocate(buffer.limit()).put(0, buffer, 0, buffer.limit());
-    return copy.position(buffer.position()).order(buffer.order());
+    long spare = (long) buffer.remaining() + SPARE_BYTES;
+    ByteBuffer same = buffer.duplicate();
+    if (buffer.isDirect() || buffer.position() > spare) {
+      return same;
+    }
+    int size = buffer.capacity() - buffer.limit() > spare ? buffer.limit() : buffer.capacity();
+    ByteBuffer copy = ByteBuffer.allocate(size).put(same.clear().limit(size));
+    copy.limit(buffer.limit()).position(buffer.position());
+    return buffer.isReadOnly() ? copy.asReadOnlyBuffer() : copy;
   }
 
   private Object array(Object array) {
@@ -173,46 +208,24 @@ final class DeepCopy {
   }
 
   private Object collection(Collection<?> collection) {
-    List<@Nullable Object> items = new ArrayList<>(collection);
-    if (!replace(items) && isImmutable(collection)) {
-      return collection;
-    }
-    return switch (collection) {
-      case SortedSet<?> sorted -> {
-        Set<@Nullable Object> copy = new TreeSet<>(order(sorted.comparator()));
-        copy.addAll(items);
-        yield copy;
-      }
-      case Set<?> set -> new LinkedHashSet<>(items);
-      case LinkedList<?> linked -> new LinkedList<>(items);
-      default -> items;
-    };
+    List<@Nullable Object> items = new ArrayList<>(collection.size());
+    // Unlike toArray, an iterator notices that another thread is changing the collection.
+    collection.iterator().forEachRemaining(items::add);
+    return !replace(items) && CollectionCopy.isImmutable(collection.getClass())
+        ? collection
+        : CollectionCopy.of(collection, items);
   }
 
   private Object map(Map<?, ?> map) {
-    List<@Nullable Object> keys = new ArrayList<>(map.keySet());
-    List<@Nullable Object> items = new ArrayList<>(map.values());
+    List<@Nullable Object> keys = new ArrayList<>(map.size());
+    List<@Nullable Object> items = new ArrayList<>(map.size());
+    for (Map.Entry<?, ?> entry : map.entrySet()) {
+      keys.add(entry.getKey());
+      items.add(entry.getValue());
+    }
     boolean hasNewKey = replace(keys);
-    if (!replace(items) && !hasNewKey && isImmutable(map)) {
-      return map;
-    }
-    Map<@Nullable Object, @Nullable Object> copy =
-        map instanceof SortedMap<?, ?> sorted
-            ? new TreeMap<>(order(sorted.comparator()))
-            : new LinkedHashMap<>();
-    for (int n = 0; n < keys.size(); n++) {
-      copy.put(keys.get(n), items.get(n));
-    }
-    return copy;
-  }
-
-  /** Says whether it comes from {@link List#of} or the like. An unmodifiable view can change. */
-  private static boolean isImmutable(Object collection) {
-    return collection.getClass().getName().startsWith("java.util.ImmutableCollections$");
-  }
-
-  @SuppressWarnings("unchecked") // it gets copies of what it has compared
-  private static @Nullable Comparator<Object> order(@Nullable Comparator<?> order) {
-    return (Comparator<Object>) order;
+    return !replace(items) && !hasNewKey && CollectionCopy.isImmutable(map.getClass())
+        ? map
+        : CollectionCopy.of(map, keys, items);
   }
 }

@@ -7,6 +7,7 @@ import dev.lockstep.consensus.raft.StateMachine;
 import dev.lockstep.consensus.raft.Value;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
@@ -92,21 +93,31 @@ final class Images {
       return;
     }
     // To copy an image takes long, so it is done ever more seldom.
-    if (Long.bitCount(tried + 1) == 1) {
-      List<Object> copy = List.copyOf(Values.copy(image));
-      next(copy, value);
-      for (int n = 0; n < copy.size(); n++) {
-        if (!Values.same(copy.get(n), image.get(n))) {
-          throw new IllegalStateException(
-              ("the state machine has changed piece %d (%s) of the image that it was given, so"
-                      + " servers would differ: return a new piece instead")
-                  .formatted(n, image.get(n).getClass().getTypeName()));
-        }
-      }
-    } else {
+    if (Long.bitCount(++tried) != 1 || !worksOnCopy(value)) {
       next(image, value);
     }
-    tried++;
+  }
+
+  /** If not, only the real image can tell whether the value is at fault, or the copy. */
+  private boolean worksOnCopy(Object value) {
+    WatchedImage copy = new WatchedImage(image);
+    boolean works = true;
+    try {
+      next(copy.pieces(), value);
+    } catch (RuntimeException e) {
+      works = false;
+    }
+    OptionalInt changed = copy.changedPiece();
+    if (changed.isPresent()) {
+      // Such a state machine must not get the real image at the next request.
+      tried--;
+      int n = changed.getAsInt();
+      throw new IllegalStateException(
+          ("the state machine has changed piece %d (%s) of the image that it was given, so"
+                  + " servers would differ: return a new piece instead")
+              .formatted(n, image.get(n).getClass().getTypeName()));
+    }
+    return works;
   }
 
   /** Returns what {@code value} makes of an image, as a list that nobody can change. */

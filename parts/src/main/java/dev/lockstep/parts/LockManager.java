@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <K> the keys, whose {@code equals} and {@code hashCode} must not change. A key with an
  *     array or a mutable collection in it stands for two locks: one on the object, whose contents
- *     may change, and one on its present contents, which all copies share. A request may wait for
- *     each
+ *     may change, and one on its present contents, which all copies share. A request gets both or
+ *     none
  * @see LockRules
  * @see "TwoPhaseLocking.tla"
  */
@@ -228,16 +228,39 @@ public final class LockManager<K> {
     if (Values.isIdentical(contents, key)) {
       return askFor(t, key, mode, nanos);
     }
-    Itself itself = new Itself(key);
-    Optional<Mode> before = held(t, itself);
-    boolean hasBoth = false;
+    mutex.lockInterruptibly();
     try {
-      hasBoth = askFor(t, itself, mode, nanos) && askFor(t, contents, mode, nanos);
-      return hasBoth;
+      return askForBoth(t, contents, new Itself(key), mode, nanos);
     } finally {
-      if (!hasBoth) {
-        takeBack(t, itself, before);
+      mutex.unlock();
+    }
+  }
+
+  /**
+   * Never keeps one of the two while it waits for the other one, which could be a deadlock on one
+   * key. Unless the contents have changed under a lock, who gets the first finds the second free.
+   */
+  private boolean askForBoth(Transaction<K> t, Object one, Object other, Mode mode, long nanos)
+      throws InterruptedException {
+    long began = System.nanoTime();
+    long left = nanos;
+    for (List<Object> keys = List.of(one, other); ; keys = keys.reversed()) {
+      Optional<Mode> before = held(t, keys.getFirst());
+      if (!askFor(t, keys.getFirst(), mode, left)) {
+        return false;
       }
+      boolean hasBoth = false;
+      try {
+        hasBoth = askFor(t, keys.getLast(), mode, 0);
+      } finally {
+        if (!hasBoth) {
+          takeBack(t, keys.getFirst(), before);
+        }
+      }
+      if (hasBoth) {
+        return true;
+      }
+      left = nanos == FOR_EVER ? FOR_EVER : Math.max(0, nanos - (System.nanoTime() - began));
     }
   }
 
@@ -251,7 +274,7 @@ public final class LockManager<K> {
   }
 
   /** Undoes a grant of which the application has not heard, so nothing was done under it. */
-  private void takeBack(Transaction<K> t, Itself key, Optional<Mode> before) {
+  private void takeBack(Transaction<K> t, Object key, Optional<Mode> before) {
     mutex.lock();
     try {
       Entry<K> entry = table.get(key);

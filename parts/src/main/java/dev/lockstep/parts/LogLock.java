@@ -56,13 +56,14 @@ final class LogLock implements Closeable {
     Path path = log.resolveSibling(log.getFileName() + ".lock");
     // Before the lock is taken: even a moment would make an owner fail that renews it just then.
     if (Files.exists(log) && !wasClosed(log, path)) {
-      OptionalLong writer = LogWriters.find(log);
+      OptionalLong writer = LogWriters.find(log, path);
       if (writer.isPresent()) {
         throw writer.getAsLong() == ProcessHandle.current().pid()
             ? openHere(log)
             : openElsewhere(log, " (pid " + writer.getAsLong() + ")");
       }
     }
+    LogWriters.opens(log);
     synchronized (DESCRIPTORS) {
       LogLock lock = new LogLock(log, path);
       lock.take();

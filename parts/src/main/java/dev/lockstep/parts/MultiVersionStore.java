@@ -104,6 +104,19 @@ public final class MultiVersionStore<K, V> {
     void close();
   }
 
+  /** A value, and whether it has needed a copy. If not, a read need not look into it again. */
+  private record Stored<V>(V value, boolean isCopy) {
+
+    static <V> Stored<V> of(V value) {
+      V copy = Values.copy(value);
+      return new Stored<>(copy, !Values.isIdentical(copy, value));
+    }
+
+    V read() {
+      return isCopy ? Values.copy(value) : value;
+    }
+  }
+
   /** A key, with its versions from the latest to the oldest. */
   private final class Cell {
     final Object key;
@@ -130,7 +143,7 @@ public final class MultiVersionStore<K, V> {
   /** A version. */
   private final class Entry {
     final long from;
-    final @Nullable V value;
+    final @Nullable Stored<V> value;
     volatile long until = NEVER;
     volatile @Nullable Entry older;
     @Nullable Entry newer;
@@ -138,7 +151,7 @@ public final class MultiVersionStore<K, V> {
     /** The spec's {@code outConflict[until]}. It is kept here, since the next version may go. */
     long outConflictOfNext = NEVER;
 
-    Entry(long from, @Nullable V value) {
+    Entry(long from, @Nullable Stored<V> value) {
       this.from = from;
       this.value = value;
     }
@@ -251,7 +264,7 @@ public final class MultiVersionStore<K, V> {
     /** The keys that it has read; only with {@link Level#SERIALIZABLE}. */
     private final Map<Object, Optional<Cell>> reads = new HashMap<>();
 
-    private final Map<Object, Optional<V>> writes = new HashMap<>();
+    private final Map<Object, Optional<Stored<V>>> writes = new HashMap<>();
 
     Running(Snapshot snapshot) {
       this.snapshot = snapshot;
@@ -259,17 +272,17 @@ public final class MultiVersionStore<K, V> {
 
     @Override
     public synchronized Optional<V> get(K key) {
-      return read(Values.content(requireNonNull(key, "a key cannot be null"))).map(Values::copy);
+      return read(Values.content(requireNonNull(key, "a key cannot be null"))).map(Stored::read);
     }
 
-    private Optional<V> read(Object key) {
+    private Optional<Stored<V>> read(Object key) {
       long time = snapshot().time;
-      Optional<V> own = writes.get(key);
+      Optional<Stored<V>> own = writes.get(key);
       if (own != null) {
         return own;
       }
       Cell cell = cells.get(key);
-      V value = cell == null ? null : cell.at(time).value;
+      Stored<V> value = cell == null ? null : cell.at(time).value;
       if (level == Level.SERIALIZABLE) {
         // A cell in which it sees no value may be forgotten, and made anew, before the commit.
         reads.put(key, Optional.ofNullable(value == null ? null : cell));
@@ -280,7 +293,7 @@ public final class MultiVersionStore<K, V> {
     @Override
     public void put(K key, V value) {
       requireNonNull(value, "a value cannot be null: use remove");
-      write(key, Optional.of(Values.copy(value)));
+      write(key, Optional.of(Stored.of(value)));
     }
 
     @Override
@@ -288,7 +301,7 @@ public final class MultiVersionStore<K, V> {
       write(key, Optional.empty());
     }
 
-    private synchronized void write(K key, Optional<V> value) {
+    private synchronized void write(K key, Optional<Stored<V>> value) {
       snapshot();
       writes.put(Values.content(requireNonNull(key, "a key cannot be null")), value);
     }
@@ -358,7 +371,7 @@ public final class MultiVersionStore<K, V> {
       }
 
       clock = Math.max(clock, time);
-      for (Map.Entry<Object, Optional<V>> write : writes.entrySet()) {
+      for (Map.Entry<Object, Optional<Stored<V>>> write : writes.entrySet()) {
         install(cell(write.getKey()), write.getValue().orElse(null), outConflict);
       }
       // A mark can only stop a transaction whose snapshot is older than the mark.
@@ -395,7 +408,7 @@ public final class MultiVersionStore<K, V> {
     return cell;
   }
 
-  private void install(Cell cell, @Nullable V value, long outConflict) {
+  private void install(Cell cell, @Nullable Stored<V> value, long outConflict) {
     Entry replaced = cell.latest;
     Entry entry = new Entry(clock, value);
     entry.older = replaced;

@@ -278,7 +278,7 @@ public final class RaftServer {
   private void deliver(Message message) {
     State before = shell.state();
     try {
-      shell.give(raft.delivery(hasValues(message) ? Values.copy(message) : message));
+      shell.give(raft.delivery(withOwnValues(message)));
     } finally {
       // A step counts even if sending its messages has failed.
       timers.note(message, before, shell.state());
@@ -292,9 +292,15 @@ public final class RaftServer {
     }
   }
 
-  private static boolean hasValues(Message message) {
-    return message instanceof Message.InstallSnapshot
-        || (message instanceof Message.AppendEntries m && !m.entries().isEmpty());
+  /** The pieces of an image never change, so they need no copy. */
+  private static Message withOwnValues(Message message) {
+    if (!(message instanceof Message.AppendEntries m) || m.entries().isEmpty()) {
+      return message;
+    }
+    // One by one, since their list may be of a class that is not copied.
+    var entries = m.entries().stream().map(Values::copy).toList();
+    return new Message.AppendEntries(
+        m.term(), m.from(), m.to(), m.prevIndex(), m.prevTerm(), entries, m.commit());
   }
 
   /**

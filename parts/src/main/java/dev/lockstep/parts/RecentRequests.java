@@ -105,9 +105,22 @@ public final class RecentRequests<K, P, R> implements RequestRecords<K, P, R> {
     Numbered numbered = new Numbered(number.applyAsLong(key), Values.key(key));
     P asked = Values.copy(payload);
     R response = work.get();
-    P afterwards = Values.same(asked, payload) ? asked : Values.copy(payload);
-    keep(numbered, new Kept<>(asked, afterwards, Values.copy(response)));
+    Kept<P, R> entry = new Kept<>(asked, asked, response);
+    try {
+      entry = new Kept<>(asked, afterwards(asked, payload), Values.copy(response));
+    } finally {
+      // The work is done, so it is recorded even if there is no memory for a copy.
+      keep(numbered, entry);
+    }
     return response;
+  }
+
+  private P afterwards(P asked, P payload) {
+    try {
+      return Values.same(asked, payload) ? asked : Values.copy(payload);
+    } catch (RuntimeException | StackOverflowError cannotBeCompared) {
+      return payload;
+    }
   }
 
   private synchronized void keep(Numbered key, Kept<P, R> entry) {

@@ -69,6 +69,15 @@ final class Replication {
   /** How long an answer takes whatever the size of the batch. */
   private long fastest = Long.MAX_VALUE;
 
+  /** By how much the times of the latest batches have varied, whatever their sizes. */
+  private long jitter;
+
+  private int lastCount;
+  private long lastTook;
+
+  /** Whether the last batch took too long. Once may be chance. */
+  private boolean isSlow;
+
   /** How old a batch must be to be repeated: a refusal may be older than it, or overtake it. */
   private long repeatAfter;
 
@@ -180,9 +189,19 @@ final class Replication {
     repeatAfter = Math.max(heartbeat, 2 * Math.min(took, Math.min(repeatAfter, patience)));
     // No batch is smaller than one, so its time is that of the link, which may have become slower.
     fastest = window == 1 ? took : Math.min(fastest, took);
-    if (took - fastest > patience / 4) {
+    // What a batch gains on one that was no larger is due to the link, and not to the size.
+    long gained = answered.count() >= lastCount ? lastTook - took : 0;
+    jitter = Math.min(patience, Math.max(gained, jitter - jitter / 16));
+    lastCount = answered.count();
+    lastTook = took;
+
+    long delay = took - fastest;
+    boolean wasSlow = isSlow;
+    isSlow = delay > patience / 4 + jitter;
+    if (isSlow && (wasSlow || delay > patience)) {
       window = Math.max(1, answered.count() / 2);
-    } else if (answered.count() == window) {
+      isSlow = false;
+    } else if (delay <= patience / 4 + jitter / 2 && answered.count() == window) {
       window = (int) Math.min(2L * window, largest);
     }
   }

@@ -147,7 +147,12 @@ final class Values {
 
   /** Returns something immutable that is equal to the content of each value that is the same. */
   static Object content(Object value) {
-    return content(value, 0);
+    try {
+      return content(value, 0);
+    } catch (RuntimeException | StackOverflowError e) {
+      // Its equals or hashCode has failed. Whether they are needed is up to the caller.
+      return value;
+    }
   }
 
   private static Object content(Object value, int depth) {

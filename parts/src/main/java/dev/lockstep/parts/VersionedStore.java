@@ -17,8 +17,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PSet;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
  * Keys and values that several replicas change without asking each other, and that become equal
@@ -60,7 +62,12 @@ public final class VersionedStore<V> {
   /** What {@link Versions} has, in a persistent map. A test compares the two. */
   private final PSortedMap<String, Version<V>> byKey;
 
-  private VersionedStore(NodeId replica, PSortedMap<String, Version<V>> byKey) {
+  /** The keys whose values have needed a copy. A read need not look into the others again. */
+  private final PSet<String> copied;
+
+  private VersionedStore(
+      NodeId replica, PSortedMap<String, Version<V>> byKey, PSet<String> copied) {
+    this.copied = copied;
     this.replica = replica;
     this.byKey = byKey;
   }
@@ -81,20 +88,25 @@ public final class VersionedStore<V> {
    * @param versions what it has saved
    */
   public static <V> VersionedStore<V> of(NodeId replica, Collection<Version<V>> versions) {
-    return new VersionedStore<V>(replica, TreePMap.empty()).merge(versions);
+    return new VersionedStore<V>(replica, TreePMap.empty(), TreePSet.<String>empty())
+        .merge(versions);
   }
 
   /** Returns the value of a key, or nothing if it has none or was deleted. */
   public Optional<V> get(String key) {
     return Optional.ofNullable(byKey.get(key))
         .flatMap(version -> version.val().stream().findFirst())
-        .map(Values::copy);
+        .map(value -> read(key, value));
+  }
+
+  private V read(String key, V value) {
+    return copied.contains(key) ? Values.copy(value) : value;
   }
 
   /** Returns all keys that have a value. */
   public SortedMap<String, V> values() {
     SortedMap<String, V> values = new TreeMap<>();
-    byKey.forEach((key, version) -> version.val().forEach(v -> values.put(key, Values.copy(v))));
+    byKey.forEach((key, version) -> version.val().forEach(v -> values.put(key, read(key, v))));
     return Collections.unmodifiableSortedMap(values);
   }
 
@@ -142,13 +154,17 @@ public final class VersionedStore<V> {
   /** Returns a store that also has these versions, unless it has newer ones. */
   public VersionedStore<V> merge(Collection<Version<V>> delta) {
     PSortedMap<String, Version<V>> merged = byKey;
+    PSet<String> nowCopied = copied;
     for (Version<V> other : delta) {
       Version<V> own = merged.get(other.key().name());
       if (own == null || other.stamp().isNewerThan(own.stamp())) {
-        merged = merged.plus(other.key().name(), copy(other));
+        String key = other.key().name();
+        Version<V> copy = copy(other);
+        merged = merged.plus(key, copy);
+        nowCopied = Values.isIdentical(copy, other) ? nowCopied.minus(key) : nowCopied.plus(key);
       }
     }
-    return new VersionedStore<>(replica, merged);
+    return new VersionedStore<>(replica, merged, nowCopied);
   }
 
   /** Returns everything that a replica has to save, deleted keys included. */
@@ -156,9 +172,10 @@ public final class VersionedStore<V> {
     return copies(byKey.values());
   }
 
-  private static <V> SortedSet<Version<V>> copies(Collection<Version<V>> versions) {
+  private SortedSet<Version<V>> copies(Collection<Version<V>> versions) {
     SortedSet<Version<V>> copies = new TreeSet<>();
-    versions.forEach(version -> copies.add(copy(version)));
+    versions.forEach(
+        version -> copies.add(copied.contains(version.key().name()) ? copy(version) : version));
     return Collections.unmodifiableSortedSet(copies);
   }
 
@@ -188,7 +205,9 @@ public final class VersionedStore<V> {
   }
 
   private List<Object> contents() {
-    return byKey.values().stream().map(Values::content).toList();
+    return byKey.values().stream()
+        .<Object>map(v -> List.of(v.stamp(), v.val().stream().map(Values::content).toList()))
+        .toList();
   }
 
   @Override

@@ -14,9 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Java compares arrays by identity, and they can always be changed. */
 class ArraysInValuesTest {
@@ -148,6 +151,27 @@ class ArraysInValuesTest {
     try (var reader = store.begin()) {
       assertThat(reader.get("key")).contains(List.of(1));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void one_key_is_no_deadlock(boolean isChanged) throws Exception {
+    LockManager<byte[]> locks = new LockManager<>();
+    byte[] page = {1};
+    try (var second = locks.begin()) {
+      var waiting = new FutureTask<>(() -> second.tryLock(page, EXCLUSIVE, Duration.ofMinutes(1)));
+      try (var first = locks.begin()) {
+        first.lock(isChanged ? page : page.clone(), EXCLUSIVE);
+        page[0] = (byte) (isChanged ? 2 : 1);
+        new Thread(waiting).start();
+        while (!second.isWaiting() && !waiting.isDone()) {
+          Thread.sleep(1);
+        }
+        assertThat(first.tryLock(page, EXCLUSIVE, Duration.ZERO)).isTrue();
+      }
+      assertThat(waiting.get()).isTrue();
+    }
+    assertThat(locks.lockedKeys()).isZero();
   }
 
   @Test

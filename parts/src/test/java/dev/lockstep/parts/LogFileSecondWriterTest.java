@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,28 @@ class LogFileSecondWriterTest {
       assertThat(answerOfOther(lockFile())).isEqualTo("refused");
     }
     assertThat(records()).containsExactly("one");
+  }
+
+  @Test
+  void logs_that_were_not_closed_share_a_search_for_writers() throws IOException {
+    List<Path> logs = new ArrayList<>();
+    for (int n = 0; n < 30; n++) {
+      Path log = folder.resolve("log" + n);
+      LogFile.open(log).close();
+      Files.delete(folder.resolve("log" + n + ".lock"));
+      logs.add(Files.setLastModifiedTime(log, FileTime.fromMillis(0)));
+    }
+    long before = LogWriters.searches();
+    for (Path log : logs) {
+      assertThat(LogWriters.find(log, lockFile())).isEmpty();
+    }
+    assertThat(LogWriters.searches() - before).isLessThan(logs.size() / 2);
+
+    try (LogFile log = LogFile.open(logs.getFirst())) {
+      Path link = Files.createLink(folder.resolve("link.log"), logs.getFirst());
+      assertThatThrownBy(() -> LogFile.open(link)).hasMessageContaining("open in this process");
+      assertThat(log.last()).isZero();
+    }
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -31,6 +32,7 @@ final class OrderedCluster {
   Predicate<Message> lost = message -> false;
   long microsToSend;
   long microsToApply;
+  LongSupplier millisOfDelay = () -> 0;
 
   private final RaftServer.Manner manner;
   private final Random seeds = new Random(1);
@@ -115,7 +117,8 @@ final class OrderedCluster {
       to.messagesTo++;
       to.entriesTo += entries;
       if (!lost.test(message)) {
-        to.linkFreeAt = Math.max(to.linkFreeAt, clock()) + entries * microsToSend * 1_000;
+        long ready = clock() + millisOfDelay.getAsLong() * 1_000_000;
+        to.linkFreeAt = Math.max(to.linkFreeAt, ready) + entries * microsToSend * 1_000;
         to.inbox.add(new Flight(to.linkFreeAt + MILLI, message));
       }
     }

@@ -10,6 +10,7 @@ import dev.lockstep.parts.RaftServer.Manner;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,16 @@ class RaftServerUnderLoadTest {
     cluster.pass(1_500);
     assertAllHaveWithoutAnElection(600);
     assertThat(follower.entriesTo - before).isEqualTo(600);
+  }
+
+  @Test
+  void delays_that_have_nothing_to_do_with_size_leave_the_batches_large() {
+    long seed = 1;
+    Random random = new Random(seed);
+    cluster.millisOfDelay = () -> random.nextInt(5) == 0 ? 200 : 0;
+
+    cluster.request(3_000, 4);
+    assertThat(leader.count()).as("seed %d", seed).isGreaterThan(2_700);
   }
 
   @Test

@@ -9,10 +9,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Currency;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -242,7 +242,7 @@ class ValuesTest {
 
     Set<Integer> sorted = new TreeSet<>(Comparator.reverseOrder());
     sorted.addAll(List.of(1, 2));
-    Set<Integer> copy = Values.copy(Collections.unmodifiableSet(sorted));
+    Set<Integer> copy = Values.copy(new LinkedHashSet<>(sorted));
     Set<Integer> sortedCopy = Values.copy(sorted);
     sorted.clear();
     sortedCopy.add(3);

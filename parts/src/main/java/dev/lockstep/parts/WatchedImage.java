@@ -1,0 +1,78 @@
+package dev.lockstep.parts;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A copy of an image that tells whether it was changed. Each part that was copied is looked at by
+ * itself, so depth does not matter. Of a large image, only so much is copied and watched that a
+ * server is not held up; the rest is shared.
+ */
+final class WatchedImage {
+
+  /** About so many objects are copied. */
+  private static final int BUDGET = 20_000;
+
+  private record Watch(int piece, BooleanSupplier isUnchanged) {}
+
+  private final List<Object> pieces = new ArrayList<>();
+  private final List<Watch> watches = new ArrayList<>();
+
+  WatchedImage(List<Object> image) {
+    DeepCopy copier = new DeepCopy(BUDGET, this::watch);
+    for (Object piece : image) {
+      pieces.add(pieces.size() < BUDGET ? copier.whole(piece) : piece);
+    }
+  }
+
+  List<Object> pieces() {
+    return List.copyOf(pieces);
+  }
+
+  /** Returns the number of the first piece that is not as it was. */
+  OptionalInt changedPiece() {
+    return watches.stream()
+        .filter(watch -> !watch.isUnchanged().getAsBoolean())
+        .mapToInt(Watch::piece)
+        .findFirst();
+  }
+
+  private void watch(Object original, Object copy) {
+    if (copy instanceof Record || copy instanceof Optional) {
+      return;
+    }
+    BooleanSupplier isUnchanged =
+        switch (copy) {
+          case Object[] items -> watch(Arrays.asList(items));
+          case Collection<?> items -> watch(items);
+          case Map<?, ?> map -> watch(map);
+          default -> () -> Objects.deepEquals(original, copy);
+        };
+    watches.add(new Watch(pieces.size(), isUnchanged));
+  }
+
+  private static BooleanSupplier watch(Collection<?> items) {
+    @Nullable Object[] before = items.toArray();
+    return () -> {
+      @Nullable Object[] now = items.toArray();
+      return now.length == before.length
+          && IntStream.range(0, now.length).allMatch(n -> Values.isIdentical(now[n], before[n]));
+    };
+  }
+
+  /** Leaves out the order, which may be that of access. */
+  private static BooleanSupplier watch(Map<?, ?> map) {
+    IdentityHashMap<?, ?> before = new IdentityHashMap<>(map);
+    return () -> before.equals(new IdentityHashMap<>(map));
+  }
+}

@@ -1,0 +1,157 @@
+package dev.lockstep.parts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.core.NodeId;
+import dev.lockstep.parts.MultiVersionStore.Level;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A copy behaves as its original does, or is not made. */
+class FaithfulCopiesTest {
+
+  /** Counts how often it is looked into. */
+  private record Counting(AtomicInteger looks) {
+    @Override
+    public AtomicInteger looks() {
+      looks.incrementAndGet();
+      return looks;
+    }
+  }
+
+  static Stream<Object> collections() {
+    Map<Integer, Integer> roomy = HashMap.newHashMap(500);
+    List.of(1, 16, 35, 700).forEach(n -> roomy.put(n, n));
+    List<Integer> mutable = new ArrayList<>(List.of(1));
+    return Stream.of(
+        roomy,
+        new HashSet<>(Set.of(3, 17, 32)),
+        Arrays.asList(1, 2),
+        List.of(mutable),
+        Stream.of(mutable).toList(),
+        Map.of(1, mutable),
+        Set.of(mutable),
+        Collections.singletonList(mutable),
+        Collections.singleton(mutable),
+        Collections.singletonMap(1, mutable));
+  }
+
+  @ParameterizedTest
+  @MethodSource("collections")
+  void a_collection_keeps_its_class_and_its_order(Object original) {
+    assertThat(Values.copy(original))
+        .isNotSameAs(original)
+        .hasSameClassAs(original)
+        .hasToString(original.toString());
+  }
+
+  @Test
+  void a_map_keeps_its_comparator_or_its_order_of_access_and_a_wrapper_is_shared() {
+    Map<String, Integer> sorted = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    sorted.put("A", 1);
+    Map<String, Integer> wrapper = Collections.unmodifiableMap(sorted);
+    assertThat(Values.copy(sorted).get("a")).isEqualTo(1);
+    assertThat(Values.copy(wrapper)).isSameAs(wrapper);
+
+    Map<String, Integer> recent = new LinkedHashMap<>(4, 1, true);
+    List.of("a", "b").forEach(key -> recent.put(key, 0));
+    Map<String, Integer> copy = Values.copy(recent);
+    copy.put("a", 1);
+    assertThat(copy.keySet()).containsExactly("b", "a");
+  }
+
+  @Test
+  void a_buffer_keeps_its_indexes_and_does_not_cost_the_array_around_it() {
+    byte[] file = new byte[100_000];
+    for (int from : new int[] {0, 10, 90_000}) {
+      ByteBuffer window =
+          ByteBuffer.wrap(file, from, 100).asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
+      ByteBuffer copy = Values.copy(window);
+      assertThat(copy).isEqualTo(window).hasSameClassAs(window);
+      assertThat(copy.order()).isEqualTo(window.order());
+      assertThat(copy.position()).isEqualTo(from);
+    }
+    assertThat(Values.copy(ByteBuffer.wrap(file, 10, 100)).array()).hasSize(110);
+    assertThat(Values.copy(ByteBuffer.wrap(file, 90_000, 100)).array()).isSameAs(file);
+  }
+
+  @Test
+  void a_request_is_recorded_although_its_response_cannot_be_copied() {
+    AtomicBoolean isClosed = new AtomicBoolean();
+    Set<Integer> response = new TreeSet<>((a, b) -> (a - b) / (isClosed.get() ? 0 : 1));
+    response.addAll(List.of(1, 2));
+    isClosed.set(true);
+    RecentRequests<Long, String, Object> records = new RecentRequests<>(1, key -> key);
+
+    records.execute(1L, "pay", () -> response);
+    assertThat(records.find(1L)).isEqualTo(new RequestRecords.Entry.Executed<>("pay", response));
+  }
+
+  @Test
+  void a_value_is_accepted_although_the_state_machine_fails_on_a_copy_of_its_image() {
+    Map<Object, Integer> byIdentity = new HashMap<>();
+    byte[] piece = {1};
+    byIdentity.put(piece, 1);
+    Images images =
+        new Images(
+            (image, value) -> {
+              if (value.equals("bad") || !image.stream().allMatch(byIdentity::containsKey)) {
+                throw new IllegalArgumentException("refused");
+              }
+              return List.of(piece);
+            },
+            10);
+    images.apply("first");
+
+    images.tryOut("good");
+    assertThatThrownBy(() -> images.tryOut("bad")).hasMessage("refused");
+  }
+
+  @Test
+  void only_a_bounded_part_of_an_image_is_watched() {
+    AtomicInteger looks = new AtomicInteger();
+    List<Object> image = new ArrayList<>();
+    for (int n = 0; n < 200; n++) {
+      image.add(new ArrayList<>(Stream.generate(() -> new Counting(looks)).limit(1_000).toList()));
+    }
+    WatchedImage watched = new WatchedImage(image);
+    assertThat(looks).hasValueLessThan(20_000);
+    assertThat(watched.changedPiece()).isEmpty();
+
+    ((List<?>) watched.pieces().get(1)).removeLast();
+    assertThat(watched.changedPiece()).hasValue(1);
+  }
+
+  @Test
+  void a_read_does_not_look_into_a_value_that_has_needed_no_copy() {
+    AtomicInteger looks = new AtomicInteger();
+    Counting value = new Counting(looks);
+    var versioned = VersionedStore.<Counting>of(new NodeId("a")).put("key", value);
+    try (var transaction = new MultiVersionStore<String, Counting>(Level.SERIALIZABLE).begin()) {
+      transaction.put("key", value);
+      looks.set(0);
+
+      assertThat(transaction.get("key")).containsSame(value);
+      assertThat(versioned.get("key")).containsSame(value);
+      assertThat(looks).hasValue(0);
+    }
+  }
+}
