@@ -1,6 +1,5 @@
 package dev.lockstep.parts;
 
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -176,7 +175,7 @@ final class CollectionCopy {
   }
 
   /** Only a clone knows whether the order is that of insertion or that of access. */
-  @SuppressWarnings("unchecked") // it is empty
+  @SuppressWarnings({"unchecked", "NonApiType"}) // it is empty, and Map has no clone
   private static Map<@Nullable Object, @Nullable Object> emptyLike(LinkedHashMap<?, ?> map) {
     var empty = (Map<@Nullable Object, @Nullable Object>) map.clone();
     empty.clear();

@@ -71,6 +71,7 @@ final class WatchedImage {
   }
 
   /** Leaves out the order, which may be that of access. */
+  @SuppressWarnings("IdentityHashMapUsage") // a part that was replaced by an equal one counts
   private static BooleanSupplier watch(Map<?, ?> map) {
     IdentityHashMap<?, ?> before = new IdentityHashMap<>(map);
     return () -> before.equals(new IdentityHashMap<>(map));

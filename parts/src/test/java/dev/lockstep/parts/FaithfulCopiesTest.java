@@ -31,6 +31,7 @@ class FaithfulCopiesTest {
   /** Counts how often it is looked into. */
   private record Counting(AtomicInteger looks) {
     @Override
+    @SuppressWarnings("UnusedMethod") // it is called by reflection
     public AtomicInteger looks() {
       looks.incrementAndGet();
       return looks;
