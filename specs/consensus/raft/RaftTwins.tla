@@ -185,6 +185,13 @@ MergedByFirst(i, prevIndex, entries) ==
         THEN log[i] \o SubSeq(entries, known + 1, Len(entries))
         ELSE SubSeq(log[i], 1, prevIndex) \o entries
 
+\* Compares values, too, and so cuts its log at an entry that it has already if
+\* the two copies are not equal.
+MergedByValue(i, prevIndex, entries) ==
+  IF SubSeq(log[i], prevIndex + 1, Min(Len(log[i]), prevIndex + Len(entries))) = entries
+    THEN log[i]
+    ELSE SubSeq(log[i], 1, prevIndex) \o entries
+
 \* Confirms all that it has, and not what was sent.
 ConfirmedUpToOwnTail(i, m) == Len(Merged(i, m.prevIndex, m.entries))
 
