@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +28,9 @@ public final class ShortName {
   /** A drawing shows the sender and the receiver. */
   private static final ShortName DRAWN =
       new ShortName(FieldOrder.in(List.of()), LONGEST, /* withEnds= */ false);
+
+  private static final ShortName WHOLE =
+      new ShortName(FieldOrder.in(List.of()), Integer.MAX_VALUE, /* withEnds= */ true);
 
   private final FieldOrder order;
   private final int longest;
@@ -46,6 +50,13 @@ public final class ShortName {
   /** Returns a value; a record with a type by its type and its other fields. */
   public static String of(TlaValue value) {
     return DRAWN.name(value);
+  }
+
+  /** Returns a message by its type and all its other fields; nothing if the value is no message. */
+  public static Optional<String> ofMessage(TlaValue value) {
+    return value instanceof RecordOf message && Guess.isMessage(message)
+        ? Optional.of(WHOLE.message(message))
+        : Optional.empty();
   }
 
   /**

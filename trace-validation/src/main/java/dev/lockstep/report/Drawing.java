@@ -10,6 +10,7 @@ import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.Validation;
@@ -243,8 +244,8 @@ final class Drawing {
               1,
               1,
               remark.refused().flatMap(roles::lane).map(this::node),
-              remark.refused().map(ActionCall::toString).orElse(remark.text()),
-              Optional.empty(),
+              remark.refused().map(ShortName::of).orElse(remark.text()),
+              remark.refused(),
               Optional.empty(),
               Optional.empty(),
               isComment ? "" : remark.text()));
@@ -318,6 +319,7 @@ final class Drawing {
         .filter(stop -> !(stop.reason() instanceof Reason.InvariantBroken))
         .ifPresent(
             stop -> {
+              Steps steps = stop.event().steps();
               rows.add(
                   new Row(
                       Row.Kind.BLOCKED,
@@ -325,7 +327,9 @@ final class Drawing {
                       1,
                       1,
                       stop.event().node().or(() -> lane(stop.event())),
-                      stop.number() == 0 ? "the initial state" : stop.event().steps().toString(),
+                      stop.number() == 0
+                          ? "the initial state"
+                          : Notation.at(stop).shortened(steps.toString(), steps),
                       Optional.empty(),
                       Optional.of(stop.event()),
                       Optional.empty()));

@@ -4,18 +4,43 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.observation.Difference;
+import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Conjunct;
+import dev.lockstep.trace.Steps;
 import dev.lockstep.validation.Reason;
+import dev.lockstep.value.TlaValue;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Why a run is not one of the spec, for programs; described in {@code docs/verdicts.md}. */
 public final class ReasonJson {
 
-  private ReasonJson() {}
+  private final Function<TlaValue, String> written;
+  private final BiFunction<String, Steps, String> worded;
+
+  /**
+   * Creates a writer with a notation of its own.
+   *
+   * @param written writes a value
+   * @param worded rewrites a sentence about logged steps
+   */
+  ReasonJson(Function<TlaValue, String> written, BiFunction<String, Steps, String> worded) {
+    this.written = written;
+    this.worded = worded;
+  }
 
   /** Returns why a run is not one of the spec. */
   public static ObjectNode of(Reason reason) {
-    ObjectNode node = object().put("kind", reason.kind()).put("sentence", reason.sentence());
+    return new ReasonJson(TlaValue::toString, (sentence, steps) -> sentence)
+        .reason(reason, Steps.ANY);
+  }
+
+  /** Returns why these logged steps are impossible. */
+  ObjectNode reason(Reason reason, Steps steps) {
+    ObjectNode node =
+        object().put("kind", reason.kind()).put("sentence", worded.apply(reason.sentence(), steps));
     switch (reason) {
       case Reason.UnknownAction unknown -> {
         unknown.nearest().ifPresent(nearest -> node.put("nearest", nearest));
@@ -31,7 +56,7 @@ public final class ReasonJson {
       }
       case Reason.ValuesDiffer values -> {
         node.put("steps", values.steps());
-        values.nearest().ifPresent(nearest -> node.put("nearest", nearest.toString()));
+        values.nearest().ifPresent(nearest -> node.put("nearest", call(nearest)));
         node.set("differences", differences(values.differences()));
       }
       case Reason.InitialStateImpossible initial ->
@@ -47,21 +72,29 @@ public final class ReasonJson {
                   event.put("file", one.event().origin().file()).put("line", one.event().line());
                   one.event().node().ifPresent(name -> event.put("node", name));
                   event.put("call", one.event().steps().toString());
-                  event.set("reason", of(one.reason()));
+                  event.set("reason", reason(one.reason(), one.event().steps()));
                 });
       }
     }
     return node;
   }
 
-  private static ObjectNode conjunct(Reason.FalseConjunct guard) {
+  /** Returns a step of the spec. */
+  String call(ActionCall call) {
+    return call.arguments().isEmpty()
+        ? call.name()
+        : call.name()
+            + call.arguments().stream().map(written).collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  private ObjectNode conjunct(Reason.FalseConjunct guard) {
     return conjunct(guard.conjunct())
         .put("falseIn", guard.falseIn())
         .put("candidates", guard.candidates())
-        .put("instance", guard.instance().toString());
+        .put("instance", call(guard.instance()));
   }
 
-  private static ObjectNode conjunct(Conjunct conjunct) {
+  private ObjectNode conjunct(Conjunct conjunct) {
     ObjectNode node =
         object()
             .put("module", conjunct.module())
@@ -70,7 +103,7 @@ public final class ReasonJson {
             .put("text", conjunct.text())
             .put("held", conjunct.held());
     ObjectNode values = node.putObject("values");
-    conjunct.values().forEach((name, value) -> values.put(name, value.toString()));
+    conjunct.values().forEach((name, value) -> values.put(name, written.apply(value)));
     ArrayNode notes = node.putArray("notes");
     conjunct.notes().forEach(notes::add);
     if (!conjunct.causes().isEmpty()) {

@@ -219,9 +219,11 @@ public final class Report {
       json.writeStringField("budget", validation.exhausted().get());
     }
     if (validation.stopped().isPresent()) {
-      json.writeStringField("sentence", validation.stopped().get().reason().sentence());
-      json.writeNumberField("event", validation.stopped().get().number());
-      json.writeNumberField("eventLine", validation.stopped().get().event().line());
+      Validation.Stop stop = validation.stopped().get();
+      json.writeStringField(
+          "sentence", Notation.at(stop).shortened(stop.reason().sentence(), stop.event().steps()));
+      json.writeNumberField("event", stop.number());
+      json.writeNumberField("eventLine", stop.event().line());
     }
     json.writeArrayFieldStart("warnings");
     for (String warning : run.warnings()) {

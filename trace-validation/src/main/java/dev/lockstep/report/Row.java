@@ -82,10 +82,13 @@ record Row(
 
   /** Returns what the log calls the event, if that is more or less than the action; or nothing. */
   String loggedAs() {
-    if (kind == Kind.BLOCKED || event.isEmpty()) {
+    if (event.isEmpty()) {
       return "";
     }
     Steps steps = event.get().steps();
+    if (kind == Kind.BLOCKED) {
+      return number == 0 || call.equals(steps.toString()) ? "" : steps.toString();
+    }
     boolean same =
         !steps.composed()
             && action.isPresent()

@@ -31,6 +31,7 @@ final class RunJson {
   private final TraceHeader header;
   private final Validation validation;
   private final List<String> variables;
+  private final Notation notation;
   private final List<String> texts = new ArrayList<>();
   private final Map<String, Integer> numbers = new HashMap<>();
 
@@ -38,6 +39,7 @@ final class RunJson {
     this.drawing = drawing;
     this.header = header;
     this.validation = validation;
+    this.notation = new Notation(drawing.values::hasModelValue);
     this.variables =
         drawing.start.map(state -> List.copyOf(state.values().keySet())).orElse(List.of());
   }
@@ -170,13 +172,13 @@ final class RunJson {
     for (Map.Entry<Place, LoggedValue> place : state.entrySet()) {
       json.writeNumber(variables.indexOf(place.getKey().variable()));
       json.writeNumber(text(place.getKey().toString()));
-      json.writeNumber(text(place.getValue().toString()));
+      json.writeNumber(text(notation.of(place.getValue())));
     }
     for (Map.Entry<String, List<Change>> changes : delta.entrySet()) {
       for (Change change : changes.getValue()) {
         json.writeNumber(variables.indexOf(changes.getKey()));
         json.writeNumber(text(changes.getKey()));
-        json.writeNumber(text(change.toString()));
+        json.writeNumber(text(notation.of(change)));
       }
     }
     json.writeEndArray();
@@ -203,9 +205,10 @@ final class RunJson {
     json.writeNumberField("number", stop.number());
     json.writeNumberField("line", stop.event().line());
     json.writeFieldName("reason");
-    json.writeTree(ReasonJson.of(stop.reason()));
+    ReasonJson reasons = new ReasonJson(Notation::whole, Notation.at(stop)::shortened);
+    json.writeTree(reasons.reason(stop.reason(), stop.event().steps()));
     json.writeStringField("advice", Advice.of(stop.reason()));
-    strings(json, "allowed", stop.allowed().stream().map(Object::toString).toList());
+    strings(json, "allowed", stop.allowed().stream().map(reasons::call).toList());
     json.writeBooleanField("moreAllowed", stop.moreAllowed());
     json.writeEndObject();
   }

@@ -5,8 +5,10 @@ import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The values of a run, each written once and named by its number: an atom as its text; a set, a
@@ -31,9 +33,13 @@ final class ValueTable {
   private final List<Object> entries = new ArrayList<>();
   private final Map<String, Integer> atoms = new HashMap<>();
   private final Map<TlaValue, Integer> small = new HashMap<>();
+  private final Set<String> modelValues = new HashSet<>();
 
   /** Returns the number of {@code value}. */
   int number(TlaValue value) {
+    if (value instanceof TlaValue.ModelValue model) {
+      modelValues.add(model.name());
+    }
     if (isAtom(value)) {
       return atom(value.toString());
     }
@@ -49,6 +55,11 @@ final class ValueTable {
       small.put(value, number);
     }
     return number;
+  }
+
+  /** Says whether a model value of this name has been numbered. */
+  boolean hasModelValue(String name) {
+    return modelValues.contains(name);
   }
 
   private int atom(String text) {

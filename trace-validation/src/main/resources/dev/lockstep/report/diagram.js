@@ -23,10 +23,14 @@ const MARK = 17;
 /** Above and below a comment, which is as high as its text. */
 const AROUND = 12;
 const GUTTER = 72;
+/** The room for the labels of the last lane, and how little is enough before the diagram gets wider than its pane. */
 const LABELS = 300;
-const LONGEST_LABEL = 64;
-const CALL_LETTER = 7.6;
-const NOTE_LETTER = 5.9;
+const NARROW_LABELS = 180;
+/** From a lane to its labels. */
+const INDENT = 17;
+const LINE = 16;
+/** Of the name of a step, and of its note. */
+const MOST_LINES = 5;
 /** Of a message that travels over more rows than this only both ends are drawn, and all of it while one of them is selected. */
 const FAR = 40;
 const STUB = 34;
@@ -49,6 +53,50 @@ function cut(text, length) {
   return text.length <= length ? text : text.slice(0, length - 1) + "…";
 }
 
+/** Breaks texts of one font into lines. */
+class Ruler {
+  constructor(font) {
+    this.context = document.createElement("canvas").getContext("2d");
+    this.context.font = font;
+    this.widths = new Map();
+  }
+
+  /** Letters are measured once each, for a run has tens of thousands of labels. */
+  width(text) {
+    let width = 0;
+    for (const letter of text) {
+      if (!this.widths.has(letter)) {
+        this.widths.set(letter, this.context.measureText(letter).width);
+      }
+      width += this.widths.get(letter);
+    }
+    return width;
+  }
+
+  /** Lines end behind a comma if they can, or else behind a blank or a bracket; what needs too many is cut. */
+  lines(text, room) {
+    const lines = [];
+    let rest = text;
+    while (rest) {
+      let end = 0;
+      for (let width = 0; end < rest.length && (width += this.width(rest[end])) <= room;) {
+        end++;
+      }
+      if (end < rest.length && lines.length === MOST_LINES - 1) {
+        return [...lines, cut(rest, end)];
+      }
+      if (end < rest.length) {
+        const fitting = rest.slice(0, end);
+        const comma = fitting.lastIndexOf(",");
+        end = 1 + (comma > end / 2 ? comma : Math.max(fitting.lastIndexOf(" "), fitting.lastIndexOf("("))) || Math.max(1, end);
+      }
+      lines.push(rest.slice(0, end).trimEnd());
+      rest = rest.slice(end).trimStart();
+    }
+    return lines;
+  }
+}
+
 /** Says whether a row stands between events, and is none itself. */
 function isRemark(row) {
   return row.k === COMMENT || row.k === REFUSED;
@@ -68,12 +116,12 @@ class Words {
     this.searchable = null;
   }
 
-  put(map, row, index) {
-    if (row >= 0) {
-      if (!map.has(row)) {
-        map.set(row, []);
+  put(map, key, value) {
+    if (key !== -1) {
+      if (!map.has(key)) {
+        map.set(key, []);
       }
-      map.get(row).push(index);
+      map.get(key).push(value);
     }
   }
 
@@ -140,10 +188,13 @@ class Words {
 
   /** Of each message that a row sends, receives or loses: what becomes of it there, and the whole message. */
   exchanges(index) {
-    const found = [];
+    const endings = new Map();
     for (const number of this.ended.get(index) || []) {
-      found.push({ text: this.ending(index, this.run.messages[number]), values: [this.run.messages[number][7]] });
+      const text = this.ending(index, this.run.messages[number]);
+      this.put(endings, text, this.run.messages[number][7]);
     }
+    const found = [...endings].map(([text, values]) =>
+      ({ text: text + (values.length > 1 ? " (" + figure(values.length) + " times)" : ""), values: [...new Set(values)] }));
     const groups = new Map();
     for (const number of this.sent.get(index) || []) {
       const message = this.run.messages[number];
@@ -281,11 +332,17 @@ class Diagram {
 
   measure() {
     const lanes = Math.max(1, this.run.lanes.length);
+    this.visible = this.scroller.clientWidth;
     const first = GUTTER + (this.outside ? 36 : 16);
+    const style = getComputedStyle(this.scroller);
+    this.calls = new Ruler("bold 12.5px " + style.getPropertyValue("--mono"));
+    this.notes = new Ruler("11.5px " + style.fontFamily);
+    const names = new Ruler("600 14px " + style.fontFamily);
+    const least = Math.min(110, this.run.lanes.reduce((widest, name) => Math.max(widest, names.width(name) + 12), 48));
     const room = this.scroller.clientWidth - first - LABELS;
-    this.spacing = lanes === 1 ? 0 : Math.max(110, Math.min(230, room / (lanes - 1)));
+    this.spacing = lanes === 1 ? 0 : Math.max(least, Math.min(230, room / (lanes - 1)));
     this.first = first;
-    this.width = Math.max(this.scroller.clientWidth, first + this.spacing * (lanes - 1) + LABELS);
+    this.width = Math.max(this.scroller.clientWidth, this.x(lanes - 1) + NARROW_LABELS);
     this.canvas.style.width = this.width + "px";
     this.head.style.width = this.width + "px";
     this.head.replaceChildren(
@@ -293,7 +350,7 @@ class Diagram {
       ...this.run.lanes.map((name, lane) => {
         const label = h("span", { class: "lane", title: name }, cut(name, 24));
         label.style.left = this.x(lane) - 6 + "px";
-        label.style.maxWidth = (lane + 1 < lanes ? this.spacing - 8 : LABELS) + "px";
+        label.style.maxWidth = (lane + 1 < lanes ? this.spacing - 8 : this.width - this.x(lane)) + "px";
         return label;
       }));
     this.stack();
@@ -309,14 +366,31 @@ class Diagram {
     this.tops = [0];
     this.view.forEach((index, place) => {
       const row = this.run.rows[index];
-      let height = ROW;
+      let height;
       if (row.k === COMMENT) {
         ruler.textContent = this.run.texts[row.c];
         height = ruler.offsetHeight + AROUND;
+      } else {
+        height = ROW + LINE * Math.max(0, this.label(index).length - 2);
       }
       this.tops.push(this.tops[place] + height);
     });
     ruler.remove();
+  }
+
+  /** The room for the labels of a row: up to the edge of the diagram, and no more than can be seen at once. */
+  room(index) {
+    const x = this.x(this.run.rows[index].n);
+    return Math.max(NARROW_LABELS, Math.min(this.width - x, this.visible - GUTTER)) - INDENT - 8;
+  }
+
+  /** The lines beside the mark of a row, each with its class and its ruler. */
+  label(index) {
+    const room = this.room(index);
+    return [
+      ...this.calls.lines(this.words.call(index), room).map((text) => [text, "call", this.calls]),
+      ...this.notes.lines(this.words.note(index), room).map((text) => [text, "note", this.notes]),
+    ];
   }
 
   /** Returns the place of the row at a height. */
@@ -372,9 +446,8 @@ class Diagram {
         this.scroller.scrollTop = bottom + ROW - height;
       }
       const x = this.x(this.run.rows[row].n);
-      if (x < this.scroller.scrollLeft + GUTTER || x > this.scroller.scrollLeft + this.scroller.clientWidth - 120) {
-        this.scroller.scrollLeft = Math.max(0, x - this.scroller.clientWidth / 2);
-      }
+      const right = x + INDENT + this.room(row) + 8 - this.scroller.clientWidth;
+      this.scroller.scrollLeft = Math.min(Math.max(this.scroller.scrollLeft, right), x - GUTTER);
     }
     this.draw();
     this.scroller.setAttribute("aria-activedescendant", place >= 0 ? "row-" + row : "");
@@ -462,16 +535,13 @@ class Diagram {
     if (row.p && row.p[0] > 1 && place > 0) {
       layers[0].append(svg("line", { class: "composed", x1: x, x2: x, y1: this.tops[place - 1] + MARK, y2: y }));
     }
-    const call = cut(this.words.call(index), LONGEST_LABEL);
-    const note = cut(this.words.note(index), LONGEST_LABEL + 8);
+    const lines = this.label(index);
     layers[2].append(svg("rect", {
-      class: "plate kind-" + row.k + selected, x: x + 13, y: y - 10, rx: 3,
-      width: 10 + Math.max(call.length * CALL_LETTER, note.length * NOTE_LETTER), height: note ? 35 : 20,
+      class: "plate kind-" + row.k + selected, x: x + INDENT - 4, y: y - 10, rx: 3,
+      width: 8 + Math.max(0, ...lines.map(([text, , ruler]) => ruler.width(text))), height: 4 + LINE * lines.length,
     }));
-    layers[3].append(svg("text", { class: "call kind-" + row.k, x: x + 17, y: y + 4 }, call));
-    if (note) {
-      layers[3].append(svg("text", { class: "note kind-" + row.k, x: x + 17, y: y + 20 }, note));
-    }
+    lines.forEach(([text, name], line) =>
+      layers[3].append(svg("text", { class: name + " kind-" + row.k, x: x + INDENT, y: y + 4 + LINE * line }, text)));
   }
 
   arrows(from, to, layers) {

@@ -8,8 +8,8 @@ const FEW = 10;
 
 /** Shows a value by itself. */
 function showValue(value, room = INLINE) {
-  return showParts(value, (value.parts || []).map((part, index) => ({
-    name: value.names ? value.names[index] : null, changed: false, show: () => showValue(part, WRAPPED),
+  return showParts(value, (value.parts ? partsOf(value) : []).map(([name, part]) => ({
+    name, changed: false, show: () => showValue(part, WRAPPED),
   })), room);
 }
 
@@ -18,7 +18,7 @@ function showPair(before, after) {
   if (same(before, after)) {
     return [showValue(before), showValue(after)];
   }
-  if (before.kind === "a" || before.kind !== after.kind) {
+  if (before.kind === "a" || before.kind !== after.kind || before.label || after.label) {
     return [h("del", {}, showValue(before)), h("ins", {}, showValue(after))];
   }
   const left = [];
@@ -94,7 +94,7 @@ function showParts(value, parts, room) {
   if (value.kind === "a") {
     return h("span", { class: "atom" }, value.text);
   }
-  const [open, close] = BRACKETS[value.kind];
+  const [open, close] = brackets(value);
   if (textOf(value).length <= room) {
     const shown = parts.filter((part) => !part.missing).flatMap((part, index) => [index ? BETWEEN[value.kind] : null, showPart(value, part)]);
     return h("span", { class: "inline" }, open, shown, close);
@@ -144,7 +144,7 @@ function showPart(value, part) {
     return h("span", { class: "missing", "aria-hidden": "true" }, "·");
   }
   const shown = part.name === null ? part.show()
-    : h("span", {}, h("span", { class: "key" }, part.name), h("span", { class: "to" }, MAPS_TO[value.kind]), part.show());
+    : h("span", {}, h("span", { class: "key" }, part.name), h("span", { class: value.label ? "" : "to" }, mapsTo(value)), part.show());
   return part.mark ? h(part.mark, {}, shown) : shown;
 }
 
@@ -230,7 +230,9 @@ class StatePanel {
       facts.push(this.words.note(index));
     }
     const list = h("ul", { class: "facts" }, facts.map((fact) => h("li", {}, fact)));
-    if (row.w !== undefined && row.k !== BLOCKED) {
+    if (row.w !== undefined && row.k === BLOCKED) {
+      list.append(h("li", {}, h("details", {}, h("summary", {}, "as the log has it"), h("code", {}, this.run.texts[row.w]))));
+    } else if (row.w !== undefined) {
       list.append(h("li", {}, "logged as ", h("code", {}, this.run.texts[row.w])));
     }
     const whole = this.words.wholeCall(index, this.states.values);

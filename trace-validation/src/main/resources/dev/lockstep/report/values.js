@@ -32,22 +32,38 @@ function count(number, one, many) {
 }
 
 // Kinds: "a" atom, "s" set, "q" sequence, "r" record, "f" function. Names are the keys of records and functions.
+// A record that is a message has a label, and is written as in the diagram: Vote(from s2, term 5, to s1).
 const BRACKETS = { s: ["{", "}"], q: ["<<", ">>"], r: ["[", "]"], f: ["(", ")"] };
 const BETWEEN = { s: ", ", q: ", ", r: ", ", f: " @@ " };
 const MAPS_TO = { r: " |-> ", f: " :> " };
 
+function brackets(value) {
+  return !value.label ? BRACKETS[value.kind]
+    : value.typeField && value.parts.length === 1 ? [value.label, ""] : [value.label + "(", ")"];
+}
+
+function mapsTo(value) {
+  return value.label ? " " : MAPS_TO[value.kind];
+}
+
+/** The parts of a value, each with its name or null. Of a message: without its type, and names and numbers first. */
+function partsOf(value) {
+  const parts = value.parts.map((part, index) => [value.names ? value.names[index] : null, part]);
+  const late = ([, part]) => part.kind !== "a" || part.text === "TRUE" || part.text === "FALSE";
+  return value.label ? parts.filter(([name]) => name !== value.typeField).sort((one, other) => late(one) - late(other)) : parts;
+}
+
 function textOf(value) {
   if (value.text === null) {
-    const [open, close] = BRACKETS[value.kind];
-    const parts = value.parts.map((part, index) =>
-      value.names ? value.names[index] + MAPS_TO[value.kind] + textOf(part) : textOf(part));
+    const [open, close] = brackets(value);
+    const parts = partsOf(value).map(([name, part]) => (name === null ? "" : name + mapsTo(value)) + textOf(part));
     value.text = open + parts.join(BETWEEN[value.kind]) + close;
   }
   return value.text;
 }
 
-function compound(kind, names, parts) {
-  return { kind, names, parts, text: null };
+function unquoted(text) {
+  return text.replace(/^"(.*)"$/, "$1");
 }
 
 /** Whether two values are equal; parts that did not change are the same object, which is quick. */
@@ -63,9 +79,25 @@ function same(one, other) {
 
 /** The numbered values of a run. */
 class Values {
-  constructor(entries) {
-    this.entries = entries;
-    this.made = new Array(entries.length);
+  constructor(run) {
+    this.entries = run.values;
+    this.made = new Array(run.values.length);
+    // By the fields that messages have: which of them is the type, if one is.
+    this.typeFields = new Map();
+    for (const [label, , , , , , , number] of run.messages.filter((message) => message[7] !== undefined)) {
+      const fields = run.values[number].slice(1).map((part) => run.values[part]);
+      const type = fields.findIndex((text, at) => at % 2 === 1 && typeof text === "string" && unquoted(text) === run.texts[label]);
+      this.typeFields.set(fields.filter((ignored, at) => at % 2 === 0).join(), fields[type - 1]);
+    }
+  }
+
+  compound(kind, names, parts) {
+    const value = { kind, names, parts, text: null };
+    if (kind === "r" && this.typeFields.has(names.join())) {
+      value.typeField = this.typeFields.get(names.join());
+      value.label = value.typeField ? unquoted(textOf(parts[names.indexOf(value.typeField)])) : "message";
+    }
+    return value;
   }
 
   get(number) {
@@ -87,14 +119,14 @@ class Values {
       for (let index = 1; index < entry.length; index++) {
         parts.push(this.get(entry[index]));
       }
-      return compound(kind, null, parts);
+      return this.compound(kind, null, parts);
     }
     const names = [];
     for (let index = 1; index < entry.length; index += 2) {
       names.push(textOf(this.get(entry[index])));
       parts.push(this.get(entry[index + 1]));
     }
-    return compound(kind, names, parts);
+    return this.compound(kind, names, parts);
   }
 }
 
@@ -103,7 +135,7 @@ class States {
   static APART = 128;
 
   constructor(run) {
-    this.values = new Values(run.values);
+    this.values = new Values(run);
     this.rows = run.rows;
     this.kept = [run.start.map((number) => this.values.get(number))];
     this.last = { row: 0, state: this.kept[0] };
@@ -142,7 +174,7 @@ class States {
     if (depth < path.length) {
       const parts = value.parts.slice();
       parts[path[depth]] = this.inside(parts[path[depth]], path, depth + 1, what);
-      return compound(value.kind, value.names, parts);
+      return this.values.compound(value.kind, value.names, parts);
     }
     if (what.length === 1) {
       return this.values.get(what[0]);
@@ -152,11 +184,11 @@ class States {
     const values = added.map((number) => this.values.get(number));
     if (!value.names) {
       parts.splice(at, removed, ...values);
-      return compound(value.kind, null, parts);
+      return this.values.compound(value.kind, null, parts);
     }
     const names = value.names.slice();
     names.splice(at, removed, ...values.filter((ignored, index) => index % 2 === 0).map(textOf));
     parts.splice(at, removed, ...values.filter((ignored, index) => index % 2 === 1));
-    return compound(value.kind, names, parts);
+    return this.values.compound(value.kind, names, parts);
   }
 }

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The page in a browser, worked with by the keyboard. Runs with {@code -Dlockstep.browser=PATH},
@@ -76,7 +78,38 @@ final class BrowserTest {
     assertThat(said.getLast()).isEqualTo("0");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1440, 500})
+  void every_label_is_whole_and_within_the_pane(int width) throws Exception {
+    List<String> said =
+        play(
+            width,
+            """
+            press("End");
+            const pane = document.querySelector(".scroller");
+            const edge = pane.getBoundingClientRect().left + pane.clientWidth;
+            const labels = [...document.querySelectorAll(".drawing text")];
+            const cutOff = (label) => label.getBoundingClientRect().right > edge || label.textContent.includes("…");
+            said.push(labels.length, "cut off: " + labels.filter(cutOff).map((label) => label.textContent));
+            """);
+
+    assertThat(Integer.parseInt(said.get(1))).isGreaterThan(10);
+    assertThat(said.getLast()).isEqualTo("cut off: ");
+  }
+
+  @Test
+  void a_message_in_a_state_is_written_as_in_the_diagram() throws Exception {
+    List<String> said =
+        play("press('j'); said.push(document.querySelector('.state ins').textContent);");
+
+    assertThat(said.getLast()).matches("Item\\(from [abc], nr 0, to [abc]\\)");
+  }
+
   private List<String> play(String script) throws Exception {
+    return play(1200, script);
+  }
+
+  private List<String> play(int width, String script) throws Exception {
     String page =
         Pages.page(
             directory,
@@ -94,7 +127,7 @@ final class BrowserTest {
                 "--no-sandbox",
                 "--disable-gpu",
                 "--user-data-dir=" + directory.resolve("profile"),
-                "--window-size=1200,800",
+                "--window-size=" + width + ",800",
                 "--virtual-time-budget=2000",
                 "--dump-dom",
                 file.toUri().toString())

@@ -65,6 +65,30 @@ final class ReportTest {
   }
 
   @Test
+  void a_message_is_written_alike_in_the_steps_of_the_spec_and_in_what_the_log_says()
+      throws Exception {
+    String item = "{\"type\":\"Item\",\"from\":\"a\",\"to\":\"b\",\"nr\":0}";
+    String page =
+        Pages.page(
+            directory,
+            Relay.specs(directory),
+            SearchOptions.DEFAULT.withPaths(),
+            List.of(
+                "{\"lockstep-trace\":1,\"spec\":\"Relay\",\"constants\":{}}",
+                "{\"action\":\"Send\",\"args\":[\"a\",\"b\"],\"state\":{\"msgs\":[" + item + "]}}",
+                "{\"action\":\"Receive\",\"args\":[\"c\"," + item + "]}"));
+
+    JsonNode run = Pages.data(page, "run-0");
+    assertThat(rows(run)).containsExactly("0: ", "1: Send(a, b)", "4: Receive(c, Item(nr 0))");
+    assertThat(text(run, run.at("/rows/1/s/2"))).isEqualTo("[Item(from a, nr 0, to b)]");
+    assertThat(text(run, run.at("/rows/2/w"))).startsWith("Receive(\"c\", {\"from\":\"a\",");
+    assertThat(texts(run.path("stop"), "allowed")).contains("Receive(b, Item(from a, nr 0, to b))");
+    assertThat(run.at("/stop/reason/sentence").asText())
+        .isEqualTo("Receive(c, Item(nr 0)) is not enabled")
+        .isEqualTo(Pages.data(page, "overview").at("/logs/0/runs/0/sentence").asText());
+  }
+
+  @Test
   void the_edits_of_all_rows_lead_from_the_first_state_to_the_last() throws Exception {
     long seed = new Random().nextLong();
     RunSpecs specs = Relay.specs(directory);
