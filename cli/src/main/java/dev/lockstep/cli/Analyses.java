@@ -155,7 +155,7 @@ final class Analyses {
             document);
       }
     } catch (TraceException e) {
-      throw TraceInput.input(e);
+      throw InputException.of(e);
     }
   }
 

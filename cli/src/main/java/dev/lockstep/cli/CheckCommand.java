@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,9 +73,6 @@ import picocli.CommandLine.Parameters;
       "  lockstep check --spec My.tla --distributed"
     })
 final class CheckCommand implements Callable<Integer> {
-
-  /** Why a verdict is not given that holds. */
-  static final String STRICT = "there are warnings, and --strict is given";
 
   @Mixin Output output;
 
@@ -293,13 +289,13 @@ final class CheckCommand implements Callable<Integer> {
 
   private Result strictly(Result result) {
     return strict && result.verdict() == Verdict.HOLDS && !result.warnings().isEmpty()
-        ? result.inconclusive(STRICT)
+        ? result.inconclusive(Warnings.STRICT)
         : result;
   }
 
   private PinnedCheck strictly(PinnedCheck check) {
     return strict && check.verdict() == Verdict.HOLDS && !check.result().warnings().isEmpty()
-        ? new PinnedCheck(check.model(), check.result().inconclusive(STRICT), List.of())
+        ? new PinnedCheck(check.model(), check.result().inconclusive(Warnings.STRICT), List.of())
         : check;
   }
 
@@ -500,7 +496,7 @@ final class CheckCommand implements Callable<Integer> {
         output.line(
             "%s: %s".formatted(check.model().name(), paint.unsure(check.result().reason())));
       }
-      text.warnings(check.model().name() + ": ", check.result().warnings());
+      Warnings.print(output, check.model().name() + ": ", check.result().warnings());
     }
   }
 
@@ -537,7 +533,7 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   private static String property(Verdict verdict, Optional<String> property) {
-    return property.orElseGet(() -> verdict.name().toLowerCase(Locale.ROOT));
+    return property.orElseGet(() -> Output.word(verdict));
   }
 
   private Options options(int threads) {

@@ -13,7 +13,6 @@ import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SearchResult.Simulated;
 import dev.lockstep.tlc.Verdict;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -76,20 +75,9 @@ final class CheckText {
 
   /** Prints what comes with a verdict: warnings, what the spec printed, the counterexample. */
   void show(Result result, Optional<Diagram> diagram) {
-    warnings("", result.warnings());
+    Warnings.print(output, "", result.warnings());
     printed(result.printed());
     run(result.trace(), result.loopsBackTo(), diagram);
-  }
-
-  /**
-   * Prints warnings.
-   *
-   * @param about what they are about, if that is not clear, with a colon behind it
-   */
-  void warnings(String about, List<String> warnings) {
-    for (String warning : warnings) {
-      output.line("  " + about + output.paint().unsure("warning") + ": " + plain(warning));
-    }
   }
 
   /** Prints how a model comes to a state in which it cannot be checked. */
@@ -100,7 +88,7 @@ final class CheckText {
                 output.paint().strong(module),
                 output.paint().unsure("no verdict"),
                 failure.run().isEmpty() ? "" : " after step " + failure.run().size()));
-    warnings("", failure.warnings());
+    Warnings.print(output, "", failure.warnings());
     printed(failure.printed());
     run(failure.run(), OptionalInt.empty(), Optional.empty());
     if (!failure.evaluating().isEmpty()) {
@@ -118,7 +106,7 @@ final class CheckText {
     output.line("printed by the spec:");
     printed.texts().stream()
         .flatMap(String::lines)
-        .forEach(line -> output.line("  " + plain(line)));
+        .forEach(line -> output.line("  " + Warnings.escaped(line)));
     if (printed.leftOut() > 0) {
       output.line("  … and %s more".formatted(Output.number(printed.leftOut())));
     }
@@ -147,20 +135,5 @@ final class CheckText {
     return steps.stream()
         .map(step -> step.alias().isEmpty() ? step : new TraceStep(step.action(), step.alias()))
         .toList();
-  }
-
-  /** A terminal must not take what a spec says for a command. */
-  private static String plain(String text) {
-    StringBuilder plain = new StringBuilder();
-    text.codePoints()
-        .forEach(
-            character -> {
-              if (Character.isISOControl(character) && character != '\t') {
-                plain.append(String.format(Locale.ROOT, "\\u%04x", character));
-              } else {
-                plain.appendCodePoint(character);
-              }
-            });
-    return plain.toString();
   }
 }

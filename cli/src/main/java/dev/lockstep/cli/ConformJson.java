@@ -8,8 +8,6 @@ import dev.lockstep.conformance.ComparisonReport.LatitudeUse;
 import dev.lockstep.conformance.ConformanceReport;
 import dev.lockstep.conformance.Difference;
 import dev.lockstep.conformance.Divergence;
-import dev.lockstep.tlc.Conjunct;
-import java.util.Locale;
 
 /** What a comparison found, as a JSON object. */
 final class ConformJson {
@@ -23,7 +21,7 @@ final class ConformJson {
         JsonNodeFactory.instance
             .objectNode()
             .put("model", report.model().name())
-            .put("verdict", report.verdict().name().toLowerCase(Locale.ROOT))
+            .put("verdict", Output.word(report.verdict()))
             .put("states", comparison.states())
             .put("edges", comparison.edges());
     report.model().distinct().ifPresent(pinned -> node.put("pinnedStates", pinned));
@@ -63,41 +61,23 @@ final class ConformJson {
             .put("kind", found.kind().word())
             .put("sentence", found.kind().sentence())
             .put("length", found.length());
-    found.action().ifPresent(action -> CheckJson.addAction(node, action));
+    found.action().ifPresent(action -> ValueJson.addAction(node, action));
     if (!found.message().isEmpty()) {
       node.put("message", found.message());
     }
-    found.falseConjunct().ifPresent(guard -> node.set("falseConjunct", guard(guard)));
+    found.falseConjunct().ifPresent(guard -> node.set("falseConjunct", ValueJson.guard(guard)));
     ArrayNode differences = node.putArray("differences");
     found.differences().forEach(difference -> differences.add(difference(difference)));
-    CheckJson.addSteps(node.putArray("run"), found.run());
-    found.expected().ifPresent(values -> node.set("expected", CheckJson.toJson(values)));
-    found.observed().ifPresent(values -> node.set("observed", CheckJson.toJson(values)));
-    return node;
-  }
-
-  /** Returns a guard and its values. */
-  static ObjectNode guard(Conjunct guard) {
-    ObjectNode node =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("module", guard.module())
-            .put("line", guard.line())
-            .put("column", guard.column())
-            .put("text", guard.text());
-    node.set("values", CheckJson.toJson(guard.values()));
-    guard.notes().forEach(node.putArray("notes")::add);
-    if (!guard.causes().isEmpty()) {
-      node.put("summary", guard.summary());
-      guard.causes().stream().map(ConformJson::guard).forEach(node.putArray("causes")::add);
-    }
+    ValueJson.addSteps(node.putArray("run"), found.run());
+    found.expected().ifPresent(values -> node.set("expected", ValueJson.toJson(values)));
+    found.observed().ifPresent(values -> node.set("observed", ValueJson.toJson(values)));
     return node;
   }
 
   private static ObjectNode difference(Difference difference) {
     ObjectNode node = JsonNodeFactory.instance.objectNode().put("place", difference.place());
-    difference.expected().ifPresent(value -> node.set("expected", CheckJson.toJson(value)));
-    difference.observed().ifPresent(value -> node.set("observed", CheckJson.toJson(value)));
+    difference.expected().ifPresent(value -> node.set("expected", ValueJson.toJson(value)));
+    difference.observed().ifPresent(value -> node.set("observed", ValueJson.toJson(value)));
     return node;
   }
 }

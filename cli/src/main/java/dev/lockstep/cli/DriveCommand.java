@@ -257,7 +257,7 @@ final class DriveCommand implements Callable<Integer> {
       return verdict.exitCode();
     }
     output.line(output.paint().strong(report.model()) + "  " + inWords(verdict, report.warnings()));
-    new CheckText(output).warnings("", report.warnings());
+    Warnings.print(output, "", report.warnings());
     TrialText.lines(report, output.columns() - 2, model.stepNames())
         .forEach(line -> output.line(line.isEmpty() ? "" : "  " + line));
     output.line("  " + output.paint().dim(TrialText.timing(report)));
@@ -302,14 +302,14 @@ final class DriveCommand implements Callable<Integer> {
             ? ""
             : verdict == Verdict.HOLDS
                 ? ", but this says next to nothing"
-                : ": " + CheckCommand.STRICT);
+                : ": " + Warnings.STRICT);
   }
 
   private ObjectNode document(Verdict verdict, List<String> warnings) {
     ObjectNode document = output.document(verdict);
     warnings.forEach(document.putArray("warnings")::add);
     if (verdict == Verdict.INCONCLUSIVE && !warnings.isEmpty()) {
-      document.put("reason", CheckCommand.STRICT);
+      document.put("reason", Warnings.STRICT);
     }
     return document;
   }
@@ -388,7 +388,7 @@ final class DriveCommand implements Callable<Integer> {
                       ? ": code and spec differ"
                       : ": code and spec agree on all " + run.events().size() + " steps")
               : inWords(verdict, result.warnings()));
-      new CheckText(output).warnings("", result.warnings());
+      Warnings.print(output, "", result.warnings());
     }
     return verdict.exitCode();
   }

@@ -1,15 +1,19 @@
 package dev.lockstep.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.driver.Finding;
 import dev.lockstep.driver.TrialReport;
+import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Scenario;
 import java.util.Optional;
 
 /** What a trial found, as a JSON document. */
 final class DriveJson {
+
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private DriveJson() {}
 
@@ -72,13 +76,13 @@ final class DriveJson {
 
   static ObjectNode finding(Finding found) {
     ObjectNode node =
-        JsonNodeFactory.instance
+        NODES
             .objectNode()
             .put("kind", found.kind().word())
             .put("sentence", found.kind().sentence())
             .put("length", found.length())
             .put("shortest", found.shortest());
-    found.action().ifPresent(action -> CheckJson.addAction(node, action));
+    found.action().ifPresent(action -> ValueJson.addAction(node, action));
     found
         .action()
         .map(found.aliases()::get)
@@ -87,7 +91,7 @@ final class DriveJson {
       node.put("message", found.message());
     }
     found.details().forEach(node.putArray("details")::add);
-    found.falseConjunct().ifPresent(guard -> node.set("falseConjunct", ConformJson.guard(guard)));
+    found.falseConjunct().ifPresent(guard -> node.set("falseConjunct", ValueJson.guard(guard)));
     ArrayNode differences = node.putArray("differences");
     found
         .differences()
@@ -99,16 +103,34 @@ final class DriveJson {
                     .put("expected", difference.spec())
                     .put("observed", difference.logged()));
     ArrayNode run = node.putArray("run");
-    CheckJson.addSteps(run, found.run());
+    ValueJson.addSteps(run, found.run());
     found.refusals().forEach(index -> ((ObjectNode) run.get(index)).put("refused", true));
-    found.expected().ifPresent(values -> node.set("expected", CheckJson.toJson(values)));
+    found.expected().ifPresent(values -> node.set("expected", ValueJson.toJson(values)));
     ArrayNode outcomes = node.putArray("outcomes");
-    found.outcomes().forEach(values -> outcomes.add(CheckJson.toJson(values)));
+    found.outcomes().forEach(values -> outcomes.add(ValueJson.toJson(values)));
     ObjectNode observed = node.putObject("observed");
-    found
-        .observed()
-        .forEach((place, value) -> observed.set(place.toString(), LoggedJson.of(value)));
+    found.observed().forEach((place, value) -> observed.set(place.toString(), json(value)));
     found.allowed().forEach(call -> node.withArray("allowed").add(call.toString()));
     return node;
+  }
+
+  /** Returns a value as a log writes it. */
+  private static JsonNode json(LoggedValue value) {
+    return switch (value) {
+      case LoggedValue.Text text -> NODES.textNode(text.value());
+      case LoggedValue.Whole whole -> NODES.numberNode(whole.value());
+      case LoggedValue.Truth truth -> NODES.booleanNode(truth.value());
+      case LoggedValue.Nothing ignored -> NODES.nullNode();
+      case LoggedValue.Items items -> {
+        ArrayNode array = NODES.arrayNode();
+        items.values().forEach(item -> array.add(json(item)));
+        yield array;
+      }
+      case LoggedValue.Fields fields -> {
+        ObjectNode object = NODES.objectNode();
+        fields.values().forEach((name, field) -> object.set(name, json(field)));
+        yield object;
+      }
+    };
   }
 }

@@ -2,7 +2,6 @@ package dev.lockstep.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.CatalogException;
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.catalog.UnknownNameException;
@@ -12,11 +11,8 @@ import dev.lockstep.trace.TraceException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -79,15 +74,11 @@ final class Failures {
           badInput(Signpost.unknown(name, "`lockstep list` shows all."), command, parsed);
       case CatalogException catalog ->
           badInput(InputException.of(String.valueOf(catalog.getMessage())), command, parsed);
-      case SpecException spec -> badInput(fromSpec(spec), command, parsed);
-      case TraceException trace ->
-          badInput(
-              InputException.at(trace.file(), trace.line(), trace.column(), trace.problem()),
-              command,
-              parsed);
+      case SpecException spec -> badInput(InputException.of(spec), command, parsed);
+      case TraceException trace -> badInput(InputException.of(trace), command, parsed);
       case UncheckedIOException io ->
           thrown(Objects.requireNonNull(io.getCause()), command, parsed);
-      case IOException io -> badInput(ofFile(null, io), command, parsed);
+      case IOException io -> badInput(InputException.ofFile(null, io), command, parsed);
       case InterruptedException interrupted -> {
         interrupted(top(command), parsed.originalArgs(), ExitCode.INTERRUPTED);
         yield ExitCode.INTERRUPTED;
@@ -189,12 +180,12 @@ final class Failures {
     // What is wrong with the input is for the verb to say, what happened to the process is not.
     CommandLine speaker = code == ExitCode.BAD_INPUT ? verb : command;
     PrintWriter err = command.getErr();
-    err.println(speaker.getCommandSpec().qualifiedName() + ": " + text(failure));
+    err.println(speaker.getCommandSpec().qualifiedName() + ": " + failure.text());
     err.flush();
     if (isJson(arguments)) {
       outputOf(verb)
           .ifPresentOrElse(
-              output -> output.fail(json(failure), code),
+              output -> output.fail(failure.json(), code),
               () -> command.getOut().println(document(verb, failure).toPrettyString()));
     }
     return code;
@@ -205,47 +196,7 @@ final class Failures {
     return JsonNodeFactory.instance
         .objectNode()
         .put("command", command.getCommandName())
-        .set("error", json(failure));
-  }
-
-  /** Returns the message, with its place, as the member {@code error} of a document. */
-  static ObjectNode json(InputException failure) {
-    ObjectNode error = JsonNodeFactory.instance.objectNode().put("message", failure.getMessage());
-    if (!failure.file().isEmpty()) {
-      error.put("file", failure.file());
-    }
-    if (failure.line() > 0) {
-      error.put("line", failure.line());
-    }
-    if (failure.column() > 0) {
-      error.put("column", failure.column());
-    }
-    if (!failure.hint().isEmpty()) {
-      error.put("hint", failure.hint());
-    }
-    return error;
-  }
-
-  /** Returns a message about input among other input that could be used. */
-  static String text(InputException failure) {
-    return place(failure)
-        + failure.getMessage()
-        + (failure.hint().isEmpty() ? "" : System.lineSeparator() + "  " + failure.hint());
-  }
-
-  /** {@code file:line:column: }, as far as it is known: editors jump to that. */
-  private static String place(InputException failure) {
-    if (failure.file().isEmpty()) {
-      return "";
-    }
-    StringBuilder place = new StringBuilder(failure.file());
-    if (failure.line() > 0) {
-      place.append(':').append(failure.line());
-      if (failure.column() > 0) {
-        place.append(':').append(failure.column());
-      }
-    }
-    return place.append(": ").toString();
+        .set("error", failure.json());
   }
 
   /** What stands where a verb should may be something else that is known. */
@@ -292,41 +243,10 @@ final class Failures {
     return String.valueOf(failure.getMessage());
   }
 
-  private static InputException fromSpec(SpecException spec) {
-    return InputException.at(
-        original(spec.file()), spec.line(), spec.column(), String.valueOf(spec.getMessage()));
-  }
-
-  /** TLC reads copies of the files of the catalog, and these are gone by now. */
-  private static String original(String file) {
-    return file.isEmpty() ? file : Catalog.origin(Path.of(file)).toString();
-  }
-
   private static InputException fromPath(InvalidPathException path) {
     return InputException.at(
             path.getInput(), 0, 0, "no file can have this name here: " + path.getReason())
         .hint("If it has letters that this locale lacks, set LC_ALL=C.UTF-8.");
-  }
-
-  /**
-   * Returns what is wrong with a file.
-   *
-   * @param file the one that was to be read or written, if the failure may not name it
-   */
-  static InputException ofFile(@Nullable Path file, IOException failure) {
-    String name =
-        failure instanceof FileSystemException named && named.getFile() != null
-            ? original(named.getFile())
-            : file == null ? "" : file.toString();
-    String problem =
-        switch (failure) {
-          case NoSuchFileException missing -> "there is no such file";
-          case AccessDeniedException denied -> "no permission to use it";
-          case FileSystemException other ->
-              other.getReason() == null ? "cannot be used" : other.getReason();
-          default -> String.valueOf(failure.getMessage());
-        };
-    return InputException.at(name, 0, 0, problem);
   }
 
   /** Says whether the JVM is about to end. */

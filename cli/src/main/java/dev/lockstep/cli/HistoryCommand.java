@@ -28,7 +28,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -209,7 +208,7 @@ final class HistoryCommand implements Callable<Integer> {
 
   private void writeJUnit(List<HistoryReport> reports, List<InputException> errors) {
     if (junit.isPresent()) {
-      output.save(junit.get(), () -> JUnitXml.writeHistories(junit.get(), reports, errors));
+      output.save(junit.get(), () -> HistoryXml.write(junit.get(), reports, errors));
     }
   }
 
@@ -272,14 +271,14 @@ final class HistoryCommand implements Callable<Integer> {
       } catch (HistoryException e) {
         error = InputException.at(e.file(), e.line(), e.column(), e.problem()).hint(e.hint());
       } catch (IOException e) {
-        error = Failures.ofFile(file, e);
+        error = InputException.ofFile(file, e);
       }
       if (files.size() == 1) {
         throw error;
       }
       errors.add(error);
       output.phases().foundBadInput();
-      output.note(Failures.text(error));
+      output.note(error.text());
     }
   }
 
@@ -421,7 +420,7 @@ final class HistoryCommand implements Callable<Integer> {
     for (HistoryReport report : List.copyOf(reports)) {
       ObjectNode node = histories.addObject();
       node.put("file", report.name())
-          .put("verdict", report.verdict().name().toLowerCase(Locale.ROOT))
+          .put("verdict", Output.word(report.verdict()))
           .put("seconds", report.elapsed().toMillis() / 1000.0);
       node.setAll(report.json());
     }

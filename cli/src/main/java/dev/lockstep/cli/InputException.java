@@ -1,6 +1,16 @@
 package dev.lockstep.cli;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.trace.TraceException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something the user gave that cannot be used: a file that is missing or malformed, a name that
@@ -44,6 +54,42 @@ final class InputException extends Exception {
     return new InputException(file, line, column, message, "");
   }
 
+  /**
+   * Returns what is wrong with a file.
+   *
+   * @param file the one that was to be read or written, if the failure may not name it
+   */
+  static InputException ofFile(@Nullable Path file, IOException failure) {
+    String name =
+        failure instanceof FileSystemException named && named.getFile() != null
+            ? original(named.getFile())
+            : file == null ? "" : file.toString();
+    String problem =
+        switch (failure) {
+          case NoSuchFileException missing -> "there is no such file";
+          case AccessDeniedException denied -> "no permission to use it";
+          case FileSystemException other ->
+              other.getReason() == null ? "cannot be used" : other.getReason();
+          default -> String.valueOf(failure.getMessage());
+        };
+    return at(name, 0, 0, problem);
+  }
+
+  /** A spec cannot be used. */
+  static InputException of(SpecException spec) {
+    return at(original(spec.file()), spec.line(), spec.column(), String.valueOf(spec.getMessage()));
+  }
+
+  /** TLC reads copies of the files of the catalog, and these are gone by now. */
+  private static String original(String file) {
+    return file.isEmpty() ? file : Catalog.origin(Path.of(file)).toString();
+  }
+
+  /** A log, or another file of that kind, cannot be used. */
+  static InputException of(TraceException trace) {
+    return at(trace.file(), trace.line(), trace.column(), trace.problem());
+  }
+
   /** Returns the same with a sentence about what to do, in which commands say {@code lockstep}. */
   InputException hint(String sentence) {
     return new InputException(
@@ -60,13 +106,46 @@ final class InputException extends Exception {
     return line;
   }
 
-  /** Returns the column, counted from 1, or 0 if unknown. */
-  int column() {
-    return column;
-  }
-
   /** Returns what to do, or an empty string. */
   String hint() {
     return hint;
+  }
+
+  /** Returns the message, with its place, as the member {@code error} of a document. */
+  ObjectNode json() {
+    ObjectNode error = JsonNodeFactory.instance.objectNode().put("message", getMessage());
+    if (!file.isEmpty()) {
+      error.put("file", file);
+    }
+    if (line > 0) {
+      error.put("line", line);
+    }
+    if (column > 0) {
+      error.put("column", column);
+    }
+    if (!hint.isEmpty()) {
+      error.put("hint", hint);
+    }
+    return error;
+  }
+
+  /** Returns the message for people, with its place and what to do. */
+  String text() {
+    return place() + getMessage() + (hint.isEmpty() ? "" : System.lineSeparator() + "  " + hint);
+  }
+
+  /** {@code file:line:column: }, as far as it is known: editors jump to that. */
+  private String place() {
+    if (file.isEmpty()) {
+      return "";
+    }
+    StringBuilder place = new StringBuilder(file);
+    if (line > 0) {
+      place.append(':').append(line);
+      if (column > 0) {
+        place.append(':').append(column);
+      }
+    }
+    return place.append(": ").toString();
   }
 }

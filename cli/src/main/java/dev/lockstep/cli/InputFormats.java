@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Stack;
 import picocli.CommandLine.IParameterPreprocessor;
@@ -21,19 +22,16 @@ final class InputFormats implements IParameterPreprocessor {
   public boolean preprocess(
       Stack<String> arguments, CommandSpec verb, ArgSpec option, Map<String, Object> info) {
     OptionSpec input = verb.findOption(INPUT_FORMAT);
-    if (input == null || arguments.isEmpty() || !isInputFormat(arguments.peek())) {
+    if (input == null || arguments.isEmpty() || !isInputFormat(input, arguments.peek())) {
       return false;
     }
     arguments.push(INPUT_FORMAT + "=" + arguments.pop());
     return true;
   }
 
-  private static boolean isInputFormat(String word) {
-    for (TraceInput.InputFormat format : TraceInput.InputFormat.values()) {
-      if (format != TraceInput.InputFormat.JSON && format.name().equalsIgnoreCase(word)) {
-        return true;
-      }
-    }
-    return false;
+  private static boolean isInputFormat(OptionSpec input, String word) {
+    return !word.equalsIgnoreCase("json")
+        && Arrays.stream(input.type().getEnumConstants())
+            .anyMatch(format -> format.toString().equalsIgnoreCase(word));
   }
 }

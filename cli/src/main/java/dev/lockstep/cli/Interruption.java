@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * }
  * }</pre>
  *
- * <p>A verb that does not watch ends at once; what it has printed stays, and {@link Failures} says
+ * <p>A verb that does not watch ends at once; what it has printed stays, and a last message says
  * how far it was. Safe for use by several threads.
  *
  * @see Signals

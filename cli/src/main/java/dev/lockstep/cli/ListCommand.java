@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -173,7 +172,7 @@ final class ListCommand implements Callable<Integer> {
             must(model),
             count(model.distinct()),
             count(model.total()),
-            word(model.time()));
+            Output.word(model.time()));
       }
     }
     output.table(in, table);
@@ -182,7 +181,7 @@ final class ListCommand implements Callable<Integer> {
             .filter(model -> model.kind() != Kind.HOLDS)
             .collect(
                 Collectors.groupingBy(
-                    model -> word(model.kind()), TreeMap::new, Collectors.counting()))
+                    model -> Output.word(model.kind()), TreeMap::new, Collectors.counting()))
             .entrySet()
             .stream()
             .map(kind -> kind.getValue() + " of kind " + kind.getKey())
@@ -200,10 +199,16 @@ final class ListCommand implements Callable<Integer> {
     for (Model model : protocol.models()) {
       String distinct = count(model.distinct());
       String total = count(model.total());
-      String time = word(model.time());
-      narrow.row(model.name(), word(model.kind()), must(model), distinct, total, time);
+      String time = Output.word(model.time());
+      narrow.row(model.name(), Output.word(model.kind()), must(model), distinct, total, time);
       table.row(
-          model.name(), word(model.kind()), must(model), distinct, total, time, model.about());
+          model.name(),
+          Output.word(model.kind()),
+          must(model),
+          distinct,
+          total,
+          time,
+          model.about());
     }
     boolean fits =
         table.render(2, Paint.PLAIN).lines().allMatch(line -> line.length() <= output.columns());
@@ -235,10 +240,6 @@ final class ListCommand implements Callable<Integer> {
 
   private static String count(OptionalLong count) {
     return count.isPresent() ? Output.number(count.getAsLong()) : "-";
-  }
-
-  private static String word(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
   }
 
   private void print(List<Protocol> protocols, Map<String, List<Result>> verified) {
@@ -275,13 +276,13 @@ final class ListCommand implements Callable<Integer> {
   private static void describe(Model model, ObjectNode entry) {
     entry
         .put("name", model.name())
-        .put("kind", word(model.kind()))
+        .put("kind", Output.word(model.kind()))
         .put("about", model.about())
         .put("module", model.module())
         .put("config", model.config())
-        .put("time", word(model.time()))
+        .put("time", Output.word(model.time()))
         .put("conform", model.conform())
-        .put("verdict", word(model.verdict()));
+        .put("verdict", Output.word(model.verdict()));
     model.property().ifPresent(property -> entry.put("property", property));
     model.distinct().ifPresent(distinct -> entry.put("distinct", distinct));
     model.total().ifPresent(total -> entry.put("total", total));

@@ -159,6 +159,11 @@ public final class Main {
   }
 
   /** Runs one command and returns its exit code. */
+  static int run(Terminal terminal, PrintWriter out, PrintWriter err, List<String> words) {
+    return run(verbs(terminal, words), terminal, out, err, words);
+  }
+
+  /** Does the same with {@code command}, which is what {@link #verbs} returns or more. */
   static int run(
       CommandLine command,
       Terminal terminal,
@@ -293,11 +298,14 @@ public final class Main {
     return new PrintWriter(new OutputStreamWriter(output, StandardCharsets.UTF_8));
   }
 
-  /** Gives every verb's {@link Output} the terminal. */
+  /** Gives every verb's {@link Output} the terminal, and {@code warm} the other verbs. */
   private record Factory(Terminal terminal) implements IFactory {
 
     @Override
     public <K> K create(Class<K> type) throws Exception {
+      if (type == WarmCommand.class) {
+        return type.cast(new WarmCommand(Main::run));
+      }
       return type == Output.class
           ? type.cast(new Output(terminal))
           : CommandLine.defaultFactory().create(type);

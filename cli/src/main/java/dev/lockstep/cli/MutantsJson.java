@@ -8,7 +8,6 @@ import dev.lockstep.mutation.MutationReport.Fate;
 import dev.lockstep.mutation.SpecMutant;
 import dev.lockstep.tlc.SpecMutation;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -97,6 +96,6 @@ final class MutantsJson {
   }
 
   private static String word(Fate fate) {
-    return fate.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return Output.word(fate).replace('_', '-');
   }
 }

@@ -102,6 +102,12 @@ final class NewCommand implements Callable<Integer> {
       if (specs == null) {
         Path root = cloneOf(folder);
         copy.addSpec(folder, root.resolve("specs"), /* alone= */ false);
+        if (!copy.canCopyCode(root)) {
+          throw InputException.of(
+              "the code of "
+                  + from.name()
+                  + " is in more places than a copy can follow; leave --like out");
+        }
         copy.addCode(root);
         copy.write();
         copy.register(root);

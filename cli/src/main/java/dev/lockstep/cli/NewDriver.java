@@ -11,16 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Begins a driver: a program that {@code drive} can start, with the names of a spec. */
 final class NewDriver {
-
-  /** What a shell takes as it is. */
-  private static final Pattern PLAIN = Pattern.compile("[\\w./:=+@%,-]+");
 
   @Option(
       names = "--new",
@@ -85,9 +81,9 @@ final class NewDriver {
     command.addAll(interpreter(known));
     command.add(file.toString());
     String shown =
-        OwnName.in(command.stream().map(NewDriver::quoted).collect(Collectors.joining(" ")));
+        OwnName.in(command.stream().map(OwnName::quoted).collect(Collectors.joining(" ")));
     // A path may have what a comment of some language does not bear.
-    boolean isPlain = command.stream().allMatch(word -> PLAIN.matcher(word).matches());
+    boolean isPlain = command.stream().allMatch(word -> OwnName.quoted(word).equals(word));
     String text =
         new DriverTemplate(known, sketch, name, isAsync)
             .text(isPlain ? shown : OwnName.in("lockstep drive --help"));
@@ -137,10 +133,5 @@ final class NewDriver {
     List<String> all = new ArrayList<>(words);
     input.model.ifPresent(model -> all.addAll(List.of("--model", model)));
     return all;
-  }
-
-  /** Returns a word as a shell takes it. */
-  static String quoted(String word) {
-    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

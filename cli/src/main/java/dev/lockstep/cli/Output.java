@@ -247,9 +247,9 @@ final class Output {
     } catch (InputException e) {
       unsaved.add(e);
     } catch (UncheckedIOException e) {
-      unsaved.add(Failures.ofFile(file, Objects.requireNonNull(e.getCause())));
+      unsaved.add(InputException.ofFile(file, Objects.requireNonNull(e.getCause())));
     } catch (IOException e) {
-      unsaved.add(Failures.ofFile(file, e));
+      unsaved.add(InputException.ofFile(file, e));
     }
     return false;
   }
@@ -259,7 +259,7 @@ final class Output {
    * verdict}; the verb adds its own.
    */
   ObjectNode document(Verdict verdict) {
-    return document().put("verdict", verdict.name().toLowerCase(Locale.ROOT));
+    return document().put("verdict", word(verdict));
   }
 
   /** Returns the JSON document of a verb that gives no verdict. */
@@ -329,7 +329,7 @@ final class Output {
       return code;
     }
     if (isJson()) {
-      unsaved.stream().findFirst().map(Failures::json).ifPresent(error -> fail(error, code));
+      unsaved.stream().findFirst().map(InputException::json).ifPresent(error -> fail(error, code));
     }
     if (printed != null) {
       // As a whole before any of it: memory may run out on the way.
@@ -339,8 +339,13 @@ final class Output {
     }
     finished = true;
     out().flush();
-    unsaved.forEach(failure -> note(verb.qualifiedName() + ": " + Failures.text(failure)));
+    unsaved.forEach(failure -> note(verb.qualifiedName() + ": " + failure.text()));
     return unsaved.isEmpty() || code != ExitCode.OK ? code : ExitCode.BAD_INPUT;
+  }
+
+  /** Returns a constant as results name it: in lower case. */
+  static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns {@code number} with thousands separators, the same in every locale. */

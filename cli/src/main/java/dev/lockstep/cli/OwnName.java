@@ -18,6 +18,9 @@ final class OwnName {
   private static final Pattern COMMAND =
       Pattern.compile("(?:(?<=\\x1b\\[[0-9;]{1,9}m)|(?<![\\w./~-]))lockstep(?= )");
 
+  /** What a shell takes as it is. */
+  private static final Pattern PLAIN = Pattern.compile("[\\w./:=+@%,-]+");
+
   private OwnName() {}
 
   /** Returns a text whose commands say {@code lockstep}, with what the user types instead. */
@@ -28,7 +31,7 @@ final class OwnName {
   static String in(String text, String name) {
     return name.equals(USUAL)
         ? text
-        : COMMAND.matcher(text).replaceAll(Matcher.quoteReplacement(NewDriver.quoted(name)));
+        : COMMAND.matcher(text).replaceAll(Matcher.quoteReplacement(quoted(name)));
   }
 
   /** Does the same for several lines. */
@@ -38,5 +41,10 @@ final class OwnName {
       named[i] = in(named[i]);
     }
     return named;
+  }
+
+  /** Returns a word as a shell takes it. */
+  static String quoted(String word) {
+    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

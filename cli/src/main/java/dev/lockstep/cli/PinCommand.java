@@ -350,7 +350,7 @@ final class PinCommand implements Callable<Integer> {
     name(protocol);
     output.table(2, table(checks));
     for (PinnedCheck check : checks) {
-      new CheckText(output).warnings(check.model().name() + ": ", check.result().warnings());
+      Warnings.print(output, check.model().name() + ": ", check.result().warnings());
     }
     output.out().flush();
   }

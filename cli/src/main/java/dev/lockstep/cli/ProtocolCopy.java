@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  */
 final class ProtocolCopy {
 
+  private static final String BINDINGS = "conformance/src/main/java/dev/lockstep/conformance";
   private static final Path SERVICES =
       Path.of("conformance/src/main/resources/META-INF/services/dev.lockstep.conformance.Binding");
 
@@ -88,21 +89,18 @@ final class ProtocolCopy {
     }
   }
 
-  /**
-   * Adds what belongs to the code.
-   *
-   * @param root the folder of a clone
-   * @throws InputException if the protocol's code is not in one package and one class
-   */
-  void addCode(Path root) throws IOException, InputException {
-    Path binding = Path.of("conformance/src/main/java/dev/lockstep/conformance");
-    Path code = root.resolve(binding).resolve(from.chapter()).resolve(from.spec() + "Code.java");
-    if (Files.notExists(code)) {
-      throw InputException.of(
-          "the code of "
-              + from.name()
-              + " is in more places than a copy can follow; leave --like out");
-    }
+  /** Says whether the protocol's code in the clone {@code root} is in one package and one class. */
+  boolean canCopyCode(Path root) {
+    return !Files.notExists(binding(root));
+  }
+
+  private Path binding(Path root) {
+    return root.resolve(BINDINGS).resolve(from.chapter()).resolve(from.spec() + "Code.java");
+  }
+
+  /** Adds what belongs to the code in the clone {@code root}, if {@link #canCopyCode}. */
+  void addCode(Path root) throws IOException {
+    Path code = binding(root);
     for (String kind : List.of("main", "test")) {
       Path java = root.resolve("impl/src").resolve(kind).resolve("java/dev/lockstep");
       Path core = java.resolve(from.chapter()).resolve(joined(from.name()));
@@ -110,7 +108,7 @@ final class ProtocolCopy {
         add(core, java.resolve(chapter).resolve(joined(name)));
       }
     }
-    Path target = root.resolve(binding).resolve(chapter);
+    Path target = root.resolve(BINDINGS).resolve(chapter);
     add(code, target.resolve(module(name) + "Code.java"));
     if (Files.notExists(target.resolve("package-info.java"))) {
       add(code.resolveSibling("package-info.java"), target.resolve("package-info.java"));

@@ -261,7 +261,7 @@ final class ScenarioPlay implements AutoCloseable {
       output.line(
           OwnName.in("  saved; `lockstep scenario ") + protocol + " " + file + "` plays it again");
     } catch (IOException e) {
-      output.line("  " + Failures.text(Failures.ofFile(Path.of(name), e)));
+      output.line("  " + InputException.ofFile(Path.of(name), e).text());
     } catch (InvalidPathException e) {
       output.line("  no file can have this name here: " + e.getReason());
     }

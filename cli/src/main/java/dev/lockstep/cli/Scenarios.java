@@ -35,7 +35,7 @@ final class Scenarios {
     try {
       scenario = Scenario.read(file);
     } catch (TraceException e) {
-      throw TraceInput.input(e);
+      throw InputException.of(e);
     }
     Optional<String> of = scenario.header().protocol();
     if (of.isPresent() && !of.get().equals(protocol.name())) {
@@ -115,11 +115,11 @@ final class Scenarios {
       node.put("action", stage.action());
     }
     node.put("same", stage.same());
-    stage.code().ifPresent(values -> node.set("code", CheckJson.toJson(values)));
-    stage.spec().ifPresent(values -> node.set("spec", CheckJson.toJson(values)));
+    stage.code().ifPresent(values -> node.set("code", ValueJson.toJson(values)));
+    stage.spec().ifPresent(values -> node.set("spec", ValueJson.toJson(values)));
     stage
         .falseConjunct()
-        .ifPresent(conjunct -> node.set("falseConjunct", ConformJson.guard(conjunct)));
+        .ifPresent(conjunct -> node.set("falseConjunct", ValueJson.guard(conjunct)));
     if (!stage.message().isEmpty()) {
       node.put("message", stage.message());
     }

@@ -8,7 +8,6 @@ import dev.lockstep.evidence.Slice;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.validation.Reason;
 import java.util.List;
-import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.OptionalInt;
 import java.util.TreeSet;
@@ -43,8 +42,8 @@ final class SliceText {
             .formatted(
                 title,
                 Output.number(slice.events().size()),
-                count(slice.before(), "event"),
-                hidden == 0 ? "" : " and " + count(hidden, "hidden step")));
+                Output.count(slice.before(), "event"),
+                hidden == 0 ? "" : " and " + Output.count(hidden, "hidden step")));
     printSteps();
     output.line("  " + reader());
     for (Slice.Cause cause : first(slice.causes(), MAX_CAUSES)) {
@@ -69,7 +68,7 @@ final class SliceText {
     int next = 0;
     for (int index : shown) {
       if (index > next) {
-        output.line("  … " + count(index - next, "step") + ", listed by --format json");
+        output.line("  … " + Output.count(index - next, "step") + ", listed by --format json");
       }
       next = index + 1;
       Slice.Step step = slice.steps().get(index);
@@ -126,10 +125,6 @@ final class SliceText {
     return output.paint().dim("  (" + remark + ")");
   }
 
-  private static String count(long number, String thing) {
-    return Output.number(number) + " " + thing + (number == 1 ? "" : "s");
-  }
-
   private static <T> List<T> first(List<T> all, int most) {
     return all.subList(0, Math.min(all.size(), most));
   }
@@ -164,7 +159,7 @@ final class SliceText {
     return facts
         .addObject()
         .put("place", fact.place())
-        .put("relation", fact.relation().name().toLowerCase(Locale.ROOT))
+        .put("relation", Output.word(fact.relation()))
         .put("value", fact.value());
   }
 }

@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Has stock TLC check the runs as plain TLA+ modules, and compares its verdicts with ours. */
@@ -169,6 +168,6 @@ final class TlcAnalysis {
   }
 
   private static String word(Verdict verdict) {
-    return verdict.name().toLowerCase(Locale.ROOT);
+    return Output.word(verdict);
   }
 }

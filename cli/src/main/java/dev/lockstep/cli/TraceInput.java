@@ -145,7 +145,7 @@ final class TraceInput {
       try {
         values.putAll(InriaReader.readConstants(constants.get(), maxLineBytes));
       } catch (TraceException e) {
-        throw input(e);
+        throw InputException.of(e);
       }
     }
     Optional<SpecSource> source = own.source();
@@ -168,7 +168,7 @@ final class TraceInput {
         Mapping read = mapping.isPresent() ? Mapping.read(mapping.get()) : Mapping.NONE;
         names = inputFormat == InputFormat.ETCD ? read.forEtcd() : read;
       } catch (TraceException e) {
-        throw input(e);
+        throw InputException.of(e);
       }
     }
     return names;
@@ -217,10 +217,5 @@ final class TraceInput {
       case INRIA -> InriaReader.of(lines);
       case ETCD, JSON -> names.open(lines);
     };
-  }
-
-  /** Returns the user's mistake. */
-  static InputException input(TraceException e) {
-    return InputException.at(e.file(), e.line(), e.column(), e.problem());
   }
 }

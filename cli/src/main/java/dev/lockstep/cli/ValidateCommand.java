@@ -248,7 +248,7 @@ final class ValidateCommand implements Callable<Integer> {
 
   private void writeJUnit(List<LogReport> reports) {
     if (junit.isPresent()) {
-      output.save(junit.get(), () -> JUnitXml.write(junit.get(), reports));
+      output.save(junit.get(), () -> ValidationXml.write(junit.get(), reports));
     }
   }
 
@@ -278,7 +278,7 @@ final class ValidateCommand implements Callable<Integer> {
     try {
       return LogFiles.of(words);
     } catch (TraceException e) {
-      throw TraceInput.input(e);
+      throw InputException.of(e);
     }
   }
 
@@ -391,7 +391,7 @@ final class ValidateCommand implements Callable<Integer> {
       explanations.forEach(found -> text.print(log.toString(), found));
       return ExitCode.OK;
     } catch (TraceException e) {
-      throw TraceInput.input(e);
+      throw InputException.of(e);
     }
   }
 

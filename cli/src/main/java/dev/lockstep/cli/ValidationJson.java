@@ -10,7 +10,6 @@ import dev.lockstep.tlc.SpecState;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.Validation;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -37,7 +36,7 @@ final class ValidationJson {
   /** Returns the part of the document about one log. */
   private static ObjectNode file(LogReport report) {
     ObjectNode node = object().put("file", report.name());
-    report.verdict().ifPresent(verdict -> node.put("verdict", word(verdict)));
+    report.verdict().ifPresent(verdict -> node.put("verdict", Output.word(verdict)));
     ArrayNode runs = node.putArray("runs");
     report.runs().forEach(run -> runs.add(run(run)));
     report
@@ -62,14 +61,14 @@ final class ValidationJson {
         object()
             .put("run", run.number())
             .put("line", run.header().line())
-            .put("verdict", word(validation.verdict()))
+            .put("verdict", Output.word(validation.verdict()))
             .put("matched", validation.matched())
             .put("states", validation.stateCount())
             .put("peakStates", validation.peakStates())
             .put("examined", validation.examined())
             .put("seconds", validation.elapsed().toMillis() / 1000.0);
     validation.exhausted().ifPresent(budget -> node.put("budget", budget));
-    run.order().ifPresent(order -> node.put("order", word(order)));
+    run.order().ifPresent(order -> node.put("order", Output.word(order)));
     validation.stopped().ifPresent(stop -> stopped(node, stop));
     validation.furthest().ifPresent(stop -> stopped(node.putObject("furthest"), stop));
     Optional<SpecState> shown = validation.stopped().flatMap(Validation.Stop::nearest);
@@ -111,10 +110,6 @@ final class ValidationJson {
       node.put(value.getKey(), value.getValue().toString());
     }
     return node;
-  }
-
-  private static String word(Enum<?> verdict) {
-    return verdict.name().toLowerCase(Locale.ROOT);
   }
 
   private static ObjectNode object() {

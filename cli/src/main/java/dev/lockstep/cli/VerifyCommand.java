@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -178,7 +177,7 @@ final class VerifyCommand implements Callable<Integer> {
         for (String problem : answer.problems()) {
           output.line("  " + paint.bad(answer.question().title()) + ": " + problem);
         }
-        new CheckText(output).warnings(answer.question().title() + ": ", answer.warnings());
+        Warnings.print(output, answer.question().title() + ": ", answer.warnings());
       }
       if (matrix) {
         about.stream()
@@ -204,7 +203,7 @@ final class VerifyCommand implements Callable<Integer> {
           list.addObject()
               .put("protocol", answer.protocol())
               .put("question", answer.question().title())
-              .put("verdict", answer.verdict().name().toLowerCase(Locale.ROOT))
+              .put("verdict", Output.word(answer.verdict()))
               .put("summary", answer.summary())
               .put("workSeconds", answer.work().toMillis() / 1000.0);
       put(node.putObject("figures"), answer.figures());

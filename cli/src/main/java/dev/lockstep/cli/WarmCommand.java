@@ -42,6 +42,13 @@ final class WarmCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "A program and its arguments.")
   List<String> words = List.of();
 
+  private final CommandRunner runner;
+
+  /** Creates the verb; {@code runner} does the validations. */
+  WarmCommand(CommandRunner runner) {
+    this.runner = runner;
+  }
+
   @Override
   public Integer call() throws Exception {
     if (words.isEmpty()) {
@@ -66,10 +73,9 @@ final class WarmCommand implements Callable<Integer> {
     }
   }
 
-  private static WarmServer listen(Path socket, Map<String, String> environment)
-      throws InputException {
+  private WarmServer listen(Path socket, Map<String, String> environment) throws InputException {
     try {
-      return WarmServer.listen(socket.toAbsolutePath(), new WarmAdmission(environment));
+      return WarmServer.listen(socket.toAbsolutePath(), new WarmAdmission(environment), runner);
     } catch (IOException e) {
       throw InputException.in(socket, "cannot listen there: " + e.getMessage())
           .hint("TMPDIR names another place; its name has to be short.");

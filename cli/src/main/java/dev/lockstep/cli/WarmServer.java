@@ -27,15 +27,18 @@ import java.util.TreeMap;
 final class WarmServer implements AutoCloseable {
 
   private final Path socket;
-  private final ServerSocketChannel door;
+  private final ServerSocketChannel listener;
   private final WarmAdmission admission;
+  private final CommandRunner runner;
   private final SortedMap<String, Long> declined = new TreeMap<>();
   private long answered;
 
-  private WarmServer(Path socket, ServerSocketChannel door, WarmAdmission admission) {
+  private WarmServer(
+      Path socket, ServerSocketChannel listener, WarmAdmission admission, CommandRunner runner) {
     this.socket = socket;
-    this.door = door;
+    this.listener = listener;
     this.admission = admission;
+    this.runner = runner;
   }
 
   /**
@@ -43,15 +46,16 @@ final class WarmServer implements AutoCloseable {
    *
    * @param socket a new file in a folder that only the user can enter
    */
-  static WarmServer listen(Path socket, WarmAdmission admission) throws IOException {
-    ServerSocketChannel door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+  static WarmServer listen(Path socket, WarmAdmission admission, CommandRunner runner)
+      throws IOException {
+    ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     try {
-      door.bind(UnixDomainSocketAddress.of(socket));
+      listener.bind(UnixDomainSocketAddress.of(socket));
     } catch (IOException e) {
-      door.close();
+      listener.close();
       throw e;
     }
-    WarmServer server = new WarmServer(socket, door, admission);
+    WarmServer server = new WarmServer(socket, listener, admission, runner);
     Thread.ofPlatform().daemon().name("lockstep-warm").start(server::accept);
     return server;
   }
@@ -71,9 +75,9 @@ final class WarmServer implements AutoCloseable {
 
   private void accept() {
     // Closed in any case, for a client would wait at an open one for ever.
-    try (door) {
+    try (listener) {
       while (true) {
-        SocketChannel client = door.accept();
+        SocketChannel client = listener.accept();
         Thread.ofPlatform().daemon().name("lockstep-validate").start(() -> serve(client));
       }
     } catch (IOException closed) {
@@ -83,8 +87,8 @@ final class WarmServer implements AutoCloseable {
 
   private void serve(SocketChannel client) {
     try (client) {
-      if (!door.isOpen()) {
-        // A thread that was waiting at the door may let in one more.
+      if (!listener.isOpen()) {
+        // An accept that was under way may return one more connection.
         return;
       }
       WarmRequest request =
@@ -118,14 +122,13 @@ final class WarmServer implements AutoCloseable {
     declined.merge(reason, 1L, Long::sum);
   }
 
-  private static WarmAnswer run(WarmRequest request) {
+  private WarmAnswer run(WarmRequest request) {
     Terminal theirs = Terminal.of(request.terminal(), request.environment());
     // A line of progress would arrive together with the result.
     Terminal terminal = new Terminal(theirs.out(), false, theirs.colour(), theirs.columns());
     List<Piece> pieces = Collections.synchronizedList(new ArrayList<>());
     int code =
-        Main.run(
-            Main.verbs(terminal, request.words()),
+        runner.run(
             terminal,
             WarmAnswer.recorder(pieces, /* isError= */ false),
             WarmAnswer.recorder(pieces, /* isError= */ true),
@@ -136,6 +139,6 @@ final class WarmServer implements AutoCloseable {
   /** Takes no more requests. */
   @Override
   public void close() throws IOException {
-    door.close();
+    listener.close();
   }
 }

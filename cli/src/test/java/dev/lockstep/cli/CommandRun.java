@@ -12,6 +12,14 @@ import picocli.CommandLine.Mixin;
 /** A command that has run inside the test: what it printed and how it ended. */
 record CommandRun(int exitCode, String out, String err) {
 
+  /** Prints to writers of the test's own. */
+  static final CommandRunner RUNNER = Main::run;
+
+  /** Returns the command with all its verbs, for a test that looks at one or prepares it. */
+  static CommandLine verbs() {
+    return Main.verbs(Terminal.NONE);
+  }
+
   /** Runs {@code lockstep} with {@code arguments}, without a terminal. */
   static CommandRun of(String... arguments) {
     return on(Terminal.NONE, arguments);

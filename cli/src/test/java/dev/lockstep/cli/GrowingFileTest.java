@@ -207,4 +207,13 @@ class GrowingFileTest {
 
     assertThat(doubt).get().asString().contains("ends inside a line");
   }
+
+  @Test
+  void who_has_seen_enough_gets_all_that_is_there() throws Exception {
+    Path log = Files.writeString(directory.resolve("enough.ndjson"), "a\nb\n");
+
+    try (GrowingFile file = new GrowingFile(log, Duration.ofSeconds(-1), () -> {}, () -> true)) {
+      assertThat(file.readAllBytes()).hasSize("a\nb\n".length());
+    }
+  }
 }

@@ -113,7 +113,7 @@ class NewCommandTest {
   }
 
   private CommandRun run(String... arguments) {
-    CommandLine command = Main.verbs(Terminal.NONE);
+    CommandLine command = CommandRun.verbs();
     NewCommand verb = Objects.requireNonNull(command.getSubcommands().get("new")).getCommand();
     verb.catalog = this::catalog;
     return CommandRun.run(

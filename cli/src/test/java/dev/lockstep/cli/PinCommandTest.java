@@ -216,7 +216,7 @@ class PinCommandTest {
   }
 
   private CommandRun pin(String... arguments) {
-    CommandLine verbs = Main.verbs(Terminal.NONE);
+    CommandLine verbs = CommandRun.verbs();
     PinCommand command = Objects.requireNonNull(verbs.getSubcommands().get("pin")).getCommand();
     command.catalog = () -> Catalog.of(List.of(folder));
     return CommandRun.run(

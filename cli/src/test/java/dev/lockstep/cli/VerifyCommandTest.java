@@ -22,7 +22,7 @@ class VerifyCommandTest {
   private static List<String> chosen(String arguments) {
     String[] words = ("verify " + arguments).split(" ");
     VerifyCommand verify =
-        Main.verbs(Terminal.NONE).parseArgs(words).asCommandLineList().getLast().getCommand();
+        CommandRun.verbs().parseArgs(words).asCommandLineList().getLast().getCommand();
     return verify.chosen(Catalog.load()).stream().map(Protocol::name).toList();
   }
 

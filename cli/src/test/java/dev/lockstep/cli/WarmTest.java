@@ -207,7 +207,7 @@ class WarmTest {
   }
 
   private WarmServer listen() throws IOException {
-    return WarmServer.listen(folder.resolve("socket"), admission);
+    return WarmServer.listen(folder.resolve("socket"), admission, CommandRun.RUNNER);
   }
 
   private static Optional<CommandRun> ask(WarmServer server, List<String> words) {

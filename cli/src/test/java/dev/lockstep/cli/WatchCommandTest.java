@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -132,15 +131,6 @@ class WatchCommandTest {
   }
 
   @Test
-  void who_has_seen_enough_gets_all_that_is_there() throws Exception {
-    Path log = Files.writeString(directory.resolve("enough.ndjson"), HEADER + PREPARE);
-
-    try (GrowingFile file = new GrowingFile(log, Duration.ofSeconds(-1), () -> {}, () -> true)) {
-      assertThat(file.readAllBytes()).hasSize((HEADER + PREPARE).length());
-    }
-  }
-
-  @Test
   void where_lines_may_be_lost_no_log_holds_and_none_is_violated() throws Exception {
     for (String after : new String[] {"", EARLY}) {
       Path log =
@@ -162,12 +152,8 @@ class WatchCommandTest {
       List<String> words = List.of("watch", "two-phase-commit", "--patience", "0", log.toString());
 
       int exitCode =
-          Main.run(
-              Main.verbs(Terminal.NONE, words),
-              Terminal.NONE,
-              new PrintWriter(out, true),
-              new PrintWriter(out),
-              words);
+          CommandRun.RUNNER.run(
+              Terminal.NONE, new PrintWriter(out, true), new PrintWriter(out), words);
 
       assertThat(exitCode).as(out.toString()).isEqualTo(3);
       assertThat(out.toString())

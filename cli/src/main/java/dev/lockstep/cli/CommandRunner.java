@@ -1,0 +1,12 @@
+package dev.lockstep.cli;
+
+import java.io.PrintWriter;
+import java.util.List;
+
+/** Runs a command line of {@code lockstep} in this process. */
+@FunctionalInterface
+interface CommandRunner {
+
+  /** Runs {@code words} and returns the exit code. */
+  int run(Terminal terminal, PrintWriter out, PrintWriter err, List<String> words);
+}
