@@ -3,6 +3,7 @@ package dev.lockstep.cli;
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
+import dev.lockstep.cli.internal.history.HistoryCommand;
 import dev.lockstep.mutants.MutantSet;
 import dev.lockstep.simulation.Disk;
 import java.util.Arrays;

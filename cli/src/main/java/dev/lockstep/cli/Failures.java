@@ -5,6 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.CatalogException;
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.catalog.UnknownNameException;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.error.UsageHints;
+import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Tlc;
 import dev.lockstep.trace.TraceException;
@@ -71,7 +75,7 @@ final class Failures {
     return switch (failure) {
       case InputException input -> badInput(input, command, parsed);
       case UnknownNameException name ->
-          badInput(Signpost.unknown(name, "`lockstep list` shows all."), command, parsed);
+          badInput(UsageHints.unknown(name, "`lockstep list` shows all."), command, parsed);
       case CatalogException catalog ->
           badInput(InputException.of(String.valueOf(catalog.getMessage())), command, parsed);
       case SpecException spec -> badInput(InputException.of(spec), command, parsed);
@@ -207,7 +211,7 @@ final class Failures {
         ? unmatched.getUnmatched().stream()
             .limit(1)
             .filter(word -> !word.startsWith("-"))
-            .flatMap(word -> Signpost.instead(word).stream())
+            .flatMap(word -> UsageHints.instead(word).stream())
             .findFirst()
         : Optional.empty();
   }

@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.catalog.Catalog;
+import dev.lockstep.cli.internal.output.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

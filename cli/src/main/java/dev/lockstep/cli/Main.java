@@ -1,5 +1,33 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.cli.internal.catalog.ListCommand;
+import dev.lockstep.cli.internal.catalog.NewCommand;
+import dev.lockstep.cli.internal.catalog.PinCommand;
+import dev.lockstep.cli.internal.catalog.SiteCommand;
+import dev.lockstep.cli.internal.catalog.VerifyCommand;
+import dev.lockstep.cli.internal.check.CheckCommand;
+import dev.lockstep.cli.internal.check.WorkerCommand;
+import dev.lockstep.cli.internal.conform.ConformCommand;
+import dev.lockstep.cli.internal.drive.DriveCommand;
+import dev.lockstep.cli.internal.drive.PathsCommand;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.error.UsageHints;
+import dev.lockstep.cli.internal.history.HistoryCommand;
+import dev.lockstep.cli.internal.mutants.MutantsCommand;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.StandardOutput;
+import dev.lockstep.cli.internal.output.Terminal;
+import dev.lockstep.cli.internal.shutdown.Signals;
+import dev.lockstep.cli.internal.shutdown.Watchdog;
+import dev.lockstep.cli.internal.simulate.ScenarioCommand;
+import dev.lockstep.cli.internal.simulate.SimulateCommand;
+import dev.lockstep.cli.internal.validate.ValidateCommand;
+import dev.lockstep.cli.internal.validate.WatchCommand;
+import dev.lockstep.cli.internal.warm.Response;
+import dev.lockstep.cli.internal.warm.ValidationClient;
+import dev.lockstep.cli.internal.warm.WarmCommand;
 import dev.lockstep.tlc.Tlc;
 import dev.lockstep.tlc.TlcVersion;
 import java.io.FileDescriptor;
@@ -119,7 +147,7 @@ public final class Main {
   private static int answer(
       List<String> words, PrintWriter out, PrintWriter err, Watchdog watchdog) {
     String launcher = System.getProperty("lockstep.terminal", "");
-    Optional<WarmAnswer> warm = WarmClient.ask(words, launcher, System.getenv());
+    Optional<Response> warm = ValidationClient.ask(words, launcher, System.getenv());
     if (warm.isPresent()) {
       warm.get().print(out, err);
       return warm.get().exitCode();
@@ -227,7 +255,7 @@ public final class Main {
         .synopsisHeading("%nUsage: ")
         .customSynopsis(
             String.join("\n       ", help.customSynopsis()).lines().toArray(String[]::new))
-        .description(OwnName.in(description.lines().toArray(String[]::new)))
+        .description(ProgramName.in(description.lines().toArray(String[]::new)))
         .descriptionHeading(description.isEmpty() ? "" : "%n")
         .parameterListHeading("%nArguments:%n")
         .optionListHeading("%nOptions:%n")
@@ -238,12 +266,12 @@ public final class Main {
         .getHelpSectionMap()
         .put(
             UsageMessageSpec.SECTION_KEY_SYNOPSIS,
-            parts -> OwnName.in(parts.synopsis(parts.synopsisHeadingLength())));
+            parts -> ProgramName.in(parts.synopsis(parts.synopsisHeadingLength())));
     command
         .getHelpSectionMap()
         .put(
             UsageMessageSpec.SECTION_KEY_FOOTER,
-            parts -> Examples.text(OwnName.in(help.footer()), help.width()));
+            parts -> Examples.text(ProgramName.in(help.footer()), help.width()));
   }
 
   /** Without a verb there is nothing to do but to lead to one. */
@@ -252,8 +280,8 @@ public final class Main {
         && !parsed.isUsageHelpRequested()
         && !parsed.isVersionHelpRequested()) {
       CommandLine command = parsed.commandSpec().commandLine();
-      Signpost.lines(command.getUsageHelpWidth())
-          .forEach(line -> command.getErr().println(OwnName.in(line)));
+      UsageHints.lines(command.getUsageHelpWidth())
+          .forEach(line -> command.getErr().println(ProgramName.in(line)));
       return ExitCode.BAD_INPUT;
     }
     if (parsed.asCommandLineList().stream().noneMatch(CommandLine::isUsageHelpRequested)) {

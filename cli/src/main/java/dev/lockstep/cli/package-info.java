@@ -1,11 +1,13 @@
 /**
- * The {@code lockstep} command: one class per verb, and the few pieces that verbs share.
+ * The {@code lockstep} command, which starts the verbs in the packages below {@code internal}.
  *
- * <p>A verb is a picocli command that implements {@code Callable<Integer>}, has {@link Output} as a
- * mixin for everything it says, and returns an exit code of {@link ExitCode}. What a user did wrong
- * is an {@link InputException}; {@link Failures} turns it, and everything else that is thrown, into
- * a message and an exit code. Verbs hold no logic of their own: they read options, call the room
- * that answers, and print.
+ * <p>A verb is a picocli command that has {@code Output} as a mixin for everything it says, and
+ * returns an {@code ExitCode}. What a user did wrong is an {@code InputException}. Verbs read
+ * options, call the module that answers, and print.
+ *
+ * <p>Dependencies go from this package to the verbs, then to {@code option} and {@code shutdown},
+ * to {@code output}, and to {@code error}. Only {@code catalog} uses other verbs: {@code pin} runs
+ * {@code check} and {@code mutants}.
  */
 @NullMarked
 package dev.lockstep.cli;

@@ -1,5 +1,8 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Terminal;
+import dev.lockstep.cli.internal.warm.CommandRunner;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -10,23 +13,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** A command that has run inside the test: what it printed and how it ended. */
-record CommandRun(int exitCode, String out, String err) {
+public record CommandRun(int exitCode, String out, String err) {
 
   /** Prints to writers of the test's own. */
-  static final CommandRunner RUNNER = Main::run;
+  public static final CommandRunner RUNNER = Main::run;
 
   /** Returns the command with all its verbs, for a test that looks at one or prepares it. */
-  static CommandLine verbs() {
+  public static CommandLine verbs() {
     return Main.verbs(Terminal.NONE);
   }
 
   /** Runs {@code lockstep} with {@code arguments}, without a terminal. */
-  static CommandRun of(String... arguments) {
+  public static CommandRun of(String... arguments) {
     return on(Terminal.NONE, arguments);
   }
 
   /** Runs {@code lockstep} with {@code arguments} on {@code terminal}. */
-  static CommandRun on(Terminal terminal, String... arguments) {
+  public static CommandRun on(Terminal terminal, String... arguments) {
     return run(Main.verbs(terminal, List.of(arguments)), terminal, arguments);
   }
 
@@ -45,7 +48,7 @@ record CommandRun(int exitCode, String out, String err) {
   }
 
   /** Runs {@code command}, which is what {@link Main#verbs} returns or more. */
-  static CommandRun run(CommandLine command, Terminal terminal, String... arguments) {
+  public static CommandRun run(CommandLine command, Terminal terminal, String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int exitCode =

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.output.Terminal;
 import dev.lockstep.tlc.TlcVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.output.StandardOutput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

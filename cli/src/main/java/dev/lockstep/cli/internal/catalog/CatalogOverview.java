@@ -1,0 +1,169 @@
+package dev.lockstep.cli.internal.catalog;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.cli.internal.catalog.VerifyResults.Result;
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.tlc.Verdict;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The catalog by chapter: the names alone, which fit on one screen, or a line for each protocol. A
+ * protocol that is called like the one that it extends, such as {@code raft-lease}, has no line of
+ * its own.
+ */
+final class CatalogOverview {
+
+  /** A longer name has a line of its own, so that the other lines keep room for their aliases. */
+  private static final int WIDEST_NAMES = 18;
+
+  private static final int NARROWEST_WORDS = 20;
+  private static final String INDENT = "  ";
+
+  /**
+   * Before each protocol but the first one of a chapter; a line for each chapter takes too much.
+   */
+  private static final String NO_CHAPTER = "   ";
+
+  private final Catalog catalog;
+  private final Map<String, List<Result>> verified;
+  private final Output output;
+  private final TextStyle style;
+
+  /**
+   * Creates it.
+   *
+   * @param verified what was verified of this build, by the name of the protocol
+   */
+  CatalogOverview(Catalog catalog, Map<String, List<Result>> verified, Output output) {
+    this.catalog = catalog;
+    this.verified = verified;
+    this.output = output;
+    this.style = output.style();
+  }
+
+  void printNames() {
+    Map<String, List<Protocol>> chapters = new LinkedHashMap<>();
+    for (Protocol protocol : catalog.protocols()) {
+      String heading = "%2d %s".formatted(protocol.chapterNumber(), protocol.chapter());
+      chapters.computeIfAbsent(heading, key -> new ArrayList<>()).add(protocol);
+    }
+    int width = chapters.keySet().stream().mapToInt(String::length).max().orElse(0);
+    printHeading();
+    chapters.forEach((heading, protocols) -> printChapter(heading, width, protocols));
+    output.line(
+        ProgramName.in(
+            "`lockstep list --about` describes them, `lockstep list raft` shows models."));
+  }
+
+  private void printChapter(String heading, int width, List<Protocol> protocols) {
+    StringBuilder line =
+        new StringBuilder(style.dim(heading + " ".repeat(width - heading.length())));
+    int taken = width;
+    for (Protocol protocol : protocols) {
+      String mark = mark(protocol).strip();
+      // Counted apart from the text, which has the codes of colours.
+      int needed = INDENT.length() + protocol.name().length() + (mark.isEmpty() ? 0 : 2);
+      if (taken > width && taken + needed > output.columns()) {
+        output.line(line.toString());
+        line = new StringBuilder(" ".repeat(width));
+        taken = width;
+      }
+      line.append(INDENT).append(protocol.name()).append(mark.isEmpty() ? "" : " " + mark);
+      taken += needed;
+    }
+    output.line(line.toString());
+  }
+
+  private void printHeading() {
+    String legend =
+        verified.values().stream().anyMatch(results -> !results.isEmpty())
+            ? ProgramName.in("  (✓ verified here: `lockstep list PROTOCOL` says when)")
+            : "";
+    output.line(style.dim("chapter" + legend));
+  }
+
+  void printAbout() {
+    List<Protocol> own = catalog.protocols().stream().filter(one -> family(one).isEmpty()).toList();
+    int longest = own.stream().mapToInt(protocol -> protocol.name().length()).max().orElse(0);
+    int width = Math.min(longest, WIDEST_NAMES);
+    int chapter = 0;
+    printHeading();
+    for (Protocol protocol : own) {
+      boolean isFirst = protocol.chapterNumber() != chapter;
+      chapter = protocol.chapterNumber();
+      String number = isFirst ? "%2d ".formatted(chapter) : NO_CHAPTER;
+      int length = protocol.name().length();
+      String start = style.dim(number) + mark(protocol) + " " + style.strong(protocol.name());
+      if (length > width) {
+        output.line(start);
+        start = NO_CHAPTER + INDENT;
+        length = 0;
+      }
+      int room = output.columns() - NO_CHAPTER.length() - width - 2 * INDENT.length();
+      output.line(start + " ".repeat(width - length) + INDENT + words(protocol, room));
+      members(protocol, width);
+    }
+    output.line(
+        ProgramName.in(
+            "`lockstep list raft` shows its models, `lockstep list --models` those of all."));
+  }
+
+  /** The first of the protocols that this one extends, and whose names its own begins with. */
+  private Optional<Protocol> family(Protocol protocol) {
+    return catalog.bases(protocol).stream()
+        .filter(base -> protocol.name().startsWith(base.name() + "-"))
+        .reduce((nearer, farther) -> farther);
+  }
+
+  private String mark(Protocol protocol) {
+    List<Verdict> verdicts =
+        verified.getOrDefault(protocol.name(), List.of()).stream().map(Result::verdict).toList();
+    if (verdicts.isEmpty()) {
+      return " ";
+    }
+    return switch (Verdict.worstOf(verdicts)) {
+      case HOLDS -> style.good("✓");
+      case VIOLATED -> style.bad("✗");
+      case INCONCLUSIVE -> style.unsure("?");
+    };
+  }
+
+  /** What it does, and as many of its other names as there is room for. */
+  private static String words(Protocol protocol, int room) {
+    String about = protocol.about().isEmpty() ? protocol.title() : protocol.about();
+    for (int names = protocol.aliases().size(); names > 0; names--) {
+      String also = " (" + String.join(", ", protocol.aliases().subList(0, names)) + ")";
+      if (about.length() + also.length() <= room) {
+        return about + also;
+      }
+    }
+    int most = Math.max(NARROWEST_WORDS, room);
+    return about.length() <= most ? about : about.substring(0, most - 1) + "…";
+  }
+
+  private void members(Protocol protocol, int width) {
+    String start = NO_CHAPTER + INDENT + " ".repeat(width) + INDENT;
+    String line = "";
+    List<String> lines = new ArrayList<>();
+    for (Protocol member : catalog.withExtensions(protocol)) {
+      if (family(member).filter(protocol::equals).isEmpty()) {
+        continue;
+      }
+      if (!line.isEmpty()
+          && start.length() + line.length() + 3 + member.name().length() > output.columns()) {
+        lines.add(line + ",");
+        line = "";
+      }
+      line += (line.isEmpty() ? "" : ", ") + member.name();
+    }
+    lines.add(line);
+    lines.stream().filter(words -> !words.isEmpty()).forEach(words -> output.line(start + words));
+  }
+}

@@ -1,0 +1,298 @@
+package dev.lockstep.cli.internal.catalog;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.Model.Kind;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.cli.internal.catalog.VerifyResults.Result;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Table;
+import dev.lockstep.cli.internal.output.TextStyle;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists protocols, their models with pinned results, and what was verified of this build. */
+@Command(
+    name = "list",
+    header = "List the protocols, their models and their results.",
+    description = {
+      "Without a name, this lists all protocols by chapter. Every verb also accepts the other"
+          + " names of a protocol, such as 2pc or TwoPhaseCommit.",
+      "Every model has an expected verdict and recorded numbers of states, and `lockstep check`"
+          + " must find exactly these. A model of the kind `holds` must hold. A twin contains one"
+          + " mistake, and must violate the property that it names. A probe must reach the state"
+          + " that it names. A blocking model shows what the protocol does not promise.",
+      "The results of `lockstep verify` are shown until Lockstep is built again or the specs"
+          + " change.",
+      "To use protocols of your own, set the environment variable LOCKSTEP_SPECS to their folder."
+          + " It must have a file CHAPTER/PROTOCOL/models.json for each of them."
+    },
+    footer = {
+      "  lockstep list",
+      "  lockstep list --about           a line for each protocol",
+      "  lockstep list 2pc               all models of a protocol, each with a description",
+      "  lockstep list two-phase-commit --out specs",
+      "  java -jar tla2tools.jar -config MCSmall.cfg MCTwoPhaseCommit.tla     in"
+          + " specs/two-phase-commit",
+      "  lockstep list --format json"
+    })
+public final class ListCommand implements Callable<Integer> {
+
+  @Mixin Output output;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "PROTOCOL",
+      description = "List only these protocols, with a description of each model.")
+  List<String> names = List.of();
+
+  @Option(
+      names = "--about",
+      description = "Without a name, also say what each protocol does, and its other names.")
+  boolean about;
+
+  @Option(
+      names = "--models",
+      description = "Without a name, also list the models that hold, with their numbers of states.")
+  boolean models;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description =
+          "Write the modules and the configurations of all models to DIR/PROTOCOL, so that you can"
+              + " use them with TLC alone.")
+  @Nullable Path out;
+
+  @Override
+  public Integer call() throws IOException {
+    Catalog catalog = Catalog.load();
+    List<Protocol> protocols =
+        names.isEmpty()
+            ? catalog.protocols()
+            : names.stream().map(catalog::protocol).distinct().toList();
+    if (out != null) {
+      for (Protocol protocol : protocols) {
+        try (SpecFiles files = catalog.extract(protocol)) {
+          files.write(out.resolve(protocol.name()));
+        }
+      }
+    }
+    List<Result> results = VerifyResults.ofThisBuild().read();
+    Map<String, List<Result>> verified = new HashMap<>();
+    for (Protocol protocol : protocols) {
+      verified.put(protocol.name(), VerifyResults.about(protocol, catalog, results));
+    }
+    if (output.isJson()) {
+      print(protocols, verified);
+    } else if (names.isEmpty() && !models && about) {
+      new CatalogOverview(catalog, verified, output).printAbout();
+    } else if (names.isEmpty() && !models) {
+      new CatalogOverview(catalog, verified, output).printNames();
+    } else {
+      show(catalog, protocols, verified);
+    }
+    return ExitCode.OK;
+  }
+
+  private void show(Catalog catalog, List<Protocol> protocols, Map<String, List<Result>> verified) {
+    TextStyle style = output.style();
+    String between = "";
+    for (Protocol protocol : protocols) {
+      output.out().print(between);
+      between = System.lineSeparator();
+      // Without names, an extension stands below its base, and further in.
+      int in = names.isEmpty() ? 2 * depth(catalog, protocol) : 0;
+      output.line(
+          "%s%s  %s (chapter %d, %s)"
+              .formatted(
+                  " ".repeat(in),
+                  style.strong(protocol.name()),
+                  protocol.title(),
+                  protocol.chapterNumber(),
+                  protocol.chapter()));
+      output.line(
+          "%s  spec %s%s%s; %s"
+              .formatted(
+                  " ".repeat(in),
+                  protocol.spec(),
+                  protocol.bases().isEmpty()
+                      ? ""
+                      : ", extends " + String.join(" and ", protocol.bases()),
+                  protocol.problem().map(problem -> ", refines " + problem).orElse(""),
+                  verifiedHere(verified.getOrDefault(protocol.name(), List.of()), style)));
+      if (names.isEmpty()) {
+        overview(protocol, in + 2);
+      } else {
+        if (!protocol.aliases().isEmpty()) {
+          output.line("  also called " + String.join(", ", protocol.aliases()));
+        }
+        extensions(catalog, protocol);
+        details(protocol);
+      }
+    }
+  }
+
+  private void extensions(Catalog catalog, Protocol protocol) {
+    Table table = new Table("extended by", "", "also called");
+    catalog.withExtensions(protocol).stream()
+        .skip(1)
+        .forEach(one -> table.row(one.name(), one.about(), String.join(", ", one.aliases())));
+    if (!table.isEmpty()) {
+      output.table(2, table);
+    }
+  }
+
+  private static int depth(Catalog catalog, Protocol protocol) {
+    return protocol.bases().stream()
+        .mapToInt(base -> 1 + depth(catalog, catalog.protocol(base)))
+        .max()
+        .orElse(0);
+  }
+
+  /** Without names, only the models that hold: the others are many, and belong to a closer look. */
+  private void overview(Protocol protocol, int in) {
+    Table table = new Table("model", "must", "distinct", "total", "time");
+    for (Model model : protocol.models()) {
+      if (model.kind() == Kind.HOLDS) {
+        table.row(
+            model.name(),
+            must(model),
+            count(model.distinct()),
+            count(model.total()),
+            Output.word(model.time()));
+      }
+    }
+    output.table(in, table);
+    String others =
+        protocol.models().stream()
+            .filter(model -> model.kind() != Kind.HOLDS)
+            .collect(
+                Collectors.groupingBy(
+                    model -> Output.word(model.kind()), TreeMap::new, Collectors.counting()))
+            .entrySet()
+            .stream()
+            .map(kind -> kind.getValue() + " of kind " + kind.getKey())
+            .collect(Collectors.joining(", "));
+    if (!others.isEmpty()) {
+      output.line(
+          ProgramName.in("%sand %s: `lockstep list %s`")
+              .formatted(" ".repeat(in), others, protocol.name()));
+    }
+  }
+
+  private void details(Protocol protocol) {
+    Table table = new Table("model", "kind", "must", "distinct", "total", "time", "about");
+    Table narrow = new Table("model", "kind", "must", "distinct", "total", "time");
+    for (Model model : protocol.models()) {
+      String distinct = count(model.distinct());
+      String total = count(model.total());
+      String time = Output.word(model.time());
+      narrow.row(model.name(), Output.word(model.kind()), must(model), distinct, total, time);
+      table.row(
+          model.name(),
+          Output.word(model.kind()),
+          must(model),
+          distinct,
+          total,
+          time,
+          model.about());
+    }
+    boolean fits =
+        table
+            .render(2, TextStyle.PLAIN)
+            .lines()
+            .allMatch(line -> line.length() <= output.columns());
+    if (fits || !output.isInteractive()) {
+      output.table(2, table);
+      return;
+    }
+    // On a terminal, the sentence about a model stands below it and not beyond the edge.
+    List<String> lines = narrow.render(2, output.style()).lines().toList();
+    output.line(lines.getFirst());
+    for (int i = 0; i < protocol.models().size(); i++) {
+      output.line(lines.get(i + 1));
+      output.line("    " + output.style().dim(protocol.models().get(i).about()));
+    }
+  }
+
+  private static String verifiedHere(List<Result> results, TextStyle style) {
+    return results.isEmpty()
+        ? style.dim("not verified here yet")
+        : results.stream()
+            .map(result -> result.question() + " " + style.verdict(result.verdict()))
+            .collect(
+                Collectors.joining(", ", "verified here: ", " (" + results.getLast().at() + ")"));
+  }
+
+  private static String must(Model model) {
+    return model.property().map(property -> "violate " + property).orElse("hold");
+  }
+
+  private static String count(OptionalLong count) {
+    return count.isPresent() ? Output.number(count.getAsLong()) : "-";
+  }
+
+  private void print(List<Protocol> protocols, Map<String, List<Result>> verified) {
+    ObjectNode document = output.document();
+    ArrayNode list = document.putArray("protocols");
+    for (Protocol protocol : protocols) {
+      ObjectNode entry =
+          list.addObject()
+              .put("name", protocol.name())
+              .put("title", protocol.title())
+              .put("chapter", protocol.chapter())
+              .put("chapterNumber", protocol.chapterNumber())
+              .put("spec", protocol.spec());
+      if (!protocol.about().isEmpty()) {
+        entry.put("about", protocol.about());
+      }
+      protocol.aliases().forEach(entry.putArray("aliases")::add);
+      protocol.base().ifPresent(base -> entry.put("extends", base));
+      if (!protocol.otherBases().isEmpty()) {
+        ArrayNode others = entry.putArray("alsoExtends");
+        protocol.otherBases().forEach(others::add);
+      }
+      protocol.problem().ifPresent(problem -> entry.put("problem", problem));
+      ArrayNode models = entry.putArray("models");
+      protocol.models().forEach(model -> describe(model, models.addObject()));
+      ArrayNode results = entry.putArray("verified");
+      verified
+          .getOrDefault(protocol.name(), List.of())
+          .forEach(result -> results.add(VerifyResults.toJson(result)));
+    }
+    output.print(document);
+  }
+
+  private static void describe(Model model, ObjectNode entry) {
+    entry
+        .put("name", model.name())
+        .put("kind", Output.word(model.kind()))
+        .put("about", model.about())
+        .put("module", model.module())
+        .put("config", model.config())
+        .put("time", Output.word(model.time()))
+        .put("conform", model.conform())
+        .put("verdict", Output.word(model.verdict()));
+    model.property().ifPresent(property -> entry.put("property", property));
+    model.distinct().ifPresent(distinct -> entry.put("distinct", distinct));
+    model.total().ifPresent(total -> entry.put("total", total));
+  }
+}

@@ -1,0 +1,439 @@
+package dev.lockstep.cli.internal.catalog;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.Breakable;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.PinnedCheck;
+import dev.lockstep.catalog.PinnedCounts;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.ResultsPage;
+import dev.lockstep.catalog.ResultsPage.Part;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.cli.internal.check.CheckCommand;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.mutants.MutantsCommand;
+import dev.lockstep.cli.internal.option.JobCount;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.output.Table;
+import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.cli.internal.output.Warnings;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.mutants.KillMatrixText;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.WholeFile;
+import dev.lockstep.verification.Answer;
+import dev.lockstep.verification.Question;
+import dev.lockstep.verification.Verification;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Writes the numbers of states that TLC finds into the files of the catalog. */
+@Command(
+    name = "pin",
+    header = "Record the numbers of states of models, and write the page with the results.",
+    description = {
+      "This checks the models that have no numbers of states in models.json, and writes the numbers"
+          + " there. Nothing else in the file changes. From then on, `lockstep check` must find"
+          + " exactly these numbers.",
+      "If a model does not have the expected verdict, nothing is written about it, and the exit"
+          + " code is 1.",
+      "The file RESULTS.md beside it shows the results of the models, and those of the mutants"
+          + " after they were measured with --mutants or --spec-mutants. If a mutant of the code"
+          + " survives, the tables of these mutants stay as they"
+          + " are, and the exit code is 1."
+    },
+    footer = {
+      "  lockstep pin two-phase-commit",
+      "  lockstep pin two-phase-commit --all --dry-run",
+      "  lockstep pin two-phase-commit --model small,large",
+      "  lockstep pin two-phase-commit --mutants"
+    })
+public final class PinCommand implements Callable<Integer> {
+
+  private static final String MODELS = "models.json";
+
+  /** As many as `lockstep verify` has. */
+  private static final int NODES = 3;
+
+  /**
+   * The tables must not depend on how busy the machine is. So a look at a mutant ends by its limits
+   * of states and steps, and this time only ends one that would go on for ever.
+   */
+  private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  @Mixin Output output;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "PROTOCOL",
+      description = "Use only these protocols (default: all protocols).")
+  List<String> names = List.of();
+
+  @Option(
+      names = "--all",
+      description =
+          "Also check the models that have numbers already; those with the time `nightly` take"
+              + " minutes.")
+  boolean all;
+
+  @Option(
+      names = "--model",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Check only these models of one protocol, even if they have numbers already.")
+  List<String> models = List.of();
+
+  @Option(
+      names = "--mutants",
+      description =
+          "Also check the mutants of the code, as `lockstep verify --matrix` does, and write which"
+              + " layer finds which mutant. This takes minutes.")
+  boolean mutants;
+
+  @Option(
+      names = "--spec-mutants",
+      description =
+          "Also check the mutants of the spec, as `lockstep mutants` does, and write the results."
+              + " This takes minutes to hours; --model selects the models.")
+  boolean specMutants;
+
+  @Option(names = "--dry-run", description = "Show what would change without writing anything.")
+  boolean dryRun;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description =
+          "The number of checks that run at the same time (default: one for each processor).")
+  int jobs = Runtime.getRuntime().availableProcessors();
+
+  /** Where the protocols are taken from. */
+  Supplier<Catalog> catalog = Catalog::load;
+
+  /** The protocol that was spoken of last. */
+  private String named = "";
+
+  /** What was found about one protocol. */
+  private record Found(
+      Protocol protocol, List<PinnedCheck> checks, List<Answer> answers, boolean newPage) {
+
+    Verdict verdict() {
+      return Verdict.worstOf(
+          Stream.concat(checks.stream().map(PinCommand::of), answers.stream().map(Answer::verdict))
+              .toList());
+    }
+
+    boolean isNothing() {
+      return checks.isEmpty() && answers.isEmpty() && !newPage;
+    }
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    JobCount.check("--jobs", jobs);
+    if (!models.isEmpty() && names.size() != 1) {
+      throw InputException.of("--model needs one PROTOCOL, whose models are meant");
+    }
+    return pin(catalog.get());
+  }
+
+  private int pin(Catalog catalog) throws Exception {
+    List<Protocol> protocols =
+        names.isEmpty()
+            ? catalog.protocols()
+            : names.stream().map(catalog::protocol).distinct().toList();
+    for (Protocol protocol : protocols) {
+      folder(catalog, protocol);
+    }
+    List<Found> found = new ArrayList<>();
+    List<Verdict> verdicts = new ArrayList<>();
+    try (Interruption interruption = Interruption.watch()) {
+      for (Protocol protocol : protocols) {
+        if (!interruption.isAsked()) {
+          found.add(pin(catalog, protocol, interruption));
+          verdicts.add(found.getLast().verdict());
+        }
+      }
+      verdicts.add(interruption.isAsked() ? Verdict.INCONCLUSIVE : Verdict.HOLDS);
+    }
+    Verdict verdict = Verdict.worstOf(verdicts);
+    if (output.isJson()) {
+      output.print(document(verdict, found));
+    } else if (found.stream().allMatch(Found::isNothing)) {
+      output.line("every model has its numbers; --all checks them again");
+    }
+    return verdict.exitCode();
+  }
+
+  private static Path folder(Catalog catalog, Protocol protocol) throws InputException {
+    return catalog
+        .folder(protocol)
+        .orElseThrow(
+            () ->
+                InputException.of("the specs of " + protocol.name() + " are packed in a jar")
+                    .hint(
+                        "./lockstep of the project has them as files; otherwise name their folder:"
+                            + " LOCKSTEP_JAVA_OPTS=-Dlockstep.specs=FOLDER."));
+  }
+
+  private Found pin(Catalog catalog, Protocol protocol, Interruption interruption)
+      throws Exception {
+    List<Model> wanted =
+        models.isEmpty()
+            ? protocol.models().stream().filter(model -> all || !isPinned(model)).toList()
+            : models.stream().distinct().map(protocol::model).toList();
+    List<PinnedCheck> checks;
+    Map<String, PinnedCounts> counts;
+    Path folder = folder(catalog, protocol);
+    try (SpecFiles files = catalog.extract(protocol)) {
+      checks = CheckCommand.check(files, wanted, jobs, output, interruption);
+      showChecks(protocol, checks);
+      counts = counts(checks);
+      if (!counts.isEmpty() && !dryRun) {
+        requireUnchanged(files);
+        Path file = folder.resolve(MODELS);
+        replace(file, PinnedCounts.write(Files.readString(file), counts));
+      }
+    }
+    List<Answer> answers = mutants ? hunt(catalog, protocol, interruption) : List.of();
+    showAnswers(protocol, answers);
+    Optional<List<String>> ofSpec =
+        specMutants && !interruption.isAsked()
+            ? MutantsCommand.page(catalog, protocol.name(), models, jobs, output)
+            : Optional.empty();
+
+    Path file = folder.resolve(ResultsPage.FILE);
+    boolean isWritten = !counts.isEmpty() && !dryRun;
+    Catalog written = isWritten ? this.catalog.get() : catalog;
+    ResultsPage page;
+    try (SpecFiles files = written.extract(written.protocol(protocol.name()))) {
+      page =
+          ResultsPage.of(
+              files.protocol(),
+              Breakable.of(files),
+              Files.exists(file) ? Files.readString(file) : "");
+    }
+    if (!putTables(page, answers) && !output.isJson()) {
+      output.line("  the tables of mutants of the code are " + output.style().bad("not written"));
+    }
+    ofSpec.ifPresent(lines -> page.put(Part.SPEC_MUTANTS, lines));
+    boolean newNumbers =
+        checks.stream().anyMatch(check -> of(check) == Verdict.HOLDS && !isSame(check));
+    boolean newPage = replace(file, page.text()) || (dryRun && newNumbers);
+    if (newPage && !output.isJson()) {
+      name(protocol);
+      output.line("  " + ResultsPage.FILE + (dryRun ? " would be written" : " written"));
+    }
+    return new Found(protocol, checks, answers, newPage);
+  }
+
+  /**
+   * Puts the tables of mutants of the code on the page: all of them, or none if a mutant survives
+   * or a search has failed or was interrupted. A new table beside an old one would contradict it.
+   *
+   * @return false if they were refused
+   */
+  static boolean putTables(ResultsPage page, List<Answer> answers) {
+    if (answers.stream().anyMatch(answer -> answer.verdict() != Verdict.HOLDS)) {
+      return false;
+    }
+    for (Answer answer : answers) {
+      answer
+          .matrix()
+          .ifPresent(
+              matrix ->
+                  page.put(
+                      answer.question() == Question.SHARED ? Part.SHARED : Part.MUTANTS,
+                      KillMatrixText.lines(matrix, /* times= */ false)));
+    }
+    return true;
+  }
+
+  private List<Answer> hunt(Catalog catalog, Protocol protocol, Interruption interruption)
+      throws InterruptedException {
+    try (Progress line = output.progress()) {
+      line.show(protocol.name() + ": looking for mutants of the code");
+      return Verification.run(
+          catalog,
+          List.of(protocol),
+          new Verification.Options(
+                  /* nightly= */ false, /* seed= */ 1, /* runs= */ 1, /* events= */ 1, NODES, jobs)
+              .withPatience(PATIENCE),
+          EnumSet.of(Question.MUTANTS, Question.SHARED),
+          (what, done, all) -> line.show(done, all, "looking for mutants of the code: " + what),
+          interruption::isAsked);
+    }
+  }
+
+  /** Writes a file if that changes it, and if it is to be written; returns whether it changes. */
+  private boolean replace(Path file, String text) throws IOException {
+    if (Files.exists(file) && Files.readString(file).equals(text)) {
+      return false;
+    }
+    if (!dryRun) {
+      WholeFile.write(file, text);
+    }
+    return true;
+  }
+
+  private static Map<String, PinnedCounts> counts(List<PinnedCheck> checks) {
+    Map<String, PinnedCounts> counts = new LinkedHashMap<>();
+    for (PinnedCheck check : checks) {
+      if (of(check) == Verdict.HOLDS) {
+        counts.put(
+            check.model().name(),
+            new PinnedCounts(check.result().distinct(), check.result().generated()));
+      }
+    }
+    return counts;
+  }
+
+  private static boolean isPinned(Model model) {
+    return model.distinct().isPresent() && model.total().isPresent();
+  }
+
+  /**
+   * TLC has read copies: their numbers are not those of what was changed since. Numbers may have
+   * been written meanwhile.
+   */
+  static void requireUnchanged(SpecFiles files) throws IOException, InputException {
+    Map<String, PinnedCounts> none = new LinkedHashMap<>();
+    files.protocol().models().forEach(model -> none.put(model.name(), new PinnedCounts(0, 0)));
+    try (Stream<Path> copies = Files.list(files.directory())) {
+      for (Path copy : copies.toList()) {
+        Path original = Catalog.origin(copy);
+        boolean isSame =
+            !Files.exists(original)
+                || Files.mismatch(copy, original) < 0
+                || (copy.endsWith(MODELS)
+                    && PinnedCounts.write(Files.readString(copy), none)
+                        .equals(PinnedCounts.write(Files.readString(original), none)));
+        if (!isSame) {
+          throw InputException.in(original, "was changed meanwhile, so nothing is written")
+              .hint("Run it again.");
+        }
+      }
+    }
+  }
+
+  private static Verdict of(PinnedCheck check) {
+    return check.result().verdict() == Verdict.INCONCLUSIVE
+        ? Verdict.INCONCLUSIVE
+        : check.isExpected() ? Verdict.HOLDS : Verdict.VIOLATED;
+  }
+
+  // What it says.
+
+  /** Prints the name of a protocol above the first that is said about it. */
+  private void name(Protocol protocol) {
+    if (!named.equals(protocol.name())) {
+      output.line(output.style().strong(protocol.name()));
+      named = protocol.name();
+    }
+  }
+
+  /** Says what TLC found, before anything else is looked for: that may take long. */
+  private void showChecks(Protocol protocol, List<PinnedCheck> checks) {
+    if (output.isJson() || checks.isEmpty()) {
+      return;
+    }
+    name(protocol);
+    output.table(2, table(checks));
+    for (PinnedCheck check : checks) {
+      Warnings.print(output, check.model().name() + ": ", check.result().warnings());
+    }
+    output.out().flush();
+  }
+
+  private void showAnswers(Protocol protocol, List<Answer> answers) {
+    if (output.isJson() || answers.isEmpty()) {
+      return;
+    }
+    name(protocol);
+    for (Answer answer : answers) {
+      output.line("  " + answer.question().title() + ": " + answer.summary());
+      answer.problems().forEach(problem -> output.line("    " + output.style().bad(problem)));
+    }
+  }
+
+  private Table table(List<PinnedCheck> checks) {
+    TextStyle style = output.style();
+    Table table = new Table("model", "distinct", "total", "");
+    for (PinnedCheck check : checks) {
+      Model model = check.model();
+      if (of(check) == Verdict.HOLDS) {
+        table.row(
+            model.name(),
+            change(model.distinct(), check.result().distinct()),
+            change(model.total(), check.result().generated()),
+            isSame(check) ? "as before" : dryRun ? "would be written" : style.good("written"));
+      } else {
+        table.row(model.name(), "", "", style.bad("not written") + ": " + reason(check));
+      }
+    }
+    return table;
+  }
+
+  private static boolean isSame(PinnedCheck check) {
+    return check.model().distinct().equals(OptionalLong.of(check.result().distinct()))
+        && check.model().total().equals(OptionalLong.of(check.result().generated()));
+  }
+
+  private static String change(OptionalLong before, long now) {
+    return before.isPresent() && before.getAsLong() != now
+        ? Output.number(before.getAsLong()) + " -> " + Output.number(now)
+        : Output.number(now);
+  }
+
+  private static String reason(PinnedCheck check) {
+    return of(check) == Verdict.INCONCLUSIVE
+        ? check.result().reason()
+        : String.join("; ", check.differences());
+  }
+
+  private ObjectNode document(Verdict verdict, List<Found> found) {
+    ObjectNode document = output.document(verdict).put("dryRun", dryRun);
+    ArrayNode list = document.putArray("models");
+    for (Found its : found) {
+      for (PinnedCheck check : its.checks()) {
+        Model model = check.model();
+        ObjectNode entry =
+            list.addObject()
+                .put("protocol", its.protocol().name())
+                .put("model", model.name())
+                .put("verdict", of(check).name().toLowerCase(Locale.ROOT));
+        if (of(check) == Verdict.HOLDS) {
+          ObjectNode before = entry.putObject("before");
+          model.distinct().ifPresent(count -> before.put("distinct", count));
+          model.total().ifPresent(count -> before.put("total", count));
+          entry.put("distinct", check.result().distinct()).put("total", check.result().generated());
+        } else {
+          entry.put("reason", reason(check));
+        }
+      }
+    }
+    ArrayNode pages = document.putArray("results");
+    found.stream().filter(Found::newPage).forEach(its -> pages.add(its.protocol().name()));
+    return document;
+  }
+}

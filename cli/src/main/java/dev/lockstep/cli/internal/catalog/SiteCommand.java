@@ -1,0 +1,109 @@
+package dev.lockstep.cli.internal.catalog;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.JobCount;
+import dev.lockstep.cli.internal.option.OpenOption;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.site.Site;
+import dev.lockstep.site.SiteException;
+import dev.lockstep.tlc.SpecException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes static pages of the project. */
+@Command(
+    name = "site",
+    header = "Write static web pages with the documentation, specs beside code, and runs.",
+    description = {
+      "The pages need no server: open DIR/index.html in a browser. If DIR exists already, it must"
+          + " be empty or written by this command. If the command fails, DIR stays as it was.",
+      "The runs of all protocols take some minutes. Use --protocol for the pages of one protocol,"
+          + " and --no-runs to omit the runs."
+    },
+    footer = {
+      "  lockstep site pages                  all protocols, with all runs",
+      "  lockstep site pages --protocol raft  one protocol alone",
+      "  lockstep site pages --no-runs        in seconds"
+    })
+public final class SiteCommand implements Callable<Integer> {
+
+  @Mixin Output output;
+
+  @Parameters(paramLabel = "DIR", description = "The folder to write.")
+  Path folder;
+
+  @Option(
+      names = "--protocol",
+      paramLabel = "NAME",
+      description = "Include only this protocol; may be repeated.")
+  List<String> protocols = List.of();
+
+  @Option(names = "--no-runs", description = "Omit scenarios and counterexamples.")
+  boolean withoutRuns;
+
+  @Mixin OpenOption opening = new OpenOption();
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description =
+          "The number of runs that are generated at the same time (default: one for each"
+              + " processor).")
+  Optional<Integer> jobs = Optional.empty();
+
+  @Override
+  public Integer call() throws InputException, SpecException, IOException, InterruptedException {
+    if (jobs.isPresent()) {
+      JobCount.check("--jobs", jobs.get());
+    }
+    Catalog catalog = Catalog.load();
+    List<Protocol> chosen =
+        protocols.isEmpty()
+            ? catalog.protocols()
+            : protocols.stream().map(catalog::protocol).distinct().toList();
+    Site.Made made;
+    try (Progress line = output.progress()) {
+      int atATime = jobs.orElseGet(() -> Runtime.getRuntime().availableProcessors());
+      made =
+          Site.make(catalog, chosen, folder, new Site.Options(!withoutRuns, atATime, line::show));
+    } catch (SiteException e) {
+      throw InputException.of(String.valueOf(e.getMessage()));
+    }
+    Path first = folder.resolve("index.html");
+    if (output.isJson()) {
+      ObjectNode document = output.document();
+      document.put("page", first.toString());
+      document.put("protocols", made.protocols());
+      document.put("pages", made.pages());
+      document.put("runs", made.runs());
+      made.missing().forEach(document.putArray("missing")::add);
+      output.print(document);
+      opening.show(first, output);
+      return ExitCode.OK;
+    }
+    for (String run : made.missing()) {
+      output.line(output.style().unsure("left out") + ": " + run);
+    }
+    output.line(
+        "%s: %s pages about %s, %s of them runs"
+            .formatted(
+                first,
+                Output.number(made.pages()),
+                made.protocols() == 1 ? "1 protocol" : made.protocols() + " protocols",
+                Output.number(made.runs())));
+    opening.show(first, output);
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,288 @@
+package dev.lockstep.cli.internal.catalog;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.option.JobCount;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.output.Table;
+import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.cli.internal.output.Warnings;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.mutants.KillLayer;
+import dev.lockstep.mutants.KillMatrix;
+import dev.lockstep.mutants.KillMatrixText;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.verification.Answer;
+import dev.lockstep.verification.Question;
+import dev.lockstep.verification.Verification;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Asks all questions about all protocols. */
+@Command(
+    name = "verify",
+    header = "Run all checks of a protocol, and show the results in one table.",
+    description = {
+      "This checks the spec with TLC, together with its weak twins and its probes. It compares the"
+          + " code with the spec in both directions. It simulates runs with faults, and validates"
+          + " their logs against the spec. Then it uses all of these checks to find the mistakes in"
+          + " wrong versions of the code.",
+      "All figures are computed anew. A figure that differs from the recorded one is a violation."
+    },
+    footer = {
+      "  lockstep verify",
+      "  lockstep verify two-phase-commit",
+      "  lockstep verify raft --alone",
+      "  lockstep verify two-phase-commit --nightly --runs 100000"
+    })
+public final class VerifyCommand implements Callable<Integer> {
+
+  @Mixin Output output;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "PROTOCOL",
+      description =
+          "Verify only these protocols and those that extend them (default: all protocols).")
+  List<String> names = List.of();
+
+  @Option(names = "--alone", description = "Leave out the protocols that extend the named ones.")
+  boolean alone;
+
+  @Option(names = "--nightly", description = "Also check the models that take minutes.")
+  boolean nightly;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description = "The seed of the simulated runs (default: ${DEFAULT-VALUE}).")
+  long seed = 1;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description =
+          "The greatest number of runs to simulate and validate (default: ${DEFAULT-VALUE}).")
+  long runs = 2000;
+
+  @Option(
+      names = "--events",
+      paramLabel = "N",
+      description = "Begin no further run after N events (default: ${DEFAULT-VALUE}).")
+  long events = 10_000;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description =
+          "The number of participants or processes in a run (default: ${DEFAULT-VALUE}); some runs"
+              + " have 5.")
+  int nodes = 3;
+
+  @Option(
+      names = "--matrix",
+      description =
+          "Check every mutant with every layer, and show what each layer finds: the length of the"
+              + " counterexample, its result, and the time. By default, the layers are tried one"
+              + " after the other until one finds the mutant. This option takes several times as"
+              + " long; --format json does the same.")
+  boolean matrix;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description =
+          "The number of checks that run at the same time (default: one for each processor).")
+  int jobs = Runtime.getRuntime().availableProcessors();
+
+  @Override
+  public Integer call() throws InputException, InterruptedException {
+    JobCount.check("--jobs", jobs);
+    if (runs < 1 || nodes < 1) {
+      throw InputException.of("--runs and --nodes must be at least 1");
+    }
+    Catalog catalog = Catalog.load();
+    List<Protocol> protocols = chosen(catalog);
+    // Before anything is read: what changes meanwhile may not have been verified.
+    Map<String, String> specs = new HashMap<>();
+    protocols.forEach(protocol -> specs.put(protocol.name(), catalog.digest(protocol)));
+    long start = System.nanoTime();
+    List<Answer> answers;
+    boolean interrupted;
+    try (Interruption interruption = Interruption.watch();
+        Progress progress = output.progress()) {
+      answers =
+          Verification.run(
+              catalog,
+              protocols,
+              new Verification.Options(
+                  nightly, seed, runs, events, nodes, jobs, matrix || output.isJson()),
+              (what, done, all) -> progress.show(done, all, "verifying " + what),
+              interruption::isAsked);
+      interrupted = interruption.isAsked();
+    }
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+    try {
+      keep(answers, specs, interrupted);
+    } catch (IOException e) {
+      output.note(
+          ProgramName.in("`lockstep list` will not show this, since it cannot be kept: ")
+              + e.getMessage());
+    }
+    Verdict verdict = worst(answers);
+    if (output.isJson()) {
+      output.print(document(verdict, answers, elapsed));
+    } else {
+      show(verdict, protocols, answers, elapsed);
+    }
+    return verdict.exitCode();
+  }
+
+  /** Returns the protocols that the command line asks for. */
+  List<Protocol> chosen(Catalog catalog) {
+    if (names.isEmpty()) {
+      return catalog.protocols();
+    }
+    return names.stream()
+        .map(catalog::protocol)
+        .flatMap(named -> (alone ? List.of(named) : catalog.withExtensions(named)).stream())
+        .distinct()
+        .toList();
+  }
+
+  private void show(
+      Verdict verdict, List<Protocol> protocols, List<Answer> answers, Duration elapsed) {
+    TextStyle style = output.style();
+    for (Protocol protocol : protocols) {
+      List<Answer> about =
+          answers.stream().filter(answer -> answer.protocol().equals(protocol.name())).toList();
+      output.line(style.strong(protocol.name()) + "  " + style.verdict(worst(about)));
+      Table table = new Table("", "", "found", "work");
+      for (Answer answer : about) {
+        table.row(
+            answer.question().title(),
+            style.verdict(answer.verdict()),
+            answer.summary(),
+            Output.duration(answer.work()));
+      }
+      output.table(2, table);
+      for (Answer answer : about) {
+        for (String problem : answer.problems()) {
+          output.line("  " + style.bad(answer.question().title()) + ": " + problem);
+        }
+        Warnings.print(output, answer.question().title() + ": ", answer.warnings());
+      }
+      if (matrix) {
+        about.stream()
+            .flatMap(answer -> answer.matrix().stream())
+            .flatMap(found -> KillMatrixText.lines(found, true).stream())
+            .forEach(line -> output.line("  " + line));
+      }
+      output.line("");
+    }
+    output.line("%s in %s".formatted(style.verdict(verdict), Output.duration(elapsed)));
+  }
+
+  private ObjectNode document(Verdict verdict, List<Answer> answers, Duration elapsed) {
+    ObjectNode document =
+        output
+            .document(verdict)
+            .put("seed", seed)
+            .put("nightly", nightly)
+            .put("seconds", elapsed.toMillis() / 1000.0);
+    ArrayNode list = document.putArray("answers");
+    for (Answer answer : answers) {
+      ObjectNode node =
+          list.addObject()
+              .put("protocol", answer.protocol())
+              .put("question", answer.question().title())
+              .put("verdict", Output.word(answer.verdict()))
+              .put("summary", answer.summary())
+              .put("workSeconds", answer.work().toMillis() / 1000.0);
+      put(node.putObject("figures"), answer.figures());
+      ArrayNode problems = node.putArray("problems");
+      answer.problems().forEach(problems::add);
+      answer.warnings().forEach(node.putArray("warnings")::add);
+      answer.matrix().ifPresent(found -> put(node.putObject("matrix"), found));
+    }
+    return document;
+  }
+
+  private static void put(ObjectNode node, KillMatrix matrix) {
+    put(node.putObject("control"), matrix.layers(), matrix.control());
+    ArrayNode mutants = node.putArray("mutants");
+    matrix.rows().forEach(row -> put(mutants.addObject(), matrix.layers(), row));
+  }
+
+  private static void put(ObjectNode node, List<String> layers, KillMatrix.Row row) {
+    node.put("id", row.id()).put("fault", row.fault()).put("killed", row.killed());
+    ObjectNode findings = node.putObject("layers");
+    for (int i = 0; i < layers.size(); i++) {
+      KillLayer.Finding finding = row.findings().get(i);
+      ObjectNode found = findings.putObject(layers.get(i)).put("killed", finding.killed());
+      finding.length().ifPresent(length -> found.put("length", length));
+      found
+          .put("evidence", finding.evidence())
+          .put("seconds", finding.elapsed().toMillis() / 1000.0);
+    }
+  }
+
+  private static void put(ObjectNode node, Map<?, ?> figures) {
+    figures.forEach(
+        (name, figure) -> {
+          switch (figure) {
+            case Map<?, ?> map -> put(node.putObject(name.toString()), map);
+            case Number number -> node.put(name.toString(), number.longValue());
+            default -> node.put(name.toString(), figure.toString());
+          }
+        });
+  }
+
+  /**
+   * Several questions can belong to one verb: the worst answer is the verb's. One that was broken
+   * off says nothing that is worth more than the last.
+   */
+  private static void keep(List<Answer> answers, Map<String, String> specs, boolean interrupted)
+      throws IOException {
+    Instant now = Instant.now();
+    Map<String, List<Answer>> byVerb = new LinkedHashMap<>();
+    for (Answer answer : answers) {
+      byVerb
+          .computeIfAbsent(
+              answer.protocol() + " " + answer.question().verb(), key -> new ArrayList<>())
+          .add(answer);
+    }
+    List<VerifyResults.Result> results = new ArrayList<>();
+    for (List<Answer> same : byVerb.values()) {
+      if (interrupted && worst(same) == Verdict.INCONCLUSIVE) {
+        continue;
+      }
+      Question question = same.getFirst().question();
+      String protocol = same.getFirst().protocol();
+      results.add(
+          new VerifyResults.Result(
+              protocol, question.verb(), worst(same), now, specs.getOrDefault(protocol, "")));
+    }
+    VerifyResults.ofThisBuild().add(results);
+  }
+
+  private static Verdict worst(List<Answer> answers) {
+    return Verdict.worstOf(answers.stream().map(Answer::verdict).toList());
+  }
+}

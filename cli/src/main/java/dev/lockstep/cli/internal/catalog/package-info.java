@@ -1,0 +1,8 @@
+/**
+ * The verbs about the catalog: {@code list}, {@code verify}, {@code pin}, {@code new} and {@code
+ * site}.
+ */
+@NullMarked
+package dev.lockstep.cli.internal.catalog;
+
+import org.jspecify.annotations.NullMarked;

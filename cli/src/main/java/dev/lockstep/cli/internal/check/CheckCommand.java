@@ -1,0 +1,574 @@
+package dev.lockstep.cli.internal.check;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Diagram;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.PinnedCheck;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.JobCount;
+import dev.lockstep.cli.internal.option.SpecOptions;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Phases;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.output.Table;
+import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.cli.internal.output.Warnings;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.diagram.StepNames;
+import dev.lockstep.tlc.CheckException;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SearchResult;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Checks models of a spec with TLC. */
+@Command(
+    name = "check",
+    header = "Check a spec with TLC: is the design right?",
+    customSynopsis = {
+      "lockstep check [OPTIONS] PROTOCOL [--model NAME]",
+      "lockstep check [OPTIONS] --spec FILE [--config FILE] [--path DIR]..."
+    },
+    description = {
+      "",
+      "With PROTOCOL, this checks the models of a protocol of the catalog. A model holds if TLC"
+          + " finds exactly the expected verdict and the recorded numbers of states. So a twin or a"
+          + " probe, which must violate a property, holds if TLC finds this violation. With"
+          + " --model, its counterexample is shown, too.",
+      "",
+      "With --spec, this checks a spec of your own, and the verdict is that of TLC.",
+      ""
+    },
+    sortOptions = false,
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  lockstep check two-phase-commit",
+      "  lockstep check two-phase-commit --model blocking",
+      "  lockstep check --spec My.tla --config My.cfg --workers 4",
+      "  lockstep check --spec My.tla --coverage --itf bug.itf.json --dot My.dot",
+      "  lockstep check --spec My.tla --simulate --depth 200 --budget-seconds 600",
+      "  lockstep check --spec My.tla --checkpoint states",
+      "  lockstep check --spec My.tla --recover states",
+      "  lockstep check --spec My.tla --distributed"
+    })
+public final class CheckCommand implements Callable<Integer> {
+
+  @Mixin Output output;
+
+  @Parameters(arity = "0..1", paramLabel = "PROTOCOL", description = "A protocol of the catalog.")
+  Optional<String> protocol = Optional.empty();
+
+  @Option(
+      names = "--model",
+      paramLabel = "NAME",
+      description = "Check only this model, and show its counterexample if it has one.")
+  Optional<String> model = Optional.empty();
+
+  @Option(names = "--nightly", description = "Also check the models that take minutes.")
+  boolean nightly;
+
+  @Mixin SpecOptions own = new SpecOptions();
+
+  @Option(
+      names = "--workers",
+      paramLabel = "N",
+      description = {
+        "The number of threads (default: one for each processor). If one model is checked, these"
+            + " are the workers of TLC. For a model that must violate a property, the default is"
+            + " one worker, because only then the counterexample and the numbers of states are"
+            + " always the same. If several models are checked, this is the number of models that"
+            + " are checked at the same time."
+      })
+  Optional<Integer> workers = Optional.empty();
+
+  @Option(
+      names = "--budget-seconds",
+      paramLabel = "N",
+      description = "Stop checking a model after N seconds; its result is then inconclusive.")
+  Optional<Long> budgetSeconds = Optional.empty();
+
+  @Option(
+      names = "--strict",
+      description =
+          "Treat warnings as errors: a model that holds with a warning is inconclusive (exit code"
+              + " 3).")
+  boolean strict;
+
+  @Mixin SearchOptions searching = new SearchOptions();
+
+  @Mixin CheckFiles written = new CheckFiles();
+
+  @SuppressWarnings("NullAway.Init") // set when a verb runs
+  private Interruption interruption;
+
+  @Override
+  public Integer call() throws Exception {
+    if (workers.isPresent()) {
+      JobCount.check("--workers", workers.get());
+    }
+    if (budgetSeconds.filter(seconds -> seconds < 1).isPresent()) {
+      throw InputException.of("--budget-seconds must be at least 1, not " + budgetSeconds.get());
+    }
+    searching.check();
+    written.check();
+    if (searching.distributed && workers.isPresent()) {
+      throw InputException.of("--distributed and --workers exclude each other")
+          .hint("`lockstep worker` takes the number of its threads.");
+    }
+    try (Interruption watching = Interruption.watch()) {
+      interruption = watching;
+      if (searching.checkpoint.isPresent() || searching.recover.isPresent()) {
+        watching.needsTime();
+      }
+      return check();
+    }
+  }
+
+  private int check() throws InputException, SpecException, InterruptedException {
+    Optional<SpecSource> source = own.sourceInsteadOf(protocol);
+    if (source.isPresent()) {
+      return checkOwn(source.get());
+    }
+    Catalog catalog = Catalog.load();
+    Protocol chosen = catalog.protocol(protocol.get());
+    Optional<Model> only = model.map(chosen::model);
+    Optional<String> forOne = searching.given().or(written::given);
+    if (only.isEmpty() && forOne.isPresent()) {
+      throw InputException.of(forOne.get() + " is for one model, but --model is missing")
+          .hint("`lockstep list %s` shows the models.".formatted(chosen.name()));
+    }
+    try (SpecFiles files = catalog.extract(chosen)) {
+      return only.isPresent() ? checkOne(files, only.get()) : checkAll(files);
+    }
+  }
+
+  /** Checks {@code models} for another verb, {@code jobs} at a time. */
+  public static List<PinnedCheck> check(
+      SpecFiles files, List<Model> models, int jobs, Output output, Interruption interruption)
+      throws SpecException, InterruptedException {
+    CheckCommand check = new CheckCommand();
+    check.output = output;
+    check.workers = Optional.of(jobs);
+    check.interruption = interruption;
+    return check.checkAtOnce(files, models, checked -> {});
+  }
+
+  // A model of the user's own.
+
+  private int checkOwn(SpecSource source)
+      throws InputException, SpecException, InterruptedException {
+    if (model.isPresent() || nightly) {
+      throw InputException.of("--model and --nightly are for a PROTOCOL of the catalog");
+    }
+    ObjectNode about = JsonNodeFactory.instance.objectNode();
+    about.put("spec", String.valueOf(own.spec.orElseThrow()));
+    return checkAsItIs(source.module(), source, about, Optional.empty());
+  }
+
+  /**
+   * Gives TLC's verdict, whatever is expected.
+   *
+   * @param about the members of the document that say which model it is
+   */
+  private int checkAsItIs(
+      String name, SpecSource source, ObjectNode about, Optional<Diagram> diagram)
+      throws InputException, SpecException, InterruptedException {
+    int threads = workers.orElseGet(CheckCommand::processors);
+    SearchResult found = search(name, source, threads, 0, Result::verdict);
+    Result result = strictly(found.result());
+    found = found.with(result);
+    output.phases().found(result.verdict());
+    ObjectNode document = output.document(result.verdict());
+    if (output.isJson()) {
+      document.setAll(about);
+      CheckJson.add(document, result);
+    } else {
+      CheckText text = new CheckText(output, StepNames.of(source));
+      output.line("%s  %s".formatted(output.style().strong(name), text.verdict(found)));
+      text.show(result, diagram);
+    }
+    finish(source, found, document);
+    return result.verdict().exitCode();
+  }
+
+  /**
+   * Goes through the states of one model.
+   *
+   * @param total how many there are; 0 if that is not known
+   * @param verdict what a result of TLC means for the verb
+   */
+  private SearchResult search(
+      String name, SpecSource source, int threads, long total, Function<Result, Verdict> verdict)
+      throws InputException, SpecException, InterruptedException {
+    try (Progress line = output.progress()) {
+      Search search = searching.search(budgetSeconds.isPresent(), output);
+      line.show("reading " + source.module());
+      Activity check = output.phases().follow("the model was checked");
+      // The checker keeps the budget by itself, and knows what of its work does not count.
+      output.phases().end(check);
+      output
+          .phases()
+          .ifEndedEarly((cause, members) -> endedEarly(name, check, verdict, cause, members));
+      Consumer<ModelChecker.Progress> progress = p -> line.show(p.generated(), total, text(p));
+      return ModelChecker.search(source, options(threads).withProgress(progress), search);
+    } catch (CheckException e) {
+      throw shown(name, e, source);
+    } finally {
+      output.phases().begin(Phases.REPORTING);
+    }
+  }
+
+  /** Names a violation that was found; its run may be what the verb is stuck at. */
+  private void endedEarly(
+      String name,
+      Activity check,
+      Function<Result, Verdict> verdict,
+      String cause,
+      ObjectNode members) {
+    members.put("reason", output.phases().where(cause));
+    Optional<Result> found =
+        check.kept(Result.class).filter(result -> result.violation().isPresent());
+    if (found.isEmpty()) {
+      return;
+    }
+    output.phases().found(verdict.apply(found.get()));
+    if (output.isJson()) {
+      CheckJson.addResult(members, found.get());
+    } else {
+      SearchResult plain = new SearchResult(found.get(), List.of(), Optional.empty());
+      output.line(
+          "%s  %s".formatted(output.style().strong(name), new CheckText(output).verdict(plain)));
+    }
+  }
+
+  /** Adds what was asked for beside the verdict on one model. */
+  private void finish(SpecSource source, SearchResult found, ObjectNode document) {
+    if (output.isJson()) {
+      new SearchReport(found).addTo(document);
+      output.print(document);
+    } else {
+      new SearchReport(found).show(output);
+    }
+    output.phases().begin(Phases.REPORTING);
+    written.write(source, found.result(), output, document);
+  }
+
+  /** Shows what is known of a model that cannot be checked; returns why it cannot, to be thrown. */
+  private CheckException shown(String name, CheckException failure, SpecSource source) {
+    if (output.isJson()) {
+      ObjectNode document = output.document();
+      own.spec.ifPresent(spec -> document.put("spec", spec.toString()));
+      CheckJson.add(document, failure);
+      output.print(document);
+    } else {
+      new CheckText(output, StepNames.of(source)).show(name, failure);
+    }
+    return failure;
+  }
+
+  private Result strictly(Result result) {
+    return strict && result.verdict() == Verdict.HOLDS && !result.warnings().isEmpty()
+        ? result.inconclusive(Warnings.STRICT)
+        : result;
+  }
+
+  private PinnedCheck strictly(PinnedCheck check) {
+    return strict && check.verdict() == Verdict.HOLDS && !check.result().warnings().isEmpty()
+        ? new PinnedCheck(check.model(), check.result().inconclusive(Warnings.STRICT), List.of())
+        : check;
+  }
+
+  // One model of the catalog.
+
+  private int checkOne(SpecFiles files, Model chosen)
+      throws InputException, SpecException, InterruptedException {
+    SpecSource source = files.model(chosen);
+    if (searching.simulate) {
+      // What is pinned is about all states; a twin that is refuted must not make this hold.
+      ObjectNode about = JsonNodeFactory.instance.objectNode();
+      about.put("protocol", files.protocol().name()).put("model", chosen.name());
+      String name = files.protocol().name() + " " + chosen.name();
+      return checkAsItIs(name, source, about, files.protocol().diagram());
+    }
+    int threads = workers.orElseGet(() -> chosen.verdict() == Verdict.HOLDS ? processors() : 1);
+    Function<Result, PinnedCheck> pinned =
+        result -> PinnedCheck.of(chosen, result, threads == 1 && searching.repeats());
+    SearchResult found =
+        search(
+            chosen.name(),
+            source,
+            threads,
+            chosen.total().orElse(0),
+            pinned.andThen(PinnedCheck::verdict));
+    PinnedCheck check = strictly(pinned.apply(found.result()));
+    found = found.with(check.result());
+    output.phases().found(check.verdict());
+    ObjectNode document = output.document(check.verdict());
+    if (output.isJson()) {
+      document.put("protocol", files.protocol().name());
+      CheckJson.add(document, check, /* withTrace= */ true);
+      finish(source, found, document);
+      return check.verdict().exitCode();
+    }
+    output.line(
+        "%s  %s"
+            .formatted(
+                output.style().strong(files.protocol().name() + " " + chosen.name()),
+                chosen.about()));
+    CheckText text = new CheckText(output, StepNames.of(source));
+    output.line("  " + text.verdict(found));
+    output.line("  " + compared(check));
+    check.differences().forEach(difference -> output.line("  " + output.style().bad(difference)));
+    text.show(check.result(), files.protocol().diagram());
+    finish(source, found, document);
+    return check.verdict().exitCode();
+  }
+
+  // All models of a protocol.
+
+  private int checkAll(SpecFiles files) throws SpecException, InterruptedException {
+    List<Model> models =
+        files.protocol().models().stream()
+            .filter(candidate -> nightly || candidate.time() == Model.Time.CI)
+            .toList();
+    List<PinnedCheck> finished = new CopyOnWriteArrayList<>();
+    output
+        .phases()
+        .ifEndedEarly((cause, members) -> report(files.protocol(), List.copyOf(finished), members));
+    List<PinnedCheck> checks = checkAtOnce(files, models, finished::add);
+    Verdict verdict = together(checks);
+    ObjectNode document = output.document(verdict);
+    report(files.protocol(), checks, document);
+    if (output.isJson()) {
+      output.print(document);
+    } else {
+      long expected = checks.stream().filter(c -> c.verdict() == Verdict.HOLDS).count();
+      output.line(
+          "%s: %d of %d models as expected"
+              .formatted(output.style().verdict(verdict), expected, checks.size()));
+    }
+    return verdict.exitCode();
+  }
+
+  /** Prints what is known of each model, or adds it to {@code members}. */
+  private void report(Protocol checked, List<PinnedCheck> checks, ObjectNode members) {
+    checks.forEach(check -> output.phases().found(check.verdict()));
+    if (!output.isJson()) {
+      show(checked, checks);
+      return;
+    }
+    members.put("protocol", checked.name());
+    for (PinnedCheck check : checks) {
+      CheckJson.add(members.withArray("models").addObject(), check, /* withTrace= */ false);
+    }
+  }
+
+  /**
+   * Every model has one worker, so that every run is the same as the last time. The largest starts
+   * first, so that it is not the one that all others have to wait for.
+   */
+  private List<PinnedCheck> checkAtOnce(
+      SpecFiles files, List<Model> models, Consumer<PinnedCheck> finished)
+      throws SpecException, InterruptedException {
+    int threads = Math.clamp(workers.orElseGet(CheckCommand::processors), 1, models.size() + 1);
+    output.phases().end();
+    AtomicInteger done = new AtomicInteger();
+    CheckProgress workload = new CheckProgress(models);
+    Map<Model, Future<PinnedCheck>> futures = new HashMap<>();
+    List<PinnedCheck> checks = new ArrayList<>();
+    ExecutorService pool = Executors.newFixedThreadPool(threads);
+    try (Progress line = output.progress()) {
+      line.show("%s: 0 of %d models".formatted(files.protocol().name(), models.size()));
+      for (Model next : largestFirst(models)) {
+        Options options =
+            options(1)
+                .withFingerprintBytes(Options.deterministic().fingerprintBytes() / threads)
+                .withProgress(
+                    p ->
+                        line.show(
+                            workload.with(next, p.generated()),
+                            workload.all(),
+                            "%s: %d of %d models; %s: %s"
+                                .formatted(
+                                    files.protocol().name(),
+                                    done.get(),
+                                    models.size(),
+                                    next.name(),
+                                    text(p))));
+        Callable<PinnedCheck> check =
+            () -> {
+              PinnedCheck checked = strictly(named(files, next, options));
+              finished.accept(checked);
+              done.incrementAndGet();
+              workload.done(next);
+              return checked;
+            };
+        futures.put(next, pool.submit(check));
+      }
+      for (Model next : models) {
+        checks.add(Objects.requireNonNull(futures.get(next)).get());
+      }
+      return checks;
+    } catch (ExecutionException e) {
+      switch (e.getCause()) {
+        case SpecException exception -> throw exception;
+        case InterruptedException exception -> throw exception;
+        case RuntimeException exception -> throw exception;
+        case Error error -> throw error;
+        case null, default -> throw new IllegalStateException(e.getCause());
+      }
+    } finally {
+      pool.shutdownNow();
+    }
+  }
+
+  /** Says in which of several models something is wrong. */
+  private static PinnedCheck named(SpecFiles files, Model model, Options options)
+      throws SpecException, InterruptedException {
+    try {
+      return PinnedCheck.run(files, model, options);
+    } catch (SpecException e) {
+      throw new SpecException(
+          e.file(), e.line(), e.column(), "model " + model.name() + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static List<Model> largestFirst(List<Model> models) {
+    return models.stream()
+        .sorted(Comparator.comparingLong((Model m) -> m.total().orElse(0)).reversed())
+        .toList();
+  }
+
+  /** One that is not as expected is worse than one that ran out of time. */
+  private static Verdict together(List<PinnedCheck> checks) {
+    return Verdict.worstOf(checks.stream().map(PinnedCheck::verdict).toList());
+  }
+
+  private void show(Protocol checked, List<PinnedCheck> checks) {
+    TextStyle style = output.style();
+    output.line(
+        "%s  %s (chapter %d, %s)"
+            .formatted(
+                style.strong(checked.name()),
+                checked.title(),
+                checked.chapterNumber(),
+                checked.chapter()));
+    Table table = new Table("", "model", "expected", "TLC says", "distinct", "total", "time");
+    for (PinnedCheck check : checks) {
+      Result result = check.result();
+      table.row(
+          mark(check),
+          check.model().name(),
+          property(check.model().verdict(), check.model().property()),
+          property(result.verdict(), result.property()),
+          result.distinct(),
+          result.generated(),
+          Output.duration(result.elapsed()));
+    }
+    output.table(0, table);
+    for (PinnedCheck check : checks) {
+      for (String difference : check.differences()) {
+        output.line("%s: %s".formatted(check.model().name(), style.bad(difference)));
+      }
+      if (check.verdict() == Verdict.INCONCLUSIVE) {
+        output.line(
+            "%s: %s".formatted(check.model().name(), style.unsure(check.result().reason())));
+      }
+      Warnings.print(output, check.model().name() + ": ", check.result().warnings());
+    }
+  }
+
+  private String mark(PinnedCheck check) {
+    TextStyle style = output.style();
+    return switch (check.verdict()) {
+      case HOLDS -> style.good("✓");
+      case VIOLATED -> style.bad("✗");
+      case INCONCLUSIVE -> style.unsure("?");
+    };
+  }
+
+  // What both say.
+
+  private String compared(PinnedCheck check) {
+    Model checked = check.model();
+    String expected =
+        property(checked.verdict(), checked.property())
+            + pinned(", %s distinct", checked.distinct())
+            + pinned(" of %s states", checked.total());
+    return switch (check.verdict()) {
+      case HOLDS ->
+          checked.verdict() == Verdict.VIOLATED
+              ? output.style().good("refuted as expected") + ": " + expected
+              : output.style().good("as expected") + ": " + expected;
+      case VIOLATED -> output.style().bad("not as expected") + ": " + expected;
+      case INCONCLUSIVE ->
+          output.style().unsure("not compared") + " with what is expected: " + expected;
+    };
+  }
+
+  private static String pinned(String format, OptionalLong number) {
+    return number.isPresent() ? format.formatted(Output.number(number.getAsLong())) : "";
+  }
+
+  private static String property(Verdict verdict, Optional<String> property) {
+    return property.orElseGet(() -> Output.word(verdict));
+  }
+
+  private Options options(int threads) {
+    Options options = Options.deterministic().withWorkers(threads).withStop(interruption::isAsked);
+    return budgetSeconds.map(Duration::ofSeconds).map(options::withBudget).orElse(options);
+  }
+
+  private static int processors() {
+    return Runtime.getRuntime().availableProcessors();
+  }
+
+  private String text(ModelChecker.Progress progress) {
+    double seconds = Math.max(0.001, progress.elapsed().toMillis() / 1000.0);
+    if (searching.simulate) {
+      return "%s states of random behaviours, %s states/s"
+          .formatted(
+              Output.number(progress.generated()),
+              Output.number(Math.round(progress.generated() / seconds)));
+    }
+    return "%s states%s, %s distinct, %s queued, depth %d, %s states/s"
+        .formatted(
+            Output.number(progress.generated()),
+            progress.liveness() ? ", looking for endless runs" : "",
+            Output.number(progress.distinct()),
+            Output.number(progress.queued()),
+            progress.depth(),
+            Output.number(Math.round(progress.generated() / seconds)));
+  }
+}

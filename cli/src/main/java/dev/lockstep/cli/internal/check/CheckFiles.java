@@ -1,0 +1,118 @@
+package dev.lockstep.cli.internal.check;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.OutputFile;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.export.DotGraph;
+import dev.lockstep.tlc.internal.export.ItfTrace;
+import dev.lockstep.trace.WholeFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The files that {@code check} writes about one model, beside its verdict. */
+final class CheckFiles {
+
+  private static final int STATES = 1000;
+
+  @Option(
+      names = "--itf",
+      paramLabel = "FILE",
+      description = "Write the counterexample in the Informal Trace Format of Apalache and Quint.")
+  Optional<Path> itf = Optional.empty();
+
+  @Option(
+      names = "--dot",
+      paramLabel = "FILE",
+      description = "Write the graph of states and steps for Graphviz.")
+  Optional<Path> dot = Optional.empty();
+
+  @Option(
+      names = "--dot-states",
+      paramLabel = "N",
+      description = "With --dot, write at most N states, the nearest first (default: 1000).")
+  Optional<Integer> dotStates = Optional.empty();
+
+  /** Returns an option that is given, if there is one. */
+  Optional<String> given() {
+    return itf.map(file -> "--itf").or(() -> dot.map(file -> "--dot"));
+  }
+
+  /** Finds out before the check begins what cannot be done after it. */
+  void check() throws InputException {
+    if (dotStates.isPresent() && dot.isEmpty()) {
+      throw InputException.of("--dot-states is for --dot, which is missing");
+    }
+    if (dotStates.orElse(STATES) < 1) {
+      throw InputException.of("--dot-states must be at least 1, not " + dotStates.orElseThrow());
+    }
+    if (itf.isPresent() && itf.map(CheckFiles::place).equals(dot.map(CheckFiles::place))) {
+      throw InputException.in(itf.get(), "--itf and --dot name the same file");
+    }
+    OutputFile.check(itf);
+    OutputFile.check(dot);
+  }
+
+  private static Path place(Path file) {
+    return file.toAbsolutePath().normalize();
+  }
+
+  /**
+   * Writes the files, and says so.
+   *
+   * @param document gets what was written
+   */
+  void write(SpecSource source, Result result, Output output, ObjectNode document) {
+    if (itf.isPresent()) {
+      writeItf(itf.get(), source, result, output, document);
+    }
+    if (dot.isPresent()) {
+      Path file = dot.get();
+      output.<RuntimeException>save(file, () -> writeDot(file, source, result, output, document));
+    }
+  }
+
+  private static void writeItf(
+      Path file, SpecSource source, Result result, Output output, ObjectNode document) {
+    if (result.trace().isEmpty()) {
+      output.note("there is no counterexample, so %s is not written".formatted(file));
+      return;
+    }
+    String text = ItfTrace.of(source.module(), result).toPrettyString() + "\n";
+    if (output.<RuntimeException>save(file, () -> WholeFile.write(file, text))) {
+      document.put("itf", file.toString());
+      output.note("the counterexample is in " + file);
+    }
+  }
+
+  private void writeDot(
+      Path file, SpecSource source, Result result, Output output, ObjectNode document)
+      throws IOException, InputException {
+    try (Spec spec = Spec.load(source)) {
+      DotGraph graph = new DotGraph(spec, dotStates.orElse(STATES));
+      WholeFile.write(file, graph.text(result));
+      document
+          .putObject("dot")
+          .put("file", file.toString())
+          .put("states", graph.states())
+          .put("steps", graph.steps())
+          .put("whole", graph.isWhole());
+      output.note(
+          "%s of %s and %s is in %s%s"
+              .formatted(
+                  graph.isWhole() ? "the graph" : "a graph",
+                  Output.count(graph.states(), "state"),
+                  Output.count(graph.steps(), "step"),
+                  file,
+                  graph.isWhole() ? "" : "; the model has more (see --dot-states)"));
+    } catch (SpecException e) {
+      throw InputException.in(file, "there is no graph to write: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package dev.lockstep.cli.internal.check;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.PinnedCheck;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.ValueJson;
+import dev.lockstep.tlc.CheckException;
+import dev.lockstep.tlc.ModelChecker.Printed;
+import dev.lockstep.tlc.ModelChecker.Result;
+import java.util.List;
+
+/** What the checker found, as members of a JSON document. */
+final class CheckJson {
+
+  private CheckJson() {}
+
+  /** Adds what TLC says: {@code property}, {@code kind}, counts and the counterexample. */
+  static void add(ObjectNode document, Result result) {
+    addResult(document, result);
+    addTrace(document, result);
+  }
+
+  /** Adds what is known of a model that cannot be checked. */
+  static void add(ObjectNode document, CheckException failure) {
+    addRemarks(document, failure.warnings(), failure.printed());
+    if (!failure.run().isEmpty()) {
+      ValueJson.addSteps(document.putObject("run").putArray("steps"), failure.run());
+    }
+    ArrayNode evaluating = document.putArray("evaluating");
+    failure
+        .evaluating()
+        .forEach(
+            place ->
+                evaluating
+                    .addObject()
+                    .put("file", place.file())
+                    .put("line", place.line())
+                    .put("column", place.column()));
+  }
+
+  private static void addRemarks(ObjectNode document, List<String> warnings, Printed printed) {
+    warnings.forEach(document.putArray("warnings")::add);
+    if (!printed.texts().isEmpty()) {
+      printed.texts().forEach(document.putArray("printed")::add);
+    }
+    if (printed.leftOut() > 0) {
+      document.put("printedLeftOut", printed.leftOut());
+    }
+  }
+
+  /** Adds a comparison with what is pinned: {@code expected}, {@code actual}, what differs. */
+  static void add(ObjectNode document, PinnedCheck check, boolean withTrace) {
+    Model model = check.model();
+    document.put("model", model.name());
+    document.put("asExpected", check.differences().isEmpty());
+    ObjectNode expected = document.putObject("expected");
+    expected.put("verdict", Output.word(model.verdict()));
+    model.property().ifPresent(property -> expected.put("property", property));
+    model.distinct().ifPresent(number -> expected.put("distinct", number));
+    model.total().ifPresent(number -> expected.put("total", number));
+    ObjectNode actual = document.putObject("actual");
+    actual.put("verdict", Output.word(check.result().verdict()));
+    addResult(actual, check.result());
+    check.differences().forEach(document.putArray("differences")::add);
+    if (withTrace) {
+      addTrace(document, check.result());
+    }
+  }
+
+  static void addResult(ObjectNode document, Result result) {
+    result
+        .violation()
+        .ifPresent(
+            violation -> {
+              document.put("property", violation.property());
+              document.put("kind", Output.word(violation.kind()).replace('_', '-'));
+              if (!violation.detail().isEmpty()) {
+                document.put("detail", violation.detail());
+              }
+            });
+    if (!result.reason().isEmpty()) {
+      document.put("reason", result.reason());
+    }
+    document.put("distinct", result.distinct());
+    document.put("total", result.generated());
+    document.put("depth", result.depth());
+    document.put("seconds", result.elapsed().toMillis() / 1000.0);
+    addRemarks(document, result.warnings(), result.printed());
+  }
+
+  private static void addTrace(ObjectNode document, Result result) {
+    if (result.trace().isEmpty()) {
+      return;
+    }
+    ObjectNode counterexample = document.putObject("counterexample");
+    ValueJson.addSteps(counterexample.putArray("steps"), result.trace());
+    result.loopsBackTo().ifPresent(index -> counterexample.put("loopsBackToStep", index + 1));
+  }
+}

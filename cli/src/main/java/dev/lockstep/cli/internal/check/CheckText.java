@@ -1,0 +1,142 @@
+package dev.lockstep.cli.internal.check;
+
+import dev.lockstep.catalog.Diagram;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.cli.internal.output.Warnings;
+import dev.lockstep.diagram.ChangeTable;
+import dev.lockstep.diagram.SequenceDiagram;
+import dev.lockstep.diagram.StepNames;
+import dev.lockstep.tlc.CheckException;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.ModelChecker.Printed;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.ModelChecker.TraceStep;
+import dev.lockstep.tlc.SearchResult;
+import dev.lockstep.tlc.SearchResult.Simulated;
+import dev.lockstep.tlc.Verdict;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** What the checker found, as text. */
+final class CheckText {
+
+  private final Output output;
+  private final StepNames names;
+
+  CheckText(Output output) {
+    this(output, StepNames.WITHOUT_SPEC);
+  }
+
+  CheckText(Output output, StepNames names) {
+    this.output = output;
+    this.names = names;
+  }
+
+  /** Returns the verdict with its reason and the counts. */
+  String verdict(SearchResult found) {
+    Result result = found.result();
+    TextStyle style = output.style();
+    String verdict =
+        switch (result.verdict()) {
+          case HOLDS -> style.verdict(Verdict.HOLDS);
+          case INCONCLUSIVE -> style.verdict(Verdict.INCONCLUSIVE) + ": " + result.reason();
+          case VIOLATED ->
+              style.verdict(Verdict.VIOLATED)
+                  + ": "
+                  + result.violation().map(CheckText::violation).orElse("");
+        };
+    String among =
+        found.tally().orElse(null) instanceof Simulated(long seed, long behaviours)
+            ? "seed %d, %s,".formatted(seed, Output.count(behaviours, "behaviour"))
+            : Output.number(result.distinct()) + " distinct of";
+    return "%s; %s %s states, depth %d, in %s"
+        .formatted(
+            verdict,
+            among,
+            Output.number(result.generated()),
+            result.depth(),
+            Output.duration(result.elapsed()));
+  }
+
+  private static String violation(ModelChecker.Violation violation) {
+    String what =
+        switch (violation.kind()) {
+          case INVARIANT -> "invariant " + violation.property();
+          case INITIAL_PROPERTY -> "property of the first state " + violation.property();
+          case ACTION_PROPERTY -> "action property " + violation.property();
+          case TEMPORAL_PROPERTY -> "temporal property " + violation.property();
+          case REFINEMENT -> "refinement " + violation.property();
+          case DEADLOCK -> "deadlock: the last state has no next step";
+          case ASSUMPTION -> "assumption " + violation.property();
+          case ASSERTION -> "assertion";
+          case POSTCONDITION -> "postcondition " + violation.property();
+        };
+    return violation.detail().isEmpty() ? what : what + " (" + violation.detail() + ")";
+  }
+
+  /** Prints what comes with a verdict: warnings, what the spec printed, the counterexample. */
+  void show(Result result, Optional<Diagram> diagram) {
+    Warnings.print(output, "", result.warnings());
+    printed(result.printed());
+    run(result.trace(), result.loopsBackTo(), diagram);
+  }
+
+  /** Prints how a model comes to a state in which it cannot be checked. */
+  void show(String module, CheckException failure) {
+    output.line(
+        "%s  %s: TLC cannot go on%s"
+            .formatted(
+                output.style().strong(module),
+                output.style().unsure("no verdict"),
+                failure.run().isEmpty() ? "" : " after step " + failure.run().size()));
+    Warnings.print(output, "", failure.warnings());
+    printed(failure.printed());
+    run(failure.run(), OptionalInt.empty(), Optional.empty());
+    if (!failure.evaluating().isEmpty()) {
+      output.line("");
+      output.line("it was evaluating, from the outermost expression to the innermost:");
+      failure.evaluating().forEach(place -> output.line("  " + place));
+    }
+  }
+
+  private void printed(Printed printed) {
+    if (printed.texts().isEmpty()) {
+      return;
+    }
+    output.line("");
+    output.line("printed by the spec:");
+    printed.texts().stream()
+        .flatMap(String::lines)
+        .forEach(line -> output.line("  " + Warnings.escaped(line)));
+    if (printed.leftOut() > 0) {
+      output.line("  … and %s more".formatted(Output.number(printed.leftOut())));
+    }
+  }
+
+  private void run(List<TraceStep> steps, OptionalInt loopsBackTo, Optional<Diagram> diagram) {
+    if (steps.isEmpty()) {
+      return;
+    }
+    int width = output.columns();
+    output.line("");
+    if (steps.stream().anyMatch(step -> !step.alias().isEmpty())) {
+      ChangeTable.lines(aliased(steps), loopsBackTo, width, names).forEach(output::line);
+      return;
+    }
+    ChangeTable.lines(steps, loopsBackTo, width, names).forEach(output::line);
+    List<String> drawing = SequenceDiagram.lines(steps, loopsBackTo, diagram, width);
+    if (!drawing.isEmpty() && steps.size() > 1) {
+      output.line("");
+      drawing.forEach(output::line);
+    }
+  }
+
+  /** Returns the steps as the ALIAS of the configuration has them, where it could be evaluated. */
+  private static List<TraceStep> aliased(List<TraceStep> steps) {
+    return steps.stream()
+        .map(step -> step.alias().isEmpty() ? step : new TraceStep(step.action(), step.alias()))
+        .toList();
+  }
+}

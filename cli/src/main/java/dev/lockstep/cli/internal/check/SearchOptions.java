@@ -1,0 +1,219 @@
+package dev.lockstep.cli.internal.check;
+
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.option.JobCount;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.tlc.Search;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options of {@code check} that say how the states of one model are gone through. */
+final class SearchOptions {
+
+  private static final int DEPTH = 100;
+  private static final int CHECKPOINT_SECONDS = 600;
+  private static final long BEHAVIOURS = 10_000;
+
+  /** Seeds that are easy to type again. */
+  private static final int SMALL_SEEDS = 1_000_000;
+
+  @Option(
+      names = "--coverage",
+      description = "Show what each action did and cost, and which actions never happened.")
+  boolean coverage;
+
+  @Option(
+      names = "--simulate",
+      description =
+          "Check random behaviours instead of all states. The verdict is violated or inconclusive,"
+              + " and temporal properties are not checked.")
+  boolean simulate;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "With --simulate, the seed (default: a random one, which is shown).")
+  Optional<Long> seed = Optional.empty();
+
+  @Option(
+      names = "--depth",
+      paramLabel = "N",
+      description = "With --simulate, the most states of a behaviour (default: 100).")
+  Optional<Integer> depth = Optional.empty();
+
+  @Option(
+      names = "--behaviours",
+      paramLabel = "N",
+      description =
+          "With --simulate, the number of behaviours (default: 10000, or as many as"
+              + " --budget-seconds allows).")
+  Optional<Long> behaviours = Optional.empty();
+
+  @Option(
+      names = "--checkpoint",
+      paramLabel = "DIR",
+      description =
+          "Write checkpoints to DIR: now and then, when the budget runs out, and after Ctrl-C.")
+  Optional<Path> checkpoint = Optional.empty();
+
+  @Option(
+      names = "--recover",
+      paramLabel = "DIR",
+      description = "Go on from the last checkpoint in DIR, and write further ones there.")
+  Optional<Path> recover = Optional.empty();
+
+  @Option(
+      names = "--checkpoint-seconds",
+      paramLabel = "N",
+      description = "The time from one checkpoint to the next (default: 600).")
+  Optional<Integer> checkpointSeconds = Optional.empty();
+
+  @Option(
+      names = "--distributed",
+      description =
+          "Let the processes that `lockstep worker` starts look at the states. Temporal properties"
+              + " are refused.")
+  boolean distributed;
+
+  @Option(
+      names = "--listen",
+      paramLabel = "HOST:PORT",
+      description =
+          "With --distributed, where workers connect (default: "
+              + ServerAddress.USUAL
+              + ", which only this machine reaches).")
+  Optional<String> listen = Optional.empty();
+
+  @Option(
+      names = "--fingerprint-sets",
+      paramLabel = "N",
+      description =
+          "With --distributed, wait for N processes of `lockstep worker --fingerprints`, which"
+              + " share the fingerprints of the known states (default: the check keeps them"
+              + " itself).")
+  Optional<Integer> fingerprintSets = Optional.empty();
+
+  /** Returns an option that is given, if there is one. */
+  Optional<String> given() {
+    return ways().stream().findFirst().or(() -> name(coverage, "--coverage"));
+  }
+
+  /** Returns the options that are given of those that exclude each other. */
+  private List<String> ways() {
+    return Stream.of(
+            name(simulate, "--simulate"),
+            name(distributed, "--distributed"),
+            name(checkpoint.isPresent(), "--checkpoint"),
+            name(recover.isPresent(), "--recover"))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Says whether one worker gives the same counts every time, also at a counterexample. */
+  boolean repeats() {
+    return recover.isEmpty() && !distributed;
+  }
+
+  private static Optional<String> name(boolean given, String option) {
+    return given ? Optional.of(option) : Optional.empty();
+  }
+
+  /** Refuses options that do not go together, and numbers that make no sense. */
+  void check() throws InputException {
+    List<String> ways = ways();
+    if (ways.size() > 1) {
+      throw InputException.of("%s and %s exclude each other".formatted(ways.get(0), ways.get(1)));
+    }
+    needs(
+        checkpointSeconds,
+        "--checkpoint-seconds",
+        checkpoint.isPresent() || recover.isPresent(),
+        "--checkpoint");
+    if (checkpointSeconds.orElse(CHECKPOINT_SECONDS) < 1) {
+      throw InputException.of(
+          "--checkpoint-seconds must be at least 1, not " + checkpointSeconds.orElseThrow());
+    }
+    if (distributed && coverage) {
+      throw InputException.of("--distributed and --coverage exclude each other");
+    }
+    needs(listen, "--listen", distributed, "--distributed");
+    needs(fingerprintSets, "--fingerprint-sets", distributed, "--distributed");
+    if (fingerprintSets.isPresent()) {
+      JobCount.check("--fingerprint-sets", fingerprintSets.get());
+    }
+    needs(seed, "--seed", simulate, "--simulate");
+    needs(depth, "--depth", simulate, "--simulate");
+    needs(behaviours, "--behaviours", simulate, "--simulate");
+    if (depth.orElse(DEPTH) < 2) {
+      throw InputException.of("--depth must be at least 2, not " + depth.orElseThrow());
+    }
+    if (behaviours.orElse(BEHAVIOURS) < 1) {
+      throw InputException.of("--behaviours must be at least 1, not " + behaviours.orElseThrow());
+    }
+  }
+
+  private static void needs(Optional<?> value, String option, boolean present, String other)
+      throws InputException {
+    if (value.isPresent() && !present) {
+      throw InputException.of("%s is for %s, which is missing".formatted(option, other));
+    }
+  }
+
+  /**
+   * Returns the search.
+   *
+   * @param hasBudget whether time ends it
+   * @param output told what happens on the way
+   */
+  Search search(boolean hasBudget, Output output) throws InputException {
+    if (distributed) {
+      return new Search.Distributed(
+          ServerAddress.read("--listen", listen.orElse(ServerAddress.USUAL)),
+          address -> invite(address, output),
+          output::aside,
+          fingerprintSets.orElse(0));
+    }
+    if (!simulate) {
+      Duration every = Duration.ofSeconds(checkpointSeconds.orElse(CHECKPOINT_SECONDS));
+      return new Search.Exhaustive(
+          coverage,
+          recover
+              .or(() -> checkpoint)
+              .map(
+                  folder ->
+                      new Search.Checkpoints(folder, every, recover.isPresent(), output::aside)));
+    }
+    long used = seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(SMALL_SEEDS));
+    if (seed.isEmpty()) {
+      // Now, for a run that never comes to its verdict.
+      output.aside("simulating with --seed " + used);
+    }
+    OptionalLong number =
+        hasBudget && behaviours.isEmpty()
+            ? OptionalLong.empty()
+            : OptionalLong.of(behaviours.orElse(BEHAVIOURS));
+    return new Search.Simulation(used, depth.orElse(DEPTH), number, coverage);
+  }
+
+  private void invite(InetSocketAddress address, Output output) {
+    String command = "lockstep worker " + ServerAddress.forWorkers(address);
+    fingerprintSets.ifPresent(
+        sets ->
+            output.aside(
+                ProgramName.in(
+                    "waiting for %s: `%s --fingerprints`"
+                        .formatted(Output.count(sets, "fingerprint set"), command))));
+    output.aside(ProgramName.in("waiting for workers: `" + command + "`"));
+    if (!address.getAddress().isLoopbackAddress()) {
+      output.aside("whoever reaches this port can read the spec and falsify the verdict");
+    }
+  }
+}

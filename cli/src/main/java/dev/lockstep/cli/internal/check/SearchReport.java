@@ -1,0 +1,133 @@
+package dev.lockstep.cli.internal.check;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Table;
+import dev.lockstep.tlc.SearchResult;
+import dev.lockstep.tlc.SearchResult.ActionCount;
+import dev.lockstep.tlc.SearchResult.Kept;
+import dev.lockstep.tlc.SearchResult.Shared;
+import dev.lockstep.tlc.SearchResult.Simulated;
+import dev.lockstep.tlc.SearchResult.Tally;
+import dev.lockstep.tlc.Verdict;
+import java.io.File;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** What a search of one model found beside its verdict, as text and as members of a document. */
+final class SearchReport {
+
+  private final SearchResult found;
+
+  SearchReport(SearchResult found) {
+    this.found = found;
+  }
+
+  void addTo(ObjectNode document) {
+    found.tally().ifPresent(tally -> add(document, tally));
+    if (found.actions().isEmpty()) {
+      return;
+    }
+    ArrayNode actions = document.putArray("actions");
+    for (ActionCount count : found.actions()) {
+      actions
+          .addObject()
+          .put("action", count.action())
+          .put("file", count.place().file())
+          .put("line", count.place().line())
+          .put("column", count.place().column())
+          .put("tried", count.tried())
+          .put("steps", count.steps())
+          .put("outside", count.outside())
+          .put("seconds", count.time().toNanos() / 1e9);
+    }
+    never().forEach(document.putArray("neverHappened")::add);
+  }
+
+  private static void add(ObjectNode document, Tally tally) {
+    switch (tally) {
+      case Simulated simulated -> {
+        // A simulation does not know which states it has seen.
+        document.remove("distinct");
+        document
+            .putObject("simulation")
+            .put("seed", simulated.seed())
+            .put("behaviours", simulated.behaviours());
+      }
+      case Shared shared -> {
+        ObjectNode node = document.putObject("distributed");
+        node.put("workers", shared.workers()).put("lost", shared.lost());
+        if (!shared.fingerprintSets().isEmpty()) {
+          shared.fingerprintSets().forEach(node.putArray("fingerprintSets")::add);
+        }
+      }
+      case Kept kept -> {
+        ObjectNode node = document.putObject("checkpoint");
+        node.put("directory", kept.directory().toString());
+        kept.recovered().ifPresent(states -> node.put("recovered", states));
+        kept.saved().ifPresent(states -> node.put("saved", states));
+      }
+    }
+  }
+
+  void show(Output output) {
+    if (!found.actions().isEmpty()) {
+      actions(output);
+    }
+    if (found.tally().orElse(null) instanceof Kept kept && kept.saved().isPresent()) {
+      output.line(
+          "a checkpoint has %s distinct states; go on from there with --recover %s"
+              .formatted(Output.number(kept.saved().getAsLong()), kept.directory()));
+    }
+  }
+
+  private void actions(Output output) {
+    double all = found.actions().stream().mapToLong(count -> count.time().toNanos()).sum();
+    Table table = new Table("action", "where", "tried", "steps", "outside", "time", "");
+    for (ActionCount count : found.actions()) {
+      table.row(
+          count.action(),
+          place(count),
+          count.tried(),
+          count.steps(),
+          count.outside(),
+          String.format(Locale.ROOT, "%.0f %%", 100 * count.time().toNanos() / Math.max(1, all)),
+          count.happened() ? "" : output.style().unsure("never"));
+    }
+    output.line("");
+    output.table(2, table);
+    List<String> never = never();
+    if (never.isEmpty()) {
+      output.line("every action happened");
+      return;
+    }
+    String what =
+        found.result().verdict() == Verdict.HOLDS
+            ? "never happened"
+            : "did not happen in the states that were looked at";
+    output.line(output.style().unsure(what) + ": " + String.join(", ", never));
+  }
+
+  /** Returns the actions without a step; a disjunct of one that has steps, with its place. */
+  private List<String> never() {
+    var happened =
+        found.actions().stream()
+            .filter(ActionCount::happened)
+            .map(ActionCount::action)
+            .collect(Collectors.toSet());
+    return found.actions().stream()
+        .filter(count -> !count.happened())
+        .map(
+            count ->
+                count.action() + (happened.contains(count.action()) ? " at " + place(count) : ""))
+        .distinct()
+        .toList();
+  }
+
+  private static String place(ActionCount count) {
+    String file = count.place().file();
+    return file.substring(file.lastIndexOf(File.separatorChar) + 1) + ":" + count.place().line();
+  }
+}

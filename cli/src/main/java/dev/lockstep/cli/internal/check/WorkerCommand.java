@@ -1,0 +1,131 @@
+package dev.lockstep.cli.internal.check;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.JobCount;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.tlc.CheckWorker;
+import dev.lockstep.tlc.CheckWorker.Job;
+import dev.lockstep.tlc.CheckWorker.Outcome;
+import dev.lockstep.tlc.SpecSource;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Works for a distributed check. */
+@Command(
+    name = "worker",
+    header = "Work for a check that runs with --distributed.",
+    customSynopsis = "lockstep worker [OPTIONS] ADDRESS",
+    description = {
+      "",
+      "A worker gets the model from the check, and looks at states until the check is over. It may"
+          + " come and go at any time. The check gives the verdict. The exit code of a worker is 0"
+          + " if it stayed to the end, and 3 if it was interrupted or lost the check.",
+      "",
+      "With --fingerprints, it looks at no states, but keeps a part of the fingerprints for a check"
+          + " with --fingerprint-sets. It has to stay: if it goes, the check ends inconclusive.",
+      ""
+    },
+    footer = {
+      "  lockstep worker 127.0.0.1:10997",
+      "  lockstep worker 127.0.0.1:10997 --workers 8 --wait-seconds 600",
+      "  lockstep worker 127.0.0.1:10997 --fingerprints"
+    })
+public final class WorkerCommand implements Callable<Integer> {
+
+  @Mixin Output output;
+
+  @Parameters(paramLabel = "ADDRESS", description = "Where the check listens, as HOST:PORT.")
+  String address = "";
+
+  @Option(
+      names = "--workers",
+      paramLabel = "N",
+      description = "The number of threads (default: one for each processor).")
+  Optional<Integer> workers = Optional.empty();
+
+  @Option(
+      names = "--path",
+      paramLabel = "DIR",
+      description =
+          "A jar, or a directory with operators in Java, that the check has on its --path; may be"
+              + " repeated.")
+  List<Path> path = List.of();
+
+  @Option(
+      names = "--wait-seconds",
+      paramLabel = "N",
+      description = "How long to try if the check does not listen yet (default: 60).")
+  int waitSeconds = 60;
+
+  @Option(
+      names = "--fingerprints",
+      description =
+          "Be one of the fingerprint sets of the check: in up to half of Java's heap, and beyond"
+              + " that in temporary files.")
+  boolean fingerprints;
+
+  @Override
+  public Integer call() throws Exception {
+    if (fingerprints && (workers.isPresent() || !path.isEmpty())) {
+      throw InputException.of(
+              "--fingerprints and %s exclude each other"
+                  .formatted(workers.isPresent() ? "--workers" : "--path"))
+          .hint("A fingerprint set looks at no states; start a worker beside it.");
+    }
+    int threads = workers.orElseGet(Runtime.getRuntime()::availableProcessors);
+    JobCount.check("--workers", threads);
+    if (waitSeconds < 0) {
+      throw InputException.of("--wait-seconds must be at least 0, not " + waitSeconds);
+    }
+    for (Path place : path) {
+      if (!Files.isDirectory(place) && !SpecSource.isJar(place)) {
+        throw InputException.in(place, "--path names neither a directory nor a jar");
+      }
+    }
+    InetSocketAddress server = ServerAddress.read("ADDRESS", address);
+    Outcome outcome;
+    try (Interruption interruption = Interruption.watch();
+        Progress line = output.progress()) {
+      line.show("waiting for the check at " + address);
+      outcome =
+          CheckWorker.work(
+              new Job(
+                  server,
+                  threads,
+                  path.stream().map(Path::toAbsolutePath).toList(),
+                  Duration.ofSeconds(waitSeconds),
+                  output::aside,
+                  interruption::isAsked,
+                  fingerprints
+                      ? OptionalLong.of(Runtime.getRuntime().maxMemory() / 2)
+                      : OptionalLong.empty()));
+    }
+    if (output.isJson()) {
+      ObjectNode document =
+          output.document().put(fingerprints ? "fingerprints" : "states", outcome.states());
+      outcome.cutShort().ifPresent(reason -> document.put("reason", reason));
+      output.print(document);
+    } else {
+      output.line(
+          (fingerprints ? "%s; this set had %s" : "%s; this worker looked at %s")
+              .formatted(
+                  outcome.cutShort().orElse("the check is over"),
+                  Output.count(outcome.states(), fingerprints ? "fingerprint" : "state")));
+    }
+    return outcome.cutShort().isPresent() ? ExitCode.INCONCLUSIVE : ExitCode.OK;
+  }
+}

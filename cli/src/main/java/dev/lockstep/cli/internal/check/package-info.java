@@ -1,0 +1,5 @@
+/** The verbs {@code check} and {@code worker}: model checking, on one machine or on several. */
+@NullMarked
+package dev.lockstep.cli.internal.check;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,436 @@
+package dev.lockstep.cli.internal.conform;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.Nearest;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.option.JobCount;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.conformance.Binding;
+import dev.lockstep.conformance.Bindings;
+import dev.lockstep.conformance.Budget;
+import dev.lockstep.conformance.CheckpointException;
+import dev.lockstep.conformance.Cluster;
+import dev.lockstep.conformance.Comparison;
+import dev.lockstep.conformance.ComparisonOptions;
+import dev.lockstep.conformance.ConformanceReport;
+import dev.lockstep.conformance.ConformanceText;
+import dev.lockstep.conformance.Divergence;
+import dev.lockstep.conformance.LoadedModel;
+import dev.lockstep.diagram.StepNames;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.mutants.MutantSet;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.trace.Scenario;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Compares the code of a protocol with its spec. */
+@Command(
+    name = "conform",
+    header = "Compare the Java code of a protocol with its spec, in every state and step.",
+    description = {
+      "This visits all states that the code can reach in a model, and compares the steps of the"
+          + " code with those of the spec. Both must take the same actions, with the same"
+          + " arguments, to the same states. Otherwise, the result is a violation, and the shortest"
+          + " run to the difference is shown.",
+      "The numbers of states and steps must be those that TLC found.",
+      "docs/conform.md explains the report and what to do next."
+    },
+    sortOptions = false,
+    footer = {
+      "  lockstep conform two-phase-commit",
+      "  lockstep conform two-phase-commit --model small",
+      "  lockstep conform two-phase-commit --mutant presumes-abort      what a violation looks"
+          + " like",
+      "  lockstep conform two-phase-commit --model full --checkpoint full.json",
+      "  lockstep conform two-phase-commit --mutant never-asks --scenario wrong.ndjson",
+      "  lockstep conform two-phase-commit --replay wrong.ndjson --step"
+    })
+public final class ConformCommand implements Callable<Integer> {
+
+  @Mixin Output output;
+
+  @Parameters(index = "0", paramLabel = "PROTOCOL", description = "A protocol of the catalog.")
+  String protocol = "";
+
+  @Option(
+      names = "--model",
+      paramLabel = "NAME",
+      description = "Compare only this model (default: all models that take seconds).")
+  Optional<String> model = Optional.empty();
+
+  @Option(names = "--nightly", description = "Also compare the models that take minutes.")
+  boolean nightly;
+
+  @Option(
+      names = "--mutant",
+      paramLabel = "ID",
+      description =
+          "Use the wrong version of the code with this name, to see what a violation looks like.")
+  Optional<String> mutant = Optional.empty();
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description = "The number of threads (default: one for each processor).")
+  int threads = Runtime.getRuntime().availableProcessors();
+
+  @Option(
+      names = "--budget-states",
+      paramLabel = "N",
+      description = "Stop after N states of a model; its result is then inconclusive.")
+  Optional<Long> budgetStates = Optional.empty();
+
+  @Option(
+      names = "--budget-seconds",
+      paramLabel = "N",
+      description = "Stop comparing a model after N seconds; its result is then inconclusive.")
+  Optional<Long> budgetSeconds = Optional.empty();
+
+  @Option(
+      names = "--members",
+      paramLabel = "N",
+      description =
+          "In a model with symmetry, the code is also checked in 1 of N states that differ from"
+              + " others only by names (default: ${DEFAULT-VALUE}).")
+  int members = Comparison.MEMBERS_COMPARED;
+
+  @Mixin ComparisonFiles files = new ComparisonFiles();
+
+  @Option(
+      names = "--replay",
+      paramLabel = "FILE",
+      description =
+          "Instead of visiting all states, take the steps of this scenario in code and spec, up to"
+              + " the first difference.")
+  Optional<Path> replay = Optional.empty();
+
+  @Option(names = "--step", description = "With --replay, wait for Enter after each step.")
+  boolean step;
+
+  /** The first difference is the one that is written. */
+  private boolean scenarioIsWritten;
+
+  @Override
+  public Integer call() throws Exception {
+    Budget budget = budget();
+    Catalog catalog = Catalog.load();
+    Protocol chosen = catalog.protocol(protocol);
+    protocol = chosen.name();
+    Binding<?> binding =
+        Bindings.of(chosen.name())
+            .orElseThrow(
+                () ->
+                    InputException.of("there is no code of " + chosen.name() + " to compare")
+                        .hint("There is code of: " + bound() + "."));
+    if (step && replay.isEmpty()) {
+      throw InputException.of("--step is for --replay, which is missing");
+    }
+    if (step) {
+      output.phases().end();
+    }
+    if (replay.isPresent()) {
+      return replay(catalog, chosen, binding, replay.get());
+    }
+    List<Model> models = models(chosen);
+    files.check(models.size());
+    try (Interruption interruption = Interruption.watch()) {
+      output.phases().end();
+      if (files.hasCheckpoint()) {
+        interruption.needsTime();
+      }
+      ComparisonOptions options =
+          files.applyTo(
+              ComparisonOptions.DEFAULT
+                  .withBudget(budget)
+                  .withThreads(threads)
+                  .withMembers(members)
+                  .withStop(interruption::isAsked));
+      List<ConformanceReport> reports = new ArrayList<>();
+      try (SpecFiles extracted = catalog.extract(chosen)) {
+        for (Model next : models) {
+          if (interruption.isAsked()) {
+            break;
+          }
+          output.phases().begin(Activity.LOADING);
+          ConformanceReport report = compare(extracted, next, binding, options);
+          output.phases().found(report.verdict());
+          reports.add(report);
+          if (!output.isJson()) {
+            show(report, StepNames.of(extracted.model(next)));
+          }
+        }
+      }
+      return conclude(chosen, reports, models.subList(reports.size(), models.size()));
+    }
+  }
+
+  private int conclude(Protocol chosen, List<ConformanceReport> reports, List<Model> left) {
+    Verdict verdict = worst(reports, left);
+    List<String> names = left.stream().map(Model::name).toList();
+    if (output.isJson()) {
+      ObjectNode document = document(chosen, reports, verdict);
+      if (!names.isEmpty()) {
+        names.forEach(document.putArray("notCompared")::add);
+      }
+      output.print(document);
+    } else {
+      output.line("");
+      if (!names.isEmpty()) {
+        output.line("interrupted; not compared at all: " + String.join(", ", names));
+      }
+      output.line(total(reports, verdict));
+    }
+    return verdict.exitCode();
+  }
+
+  private int replay(Catalog catalog, Protocol chosen, Binding<?> binding, Path file)
+      throws Exception {
+    Scenario scenario = ScenarioReplay.read(file, chosen);
+    try (SpecFiles extracted = catalog.extract(chosen)) {
+      return replay(extracted, scenario, file, models(chosen), binding);
+    }
+  }
+
+  private <M> int replay(
+      SpecFiles extracted, Scenario scenario, Path file, List<Model> models, Binding<M> binding)
+      throws Exception {
+    if (mutant.isPresent()) {
+      return replayMutant(extracted, scenario, file, models, wrongVersions());
+    }
+    try (LoadedModel<M> loaded = ScenarioReplay.model(scenario, file, extracted, models, binding)) {
+      return ScenarioReplay.replay(loaded, loaded.cluster(), scenario, output, step);
+    }
+  }
+
+  private <M> int replayMutant(
+      SpecFiles extracted, Scenario scenario, Path file, List<Model> models, MutantSet<M> set)
+      throws Exception {
+    Mutant<M> wrong = wrong(set);
+    try (LoadedModel<M> loaded =
+        ScenarioReplay.model(scenario, file, extracted, models, set.binding())) {
+      return ScenarioReplay.replay(
+          loaded,
+          loaded.restrict(wrong.cluster().apply(loaded.constants())),
+          scenario,
+          output,
+          step);
+    }
+  }
+
+  private Budget budget() throws InputException {
+    JobCount.check("--jobs", threads);
+    if (members < 1 || budgetStates.orElse(1L) < 1 || budgetSeconds.orElse(1L) < 1) {
+      throw InputException.of("--members, --budget-states and --budget-seconds must be at least 1");
+    }
+    return new Budget(
+        budgetStates.orElse(Budget.UNLIMITED.maxStates()),
+        budgetSeconds.map(Duration::ofSeconds).orElse(Budget.UNLIMITED.maxTime()));
+  }
+
+  private static String bound() {
+    return Bindings.all().stream().map(Binding::protocol).collect(Collectors.joining(", "));
+  }
+
+  private List<Model> models(Protocol chosen) throws InputException {
+    List<Model> compared = chosen.models().stream().filter(Model::conform).toList();
+    if (model.isPresent()) {
+      Model only = chosen.model(model.get());
+      if (!only.conform()) {
+        throw InputException.of("model " + only.name() + " is not one that code is compared with")
+            .hint(
+                "Those are: "
+                    + compared.stream().map(Model::name).collect(Collectors.joining(", "))
+                    + ".");
+      }
+      return List.of(only);
+    }
+    return compared.stream().filter(next -> nightly || next.time() == Model.Time.CI).toList();
+  }
+
+  private <M> ConformanceReport compare(
+      SpecFiles extracted, Model next, Binding<M> binding, ComparisonOptions options)
+      throws SpecException, InputException, IOException {
+    if (mutant.isPresent()) {
+      return compareMutant(extracted, next, wrongVersions(), options);
+    }
+    try (LoadedModel<M> loaded = LoadedModel.load(extracted, next, binding)) {
+      return compare(loaded, loaded.cluster(), "as it is", options);
+    }
+  }
+
+  private MutantSet<?> wrongVersions() throws InputException {
+    return MutantSet.of(protocol)
+        .orElseThrow(() -> InputException.of("there are no mutants of " + protocol));
+  }
+
+  private <M> ConformanceReport compareMutant(
+      SpecFiles extracted, Model next, MutantSet<M> set, ComparisonOptions options)
+      throws SpecException, InputException, IOException {
+    Mutant<M> wrong = wrong(set);
+    try (LoadedModel<M> loaded = LoadedModel.load(extracted, next, set.binding())) {
+      return compare(
+          loaded,
+          loaded.restrict(wrong.cluster().apply(loaded.constants())),
+          "mutant " + wrong.id(),
+          options);
+    }
+  }
+
+  private <M> Mutant<M> wrong(MutantSet<M> set) throws InputException {
+    return set.mutant(mutant.orElse("")).orElseThrow(() -> unknownMutant(set));
+  }
+
+  private InputException unknownMutant(MutantSet<?> set) {
+    List<String> ids = set.mutants().stream().map(Mutant::id).toList();
+    String wanted = mutant.orElse("");
+    return InputException.of("no mutant of " + protocol + " is called '" + wanted + "'")
+        .hint(
+            Nearest.to(wanted, ids)
+                .map(near -> "Did you mean '" + near + "'?")
+                .orElse("There are: " + String.join(", ", ids) + "."));
+  }
+
+  private <M> ConformanceReport compare(
+      LoadedModel<M> loaded, Cluster<M> cluster, String code, ComparisonOptions options)
+      throws SpecException, InputException, IOException {
+    ConformanceReport report;
+    if (files.hasCheckpoint()) {
+      // A checkpoint is written however long that takes.
+      output.phases().end();
+    } else {
+      output.phases().begin("code and spec were compared");
+    }
+    try (Progress line = output.progress()) {
+      line.show(loaded.model().name());
+      report =
+          loaded.compare(
+              cluster,
+              code,
+              options.withListener(
+                  progress ->
+                      line.show(
+                          progress.states(),
+                          // A wrong version is most often found long before the end.
+                          mutant.isPresent() ? 0 : loaded.model().distinct().orElse(0),
+                          text(loaded.model(), progress))));
+    } catch (CheckpointException e) {
+      throw files.cannotResume(e);
+    }
+    Optional<Divergence> divergence = report.comparison().divergence();
+    if (divergence.isPresent() && files.scenario.isPresent() && !scenarioIsWritten) {
+      Path file = files.scenario.get();
+      scenarioIsWritten = output.save(file, () -> loaded.scenario(divergence.get()).write(file));
+    }
+    return report;
+  }
+
+  private static String text(Model next, Comparison.Progress progress) {
+    return "%s: %s%s states, %s edges, %s queued, depth %d, %s edges/s"
+        .formatted(
+            next.name(),
+            progress.resuming() ? "resuming, " : "",
+            Output.number(progress.states()),
+            Output.number(progress.edges()),
+            Output.number(progress.queued()),
+            progress.depth(),
+            Output.number(progress.edgesPerSecond()));
+  }
+
+  private void show(ConformanceReport report, StepNames names) {
+    Model compared = report.model();
+    output.line(
+        output.style().strong(report.protocol() + " " + compared.name())
+            + "  "
+            + output.style().verdict(report.verdict())
+            + "  "
+            + compared.about());
+    ConformanceText.lines(report, output.columns() - 2, names)
+        .forEach(line -> output.line(line.isEmpty() ? "" : "  " + line));
+    output.line("  " + output.style().dim(ConformanceText.timing(report.comparison())));
+    next(report).ifPresent(advice -> output.line("  " + advice));
+  }
+
+  /** What to do with a report that is not good. */
+  private Optional<String> next(ConformanceReport report) {
+    String command =
+        ProgramName.in("lockstep conform %s --model %s%s")
+            .formatted(
+                report.protocol(),
+                report.model().name(),
+                mutant.map(id -> " --mutant " + id).orElse(""));
+    if (report.comparison().exhausted().isPresent()) {
+      return Optional.of(
+          files
+              .kept()
+              .map(file -> "to go on: " + command + " --resume " + file)
+              .orElse("use --checkpoint FILE to be able to resume later"));
+    }
+    return report.comparison().divergence().isPresent() && scenarioIsWritten
+        ? files.scenario.map(file -> "to go there step by step: " + command + " --replay " + file)
+        : Optional.empty();
+  }
+
+  private String total(List<ConformanceReport> reports, Verdict verdict) {
+    Function<Verdict, String> say =
+        said ->
+            switch (said) {
+              case HOLDS -> "code and spec are the same in " + models(reports);
+              case VIOLATED ->
+                  reports.stream()
+                          .anyMatch(report -> report.comparison().verdict() == Verdict.VIOLATED)
+                      ? "code and spec differ"
+                      : "code and spec agree, but their counts are not the pinned ones";
+              case INCONCLUSIVE -> "code and spec are the same in all states that were compared";
+            };
+    return output.style().verdict(verdict) + ": " + say.apply(verdict);
+  }
+
+  private static String models(List<ConformanceReport> reports) {
+    return reports.size() == 1 ? "1 model" : reports.size() + " models";
+  }
+
+  private static Verdict worst(List<ConformanceReport> reports, List<Model> left) {
+    return Verdict.worstOf(
+        Stream.concat(
+                reports.stream().map(ConformanceReport::verdict),
+                left.stream().map(model -> Verdict.INCONCLUSIVE))
+            .toList());
+  }
+
+  private ObjectNode document(Protocol chosen, List<ConformanceReport> reports, Verdict verdict) {
+    ObjectNode document = output.document(verdict).put("protocol", chosen.name());
+    mutant.ifPresent(id -> document.put("mutant", id));
+    if (verdict == Verdict.INCONCLUSIVE) {
+      files.kept().ifPresent(file -> document.put("checkpoint", file.toString()));
+    }
+    if (scenarioIsWritten) {
+      files.scenario.ifPresent(file -> document.put("scenario", file.toString()));
+    }
+    ArrayNode models = document.putArray("models");
+    reports.forEach(report -> models.add(ConformJson.report(report)));
+    return document;
+  }
+}

@@ -1,0 +1,5 @@
+/** The verb {@code conform}: compares the code of a protocol with its spec. */
+@NullMarked
+package dev.lockstep.cli.internal.conform;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,411 @@
+package dev.lockstep.cli.internal.drive;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.OutputFile;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Phases;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.output.StepPrompt;
+import dev.lockstep.cli.internal.output.Warnings;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.diagram.StepNames;
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.Finding;
+import dev.lockstep.driver.FindingScenario;
+import dev.lockstep.driver.FindingText;
+import dev.lockstep.driver.Freedom;
+import dev.lockstep.driver.Implementation;
+import dev.lockstep.driver.Rerun;
+import dev.lockstep.driver.Trial;
+import dev.lockstep.driver.TrialOptions;
+import dev.lockstep.driver.TrialReport;
+import dev.lockstep.driver.TrialText;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.paths.Cover;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.trace.Scenario;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Drives somebody's own code along the paths of a spec. */
+@Command(
+    name = "drive",
+    header = "Test your own code against a spec: take every step of the spec with it.",
+    customSynopsis = {
+      "lockstep drive [OPTIONS] PROTOCOL -- COMMAND...",
+      "lockstep drive [OPTIONS] --spec FILE [--config FILE] -- COMMAND...",
+      "lockstep drive --new js|python|java|go FILE.tla"
+    },
+    description = {
+      "This starts COMMAND, the adapter of your code, and asks it with lines of JSON to take the"
+          + " steps of the spec (docs/drive-protocol.md). After each step, the state that COMMAND"
+          + " shows must be one that the spec allows. In each state, your code must also refuse the"
+          + " steps that the spec forbids.",
+      "If code and spec differ, the shortest run to the difference is shown. --scenario writes this"
+          + " run to a file, and --replay takes its steps again; with --step, one at a time."
+    },
+    sortOptions = false,
+    footer = {
+      "  lockstep drive --new python My.tla",
+      "  lockstep drive two-phase-commit --model small -- python3 drive.py",
+      "  lockstep drive two-phase-commit --scenario bug.ndjson -- python3 drive.py",
+      "  lockstep drive two-phase-commit --replay bug.ndjson --step -- python3 drive.py"
+    })
+public final class DriveCommand implements Callable<Integer> {
+
+  @Mixin Output output;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "PROTOCOL -- COMMAND",
+      description = "A protocol of the catalog, unless there is --spec; and the command.")
+  List<String> words = List.of();
+
+  @Mixin ModelOptions input;
+
+  @Option(
+      names = "--budget-steps",
+      paramLabel = "N",
+      description = "Stop after N steps of the code; the result is then inconclusive.")
+  Optional<Long> maxSteps = Optional.empty();
+
+  @Option(
+      names = "--cover",
+      paramLabel = "edges|states|actions",
+      description = "What the paths cover (default: edges).")
+  Cover cover = Cover.EDGES;
+
+  @Option(
+      names = "--max-length",
+      paramLabel = "N",
+      description = "The most steps of a path (default: ${DEFAULT-VALUE}).")
+  int maxLength = TrialOptions.DEFAULT_LENGTH;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description = "Selects one of many sets of paths (default: ${DEFAULT-VALUE}).")
+  long seed;
+
+  @Option(
+      names = "--more-steps",
+      paramLabel = "N",
+      description =
+          "When every step of the spec is taken, take N more steps, on other paths to the same"
+              + " states. This finds differences that depend on earlier steps (default: half as"
+              + " many as before, from 2,000 to 100,000).")
+  Optional<Long> moreSteps = Optional.empty();
+
+  @Option(
+      names = "--keep-going",
+      description = "Continue after a difference, and show one for each action that differs.")
+  boolean keepGoing;
+
+  @Option(names = "--no-probe", description = "Do not try what the spec forbids.")
+  boolean noProbe;
+
+  @Option(
+      names = "--strict",
+      description =
+          "Treat warnings as errors: a verdict that says next to nothing is inconclusive (exit code"
+              + " 3).")
+  boolean strict;
+
+  @Option(
+      names = "--may-refuse",
+      paramLabel = "ACTION=REASON",
+      description = "The code need not take this action; may be repeated.")
+  Map<String, String> mayRefuse = Map.of();
+
+  @Option(
+      names = "--may-accept",
+      paramLabel = "ACTION=REASON",
+      description = "The code may take this action where the spec does not; may be repeated.")
+  Map<String, String> mayAccept = Map.of();
+
+  @Option(
+      names = "--start-timeout",
+      paramLabel = "SECONDS",
+      description = "How long the command may take to say hello (default: ${DEFAULT-VALUE}).")
+  double startTimeout = dev.lockstep.driver.CommandLine.DEFAULT_START.toSeconds();
+
+  @Option(
+      names = "--step-timeout",
+      paramLabel = "SECONDS",
+      description = "How long an answer may take (default: ${DEFAULT-VALUE}).")
+  double stepTimeout = dev.lockstep.driver.CommandLine.DEFAULT_STEP.toSeconds();
+
+  @Option(
+      names = "--restart-each",
+      description = "Start the command anew for each path, instead of asking it to start over.")
+  boolean restartEach;
+
+  @Option(
+      names = "--scenario",
+      paramLabel = "FILE",
+      description = "Write the run to a difference to FILE.")
+  Optional<Path> scenario = Optional.empty();
+
+  @Option(names = "--replay", paramLabel = "FILE", description = "Only take the steps of this run.")
+  Optional<Path> replay = Optional.empty();
+
+  @Option(
+      names = "--step",
+      description = "With --replay on a terminal: wait for Enter after each step.")
+  boolean step;
+
+  @Mixin NewDriverOptions newDriver = new NewDriverOptions();
+
+  @Override
+  public Integer call() throws Exception {
+    if (newDriver.isAsked()) {
+      return newDriver.write(words, input, output);
+    }
+    int first = input.own.isGiven() ? 0 : 1;
+    List<String> command = words.subList(Math.min(first, words.size()), words.size());
+    if (first == 0 && !words.isEmpty() && isProtocol(words.getFirst())) {
+      throw InputException.of("a PROTOCOL and --spec exclude each other: " + words.getFirst())
+          .hint("Leave one of them out; write the command after `--`.");
+    }
+    if (command.isEmpty()) {
+      throw InputException.of("there is no command to drive")
+          .hint("Write it after `--`: lockstep drive two-phase-commit -- python3 drive.py");
+    }
+    if (step && replay.isEmpty()) {
+      throw InputException.of("--step is for --replay, which is missing");
+    }
+    OutputFile.check(scenario);
+    TrialOptions options = options();
+    output.phases().begin(Activity.LOADING);
+    try (Interruption interruption = Interruption.watch();
+        BoundedModel model =
+            input.load(first == 0 ? Optional.empty() : Optional.of(words.getFirst()));
+        Implementation code = Implementation.of(commandLine(command))) {
+      return replay.isPresent()
+          ? replay(model, code, options)
+          : drive(model, code, options.with(input.budget().until(interruption::isAsked)));
+    } catch (DriverException e) {
+      throw InputException.of(String.valueOf(e.getMessage())).hint(e.hint());
+    }
+  }
+
+  private static boolean isProtocol(String word) {
+    return Catalog.load().protocols().stream().anyMatch(known -> known.name().equals(word));
+  }
+
+  private TrialOptions options() throws InputException {
+    if (moreSteps.orElse(0L) < 0) {
+      throw InputException.of("--more-steps must not be negative");
+    }
+    if (maxSteps.orElse(1L) < 1 || maxLength < 1) {
+      throw InputException.of("--budget-steps and --max-length must be at least 1");
+    }
+    TrialOptions options =
+        TrialOptions.ALL
+            .within(maxSteps.orElse(Long.MAX_VALUE), Duration.ofSeconds(input.budgetSeconds))
+            .with(input.budget())
+            .with(cover, maxLength, seed)
+            .with(Freedom.of(mayRefuse, mayAccept))
+            .withMoreSteps(moreSteps.orElse(TrialOptions.BY_SIZE));
+    options = keepGoing ? options.keepingGoing() : options;
+    return noProbe ? options.withoutProbes() : options;
+  }
+
+  private dev.lockstep.driver.CommandLine commandLine(List<String> command) throws InputException {
+    dev.lockstep.driver.CommandLine line =
+        dev.lockstep.driver.CommandLine.of(command)
+            .within(
+                seconds("--start-timeout", startTimeout), seconds("--step-timeout", stepTimeout));
+    return restartEach ? line.restartingEach() : line;
+  }
+
+  private static Duration seconds(String option, double value) throws InputException {
+    if (!(value >= 0.001 && value <= 86_400)) {
+      throw InputException.of(option + " needs a number of seconds from 0.001 to 86400");
+    }
+    return Duration.ofMillis(Math.round(value * 1000));
+  }
+
+  private int drive(BoundedModel model, Implementation code, TrialOptions options)
+      throws DriverException, SpecException, InputException, IOException {
+    TrialReport report;
+    Activity trial = output.phases().follow("the code was started");
+    output.phases().ifEndedEarly((cause, members) -> endedEarly(trial, model, cause, members));
+    try (Progress line = output.progress()) {
+      report =
+          Trial.run(
+              model,
+              code,
+              options,
+              progress -> line.show(progress.edges(), progress.allEdges(), text(progress)));
+    } catch (IllegalArgumentException e) {
+      throw InputException.of("--max-length: " + e.getMessage());
+    }
+    output.phases().found(report.verdict());
+    output.phases().begin(Phases.REPORTING);
+    List<Path> written = save(model, report.findings());
+    Verdict verdict = verdict(report.verdict(), report.warnings());
+    if (output.isJson()) {
+      output.print(DriveJson.document(document(verdict, report.warnings()), report));
+      return verdict.exitCode();
+    }
+    output.line(output.style().strong(report.model()) + "  " + inWords(verdict, report.warnings()));
+    Warnings.print(output, "", report.warnings());
+    TrialText.lines(report, output.columns() - 2, model.stepNames())
+        .forEach(line -> output.line(line.isEmpty() ? "" : "  " + line));
+    output.line("  " + output.style().dim(TrialText.timing(report)));
+    if (report.finding().isPresent()) {
+      output.line("");
+      output.line(
+          scenario.isPresent()
+              ? (written.size() > 1 ? "The runs are in " : "The run is in ")
+                  + written.stream().map(Path::toString).collect(Collectors.joining(", "))
+                  + "; --replay takes "
+                  + (written.size() > 1 ? "one" : "it")
+                  + " once more."
+              : "With --scenario FILE the run is written down, to replay it.");
+    }
+    return verdict.exitCode();
+  }
+
+  /** Shows a difference as it was found, if there was no time to look for a shorter run. */
+  private void endedEarly(Activity trial, BoundedModel model, String cause, ObjectNode members) {
+    members.put("reason", output.phases().where(cause));
+    Optional<Finding> found = trial.kept(Finding.class);
+    if (found.isEmpty()) {
+      return;
+    }
+    output.phases().found(Verdict.VIOLATED);
+    if (output.isJson()) {
+      members.set("divergence", DriveJson.finding(found.get()));
+    } else {
+      FindingText.lines(found.get(), output.columns(), model.stepNames()).forEach(output::line);
+    }
+  }
+
+  /** Returns the verdict after {@code --strict}. */
+  private Verdict verdict(Verdict found, List<String> warnings) {
+    return strict && found == Verdict.HOLDS && !warnings.isEmpty() ? Verdict.INCONCLUSIVE : found;
+  }
+
+  /** Who reads no further than the first line is to know what it is worth. */
+  private String inWords(Verdict verdict, List<String> warnings) {
+    return output.style().verdict(verdict)
+        + (warnings.isEmpty()
+            ? ""
+            : verdict == Verdict.HOLDS
+                ? ", but this says next to nothing"
+                : ": " + Warnings.STRICT);
+  }
+
+  private ObjectNode document(Verdict verdict, List<String> warnings) {
+    ObjectNode document = output.document(verdict);
+    warnings.forEach(document.putArray("warnings")::add);
+    if (verdict == Verdict.INCONCLUSIVE && !warnings.isEmpty()) {
+      document.put("reason", Warnings.STRICT);
+    }
+    return document;
+  }
+
+  /**
+   * Writes the first run to the file, and each further one beside it, by the name of its action.
+   */
+  private List<Path> save(BoundedModel model, List<Finding> findings)
+      throws InputException, IOException {
+    List<Path> written = new ArrayList<>();
+    if (scenario.isPresent()) {
+      for (Finding found : findings) {
+        Path file = written.isEmpty() ? scenario.get() : beside(scenario.get(), found);
+        output.save(file, () -> FindingScenario.write(file, model, found));
+        written.add(file);
+      }
+    }
+    return written;
+  }
+
+  private static Path beside(Path file, Finding found) {
+    String name = file.getFileName().toString();
+    int end = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
+    String action = found.action().map(call -> "-" + call.name()).orElse("-start");
+    return file.resolveSibling(name.substring(0, end) + action + name.substring(end));
+  }
+
+  private static String text(Trial.Progress progress) {
+    return progress.allEdges() == 0
+        ? progress.what() + ": " + Output.number(progress.edges()) + " steps"
+        : "%s: %s of %s steps of the spec, %s taken"
+            .formatted(
+                progress.what(),
+                Output.number(progress.edges()),
+                Output.number(progress.allEdges()),
+                Output.number(progress.steps()));
+  }
+
+  private int replay(BoundedModel model, Implementation code, TrialOptions options)
+      throws Exception {
+    output.phases().begin("the scenario was replayed");
+    if (step) {
+      output.phases().end();
+    }
+    Scenario run = Scenario.read(replay.orElseThrow());
+    StepPrompt pause = new StepPrompt(output, step);
+    StepNames names = model.stepNames();
+    Rerun.Result result =
+        Rerun.replay(
+            model,
+            code,
+            run,
+            options,
+            shown -> {
+              if (!output.isJson()) {
+                show(shown, names);
+                pause.step();
+              }
+            });
+    Optional<Finding> finding = result.finding();
+    Verdict verdict =
+        verdict(finding.isPresent() ? Verdict.VIOLATED : Verdict.HOLDS, result.warnings());
+    if (output.isJson()) {
+      output.print(DriveJson.replay(document(verdict, result.warnings()), run, finding));
+    } else {
+      finding.ifPresent(
+          difference -> {
+            output.line("");
+            FindingText.lines(difference, output.columns(), names).forEach(output::line);
+          });
+      output.line("");
+      output.line(
+          result.warnings().isEmpty()
+              ? output.style().verdict(verdict)
+                  + (finding.isPresent()
+                      ? ": code and spec differ"
+                      : ": code and spec agree on all " + run.events().size() + " steps")
+              : inWords(verdict, result.warnings()));
+      Warnings.print(output, "", result.warnings());
+    }
+    return verdict.exitCode();
+  }
+
+  private void show(Rerun.Shown shown, StepNames names) {
+    String place = shown.number() + "/" + shown.of() + "  ";
+    String outcome = "  " + shown.outcome() + (shown.allowed() ? "" : ", and the spec forbids it");
+    int room = output.columns() - place.length() - outcome.length();
+    output.line(place + output.style().strong(names.of(shown.action(), room)) + outcome);
+    shown.changes().forEach(change -> output.line("      " + change));
+  }
+}

@@ -1,0 +1,147 @@
+package dev.lockstep.cli.internal.drive;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.option.OutputFile;
+import dev.lockstep.cli.internal.option.SpecOptions;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.scaffold.internal.DriverLanguage;
+import dev.lockstep.scaffold.internal.DriverTemplate;
+import dev.lockstep.scaffold.internal.JavaExecutable;
+import dev.lockstep.scaffold.internal.SpecSummary;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.trace.WholeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Begins a driver: a program that {@code drive} can start, with the names of a spec. */
+final class NewDriverOptions {
+
+  @Option(
+      names = "--new",
+      paramLabel = "js|python|java|go",
+      description =
+          "Write a driver for your code instead, beside the spec: it runs at once, and says what is"
+              + " left to write.")
+  @Nullable DriverLanguage language;
+
+  @Option(
+      names = "--async",
+      description =
+          "With --new: for calls that wait until another step lets them go on, and for timers.")
+  boolean isAsync;
+
+  @Option(names = "--overwrite", description = "With --new: replace the file if there is one.")
+  boolean overwrite;
+
+  /** Says whether a driver is to be written, instead of driving one. */
+  boolean isAsked() throws InputException {
+    if (language == null && (overwrite || isAsync)) {
+      throw InputException.of(
+          (overwrite ? "--overwrite" : "--async") + " is for --new, which is missing");
+    }
+    return language != null;
+  }
+
+  /**
+   * Writes the driver and says how it is used.
+   *
+   * @param words what names the spec, unless there is {@code --spec}: a file or a protocol
+   * @return the exit code
+   */
+  int write(List<String> words, ModelOptions input, Output output)
+      throws InputException, SpecException, IOException {
+    DriverLanguage known = requireNonNull(language, "a language, see isAsked");
+    if (words.size() != (input.own.isGiven() ? 0 : 1)) {
+      throw InputException.of("--new needs one spec and no command")
+          .hint("For example: lockstep drive --new js My.tla");
+    }
+    if (!words.isEmpty() && words.getFirst().endsWith(".tla")) {
+      input.own.spec = Optional.of(Path.of(words.getFirst()));
+    }
+    Optional<Path> spec = input.own.spec;
+    Optional<String> protocol = spec.isPresent() ? Optional.empty() : words.stream().findFirst();
+    SpecSummary sketch;
+    try (BoundedModel model = input.load(protocol)) {
+      sketch = SpecSummary.of(model);
+    }
+    String name = DriverLanguage.identifier(sketch.module()) + "Driver";
+    Path file =
+        spec.map(module -> module.resolveSibling(name + known.extension()))
+            .orElseGet(() -> Path.of(name + known.extension()));
+    OutputFile.check(file);
+    if (Files.exists(file) && !overwrite) {
+      throw InputException.in(file, "this file exists already, and nothing was written")
+          .hint("--overwrite replaces it.");
+    }
+    List<String> command = new ArrayList<>(List.of("lockstep", "drive"));
+    command.addAll(spec.isPresent() ? own(input.own) : catalog(words, input));
+    command.add("--");
+    command.addAll(interpreter(known));
+    command.add(file.toString());
+    String shown =
+        ProgramName.in(command.stream().map(ProgramName::quoted).collect(Collectors.joining(" ")));
+    // A path may have what a comment of some language does not bear.
+    boolean isPlain = command.stream().allMatch(word -> ProgramName.quoted(word).equals(word));
+    String text =
+        new DriverTemplate(known, sketch, name, isAsync)
+            .text(isPlain ? shown : ProgramName.in("lockstep drive --help"));
+    WholeFile.write(file, text);
+    if (output.isJson()) {
+      output.print(output.document().put("file", file.toString()).put("next", shown));
+    } else {
+      output.line("Wrote " + file + ". It runs as it is, and each run says what is left to write:");
+      output.line("  " + shown);
+      sketch.actions().forEach(action -> say(action, output));
+    }
+    return ExitCode.OK;
+  }
+
+  /** Returns what starts the driver; calls that wait need a newer Java than others. */
+  private List<String> interpreter(DriverLanguage known) {
+    if (known != DriverLanguage.JAVA || !isAsync) {
+      return known.interpreter();
+    }
+    String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
+    return List.of(JavaExecutable.atLeast(21, path, Path.of(System.getProperty("java.home"))));
+  }
+
+  private static void say(SpecSummary.Action action, Output output) {
+    if (action.isWithoutName()) {
+      output.line(
+          "%s has steps without a name of their own. The driver sees only %s; to tell them apart,"
+                  .formatted(action.name(), action.name())
+              + " give each a name in the spec.");
+    }
+    if (action.aliases().size() > 1) {
+      output.line(
+          "%s is also called %s. The driver sees only %s; to tell the others apart, write out their"
+                  .formatted(action.name(), String.join(", ", action.aliases()), action.name())
+              + " steps in the spec.");
+    }
+  }
+
+  private static List<String> own(SpecOptions own) {
+    List<String> words = new ArrayList<>(List.of("--spec", own.spec.orElseThrow().toString()));
+    own.config.ifPresent(config -> words.addAll(List.of("--config", config.toString())));
+    own.path.forEach(directory -> words.addAll(List.of("--path", directory.toString())));
+    return words;
+  }
+
+  private static List<String> catalog(List<String> words, ModelOptions input) {
+    List<String> all = new ArrayList<>(words);
+    input.model.ifPresent(model -> all.addAll(List.of("--model", model)));
+    return all;
+  }
+}

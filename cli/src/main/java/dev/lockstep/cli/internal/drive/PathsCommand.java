@@ -1,0 +1,201 @@
+package dev.lockstep.cli.internal.drive;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.OutputFile;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Phases;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.paths.Cover;
+import dev.lockstep.paths.Covering;
+import dev.lockstep.paths.Explorer;
+import dev.lockstep.paths.PathFile;
+import dev.lockstep.paths.StateGraph;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Writes test paths that cover a model. */
+@Command(
+    name = "paths",
+    header = "Generate test paths from a spec: a few runs that take every step of a model.",
+    description = {
+      "This visits all states of a bounded model and generates runs from its initial states that"
+          + " together take every step. It uses as few runs and steps as it can, and shows how far"
+          + " this is from the least possible number.",
+      "With --out, it writes the runs in trace format v1. The header of each run has the initial"
+          + " state. Each event has the action, its arguments, and the variables that it changed."
+          + " The same model, options and seed always give the same bytes."
+    },
+    sortOptions = false,
+    footer = {
+      "  lockstep paths two-phase-commit --model small --out paths.ndjson",
+      "  lockstep paths lamport-clock --cover states --max-length 20",
+      "  lockstep paths --spec My.tla --config My.cfg --out paths.ndjson"
+    })
+public final class PathsCommand implements Callable<Integer> {
+
+  @Mixin Output output;
+
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "PROTOCOL",
+      description = "A protocol of the catalog.")
+  Optional<String> protocol = Optional.empty();
+
+  @Mixin ModelOptions input;
+
+  @Option(
+      names = "--cover",
+      paramLabel = "edges|states|actions",
+      description = "What the runs must cover together (default: edges, which are the steps).")
+  Cover cover = Cover.EDGES;
+
+  @Option(
+      names = "--max-length",
+      paramLabel = "N",
+      description =
+          "The greatest number of steps in a run; 0 means no limit (default: ${DEFAULT-VALUE}).")
+  int maxLength = 100;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description =
+          "Selects one of the many equally short sets of runs (default: ${DEFAULT-VALUE}, the order"
+              + " of the spec).")
+  long seed;
+
+  @Option(names = "--out", paramLabel = "FILE", description = "Write the runs to FILE.")
+  Optional<Path> out = Optional.empty();
+
+  private boolean isWritten;
+
+  @Override
+  public Integer call() throws Exception {
+    if (maxLength < 0) {
+      throw InputException.of("--max-length must not be negative");
+    }
+    OutputFile.check(out);
+    output.phases().begin(Activity.LOADING);
+    try (Interruption interruption = Interruption.watch();
+        BoundedModel model = input.load(protocol)) {
+      output.phases().begin("the states were explored");
+      StateGraph graph;
+      Covering covering;
+      try (Progress line = output.progress()) {
+        graph =
+            Explorer.explore(
+                model.spec(),
+                input.budget().until(interruption::isAsked),
+                progress ->
+                    line.show(
+                        "%s: %s states, %s steps"
+                            .formatted(
+                                model.name(),
+                                Output.number(progress.states()),
+                                Output.number(progress.edges()))));
+        interruption.needsTime();
+        output.phases().begin("the paths were chosen");
+        line.show("finding paths");
+        covering = covering(graph);
+        if (out.isPresent()) {
+          output.phases().begin(Phases.REPORTING);
+          line.show("writing " + out.get());
+          isWritten =
+              output.save(out.get(), () -> PathFile.write(out.get(), model, covering, seed));
+        }
+      }
+      Verdict verdict = graph.exhausted().isPresent() ? Verdict.INCONCLUSIVE : Verdict.HOLDS;
+      show(model, covering, verdict);
+      return verdict.exitCode();
+    }
+  }
+
+  private Covering covering(StateGraph graph) throws InputException {
+    try {
+      return Covering.of(graph, cover, maxLength == 0 ? Covering.ANY_LENGTH : maxLength, seed);
+    } catch (IllegalArgumentException e) {
+      throw InputException.of("--max-length: " + e.getMessage());
+    }
+  }
+
+  private void show(BoundedModel model, Covering covering, Verdict verdict) {
+    StateGraph graph = covering.graph();
+    if (output.isJson()) {
+      ObjectNode document =
+          output
+              .document(verdict)
+              .put("model", model.name())
+              .put("states", graph.states())
+              .put("edges", graph.edges())
+              .put("cover", cover.word())
+              .put("seed", seed)
+              .put("paths", covering.paths().size())
+              .put("steps", covering.steps())
+              .put("longest", covering.longest())
+              .put("minimum", covering.minimum())
+              .put("ratio", covering.ratio());
+      graph.exhausted().ifPresent(reason -> document.put("reason", reason));
+      written().ifPresent(file -> document.put("file", file.toString()));
+      output.print(document);
+      return;
+    }
+    output.line(
+        output.style().strong(model.name())
+            + "  %s states, %s steps"
+                .formatted(Output.number(graph.states()), Output.number(graph.edges())));
+    lines(covering).forEach(line -> output.line("  " + line));
+    written().ifPresent(file -> output.line("  written to " + file));
+    if (verdict == Verdict.INCONCLUSIVE) {
+      output.line("");
+      output.line(
+          output.style().verdict(verdict)
+              + ": only a part of the spec is covered: "
+              + graph.exhausted().orElse(""));
+    }
+  }
+
+  private Optional<Path> written() {
+    return out.filter(file -> isWritten);
+  }
+
+  private List<String> lines(Covering covering) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%s with %s %s all %s; the longest has %s"
+            .formatted(
+                Output.count(covering.paths().size(), "path"),
+                Output.count(covering.steps(), "step"),
+                covering.paths().size() == 1 ? "covers" : "cover",
+                cover.word(),
+                Output.number(covering.longest())));
+    long calls = covering.steps() + covering.paths().size();
+    lines.add(
+        calls == covering.minimum()
+            ? "starts and steps add up to %s, which is the minimum".formatted(Output.number(calls))
+            : "starts and steps add up to %s; the minimum is at least %s, so this is at most %s times the minimum"
+                .formatted(
+                    Output.number(calls),
+                    Output.number(covering.minimum()),
+                    rounded(covering.ratio())));
+    return lines;
+  }
+
+  /** Rounded up, so that it stays a bound. */
+  private static String rounded(double ratio) {
+    return String.format(Locale.ROOT, "%.4f", Math.ceil(ratio * 10_000) / 10_000);
+  }
+}

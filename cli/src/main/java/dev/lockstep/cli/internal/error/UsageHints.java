@@ -1,0 +1,103 @@
+package dev.lockstep.cli.internal.error;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.CatalogException;
+import dev.lockstep.catalog.UnknownNameException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Leads who has no verb to the right one: from a question, a protocol or a file. */
+public final class UsageHints {
+
+  private static final int WIDE = 78;
+
+  /** A question, and the command that answers it. */
+  private record Way(String question, String command) {}
+
+  private static final List<Way> WAYS =
+      List.of(
+          new Way("What is there?", "lockstep list"),
+          new Way("Is the design right?", "lockstep check 2pc"),
+          new Way("Does the code match the spec?", "lockstep conform 2pc"),
+          new Way("Does my own code follow it?", "lockstep drive 2pc -- COMMAND"),
+          new Way("Did this run follow it?", "lockstep validate 2pc run.ndjson"),
+          new Way("Did clients see what is right?", "lockstep history --model queue run.edn"),
+          new Way("What does a run look like?", "lockstep scenario 2pc, lockstep simulate raft"),
+          new Way("Would checks notice a mistake?", "lockstep mutants 2pc"),
+          new Way("All of that", "lockstep verify 2pc"));
+
+  private UsageHints() {}
+
+  /**
+   * Returns what to show to somebody who gave no verb.
+   *
+   * @param columns how many there are; with few of them, a command stands below its question
+   */
+  public static List<String> lines(int columns) {
+    List<String> lines = new ArrayList<>();
+    lines.add("Usage: lockstep VERB [OPTIONS]");
+    lines.add("");
+    int width = WAYS.stream().mapToInt(way -> way.question().length()).max().orElse(0);
+    for (Way way : WAYS) {
+      if (columns >= WIDE) {
+        String blanks = " ".repeat(width - way.question().length() + 2);
+        lines.add("  " + way.question() + blanks + way.command());
+      } else {
+        lines.add(way.question());
+        lines.add("  " + way.command());
+      }
+    }
+    lines.add("");
+    lines.add("`lockstep --help` has all verbs, `lockstep VERB --help` how to use one.");
+    return lines;
+  }
+
+  /**
+   * Returns what to say about a name that the catalog does not have.
+   *
+   * @param hint what to do, unless the name is that of a spec's file
+   */
+  public static InputException unknown(UnknownNameException failure, String hint) {
+    String name = failure.name();
+    return name.endsWith(".tla")
+        ? InputException.of("'" + name + "' is not a name of the catalog")
+            .hint(
+                "For a spec of your own, write --spec "
+                    + name
+                    + " (with check, validate, watch, drive, paths or mutants).")
+        : InputException.of(String.valueOf(failure.getMessage())).hint(hint);
+  }
+
+  /** Returns what to say about a word in the place of a verb, if it is something else we know. */
+  public static Optional<InputException> instead(String word) {
+    try {
+      String protocol = Catalog.load().protocol(word).name();
+      return Optional.of(
+          InputException.of("a verb is missing before the protocol " + word)
+              .hint(
+                  "`lockstep list %s` shows its models, `lockstep check %s` checks them."
+                      .formatted(protocol, protocol)));
+    } catch (UnknownNameException | CatalogException e) {
+      return isFile(word)
+          ? Optional.of(
+              InputException.of("a verb is missing before the file " + word)
+                  .hint(
+                      word.endsWith(".tla")
+                          ? "`lockstep check --spec " + word + "` checks a spec."
+                          : "`lockstep validate PROTOCOL " + word + "` reads a log of a run."))
+          : Optional.empty();
+    }
+  }
+
+  private static boolean isFile(String word) {
+    try {
+      return Files.isRegularFile(Path.of(word));
+    } catch (InvalidPathException e) {
+      return false;
+    }
+  }
+}

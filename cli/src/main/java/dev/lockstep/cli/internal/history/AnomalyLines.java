@@ -1,0 +1,88 @@
+package dev.lockstep.cli.internal.history;
+
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.history.transaction.Anomaly;
+import dev.lockstep.history.transaction.Transaction;
+import dev.lockstep.history.transaction.Transaction.Step;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The transactions of an anomaly and its reasons, as lines of a report. */
+final class AnomalyLines {
+
+  private static final int TRANSACTIONS = 24;
+  private static final int SENTENCES = 10;
+
+  /** Of a transaction with more steps, only those on items that the reasons name are shown. */
+  private static final int STEPS = 12;
+
+  private static final Pattern EDGE = Pattern.compile("T\\d+ comes before ");
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s,;()]+");
+
+  private AnomalyLines() {}
+
+  static List<String> of(Anomaly anomaly) {
+    List<String> lines = new ArrayList<>();
+    List<Transaction> transactions = anomaly.transactions().stream().distinct().toList();
+    transactions.stream()
+        .limit(TRANSACTIONS)
+        .forEach(transaction -> lines.add("    " + line(transaction, anomaly.sentences())));
+    if (transactions.size() > TRANSACTIONS) {
+      lines.add("    … and " + Output.number(transactions.size() - TRANSACTIONS) + " more.");
+    }
+    List<String> cycle =
+        anomaly.sentences().stream().takeWhile(text -> EDGE.matcher(text).lookingAt()).toList();
+    if (cycle.isEmpty()) {
+      anomaly.sentences().forEach(sentence -> lines.add("    " + sentence + "."));
+      return lines;
+    }
+    list(cycle, lines);
+    lines.add("    So " + transactions.getFirst().name() + " comes before itself.");
+    if (anomaly.sentences().size() > cycle.size()) {
+      lines.add("    No other order of these writes is possible:");
+      list(anomaly.sentences().subList(cycle.size(), anomaly.sentences().size()), lines);
+    }
+    return lines;
+  }
+
+  private static void list(List<String> sentences, List<String> lines) {
+    for (String sentence : sentences.subList(0, Math.min(SENTENCES, sentences.size()))) {
+      String[] parts = sentence.split("(?<=this cycle:|\\);) (?=T\\d+ before )", -1);
+      for (int i = 0; i < parts.length; i++) {
+        lines.add((i == 0 ? "    - " : "        ") + parts[i] + (i == parts.length - 1 ? "." : ""));
+      }
+    }
+    if (sentences.size() > SENTENCES) {
+      lines.add("    - … and so on, " + sentences.size() + " steps in all.");
+    }
+  }
+
+  private static String line(Transaction transaction, List<String> sentences) {
+    List<Step> steps = transaction.steps();
+    if (steps.size() <= STEPS) {
+      return transaction.line();
+    }
+    Set<String> named = new HashSet<>();
+    sentences.forEach(sentence -> named.addAll(words(sentence)));
+    List<Step> shown =
+        steps.stream().filter(step -> named.containsAll(words(step.key().plain()))).toList();
+    if (shown.size() > STEPS) {
+      List<Step> withValue =
+          shown.stream().filter(step -> named.contains(step.value().toString())).toList();
+      shown = (withValue.isEmpty() ? shown : withValue).stream().limit(STEPS).toList();
+    }
+    return new Transaction(transaction.number(), transaction.operation(), shown).line()
+        + ", "
+        + shown.size()
+        + " of its "
+        + Output.number(steps.size())
+        + " steps";
+  }
+
+  private static List<String> words(String text) {
+    return BETWEEN_WORDS.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
+  }
+}

@@ -1,0 +1,275 @@
+package dev.lockstep.cli.internal.mutants;
+
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Table;
+import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.mutants.KillLayer.Finding;
+import dev.lockstep.mutants.internal.MutantComparison;
+import dev.lockstep.mutation.MutatedModule;
+import dev.lockstep.mutation.MutationReport;
+import dev.lockstep.mutation.MutationReport.Control;
+import dev.lockstep.mutation.MutationReport.Fate;
+import dev.lockstep.mutation.MutationReport.PropertyKills;
+import dev.lockstep.mutation.MutationReport.Result;
+import dev.lockstep.mutation.SpecMutant;
+import dev.lockstep.tlc.SpecMutation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What became of the wrong versions of a spec, for people. */
+final class MutantsText {
+
+  private final Output output;
+  private final boolean matrix;
+
+  MutantsText(Output output, boolean matrix) {
+    this.output = output;
+    this.matrix = matrix;
+  }
+
+  /** Prints what would be changed. */
+  static void list(Output output, List<SpecMutant> mutants) {
+    Table table = new Table("mutant", "line", "before", "after");
+    for (SpecMutant mutant : mutants) {
+      SpecMutation change = mutant.mutation();
+      table.row(
+          mutant.id(),
+          change.module() + ":" + change.line(),
+          change.before(),
+          change.after().replaceAll("\\s+", " "));
+    }
+    output.table(0, table);
+    output.line(Output.number(mutants.size()) + " mutants");
+  }
+
+  /** Prints the report. */
+  void show(
+      String name,
+      MutationReport report,
+      Optional<MutantComparison> code,
+      Map<String, Finding> compared) {
+    TextStyle style = output.style();
+    output.line(
+        "%s  %s mutants in %s"
+            .formatted(
+                style.strong(name),
+                Output.number(report.results().size()),
+                Output.duration(report.elapsed())));
+    output.line("");
+    controls(report);
+    output.table(2, fates(report));
+    code.ifPresent(model -> compared(model, compared));
+    output.line("");
+    output.table(2, properties(report));
+    output.line("");
+    operators(report);
+    if (matrix) {
+      output.line("");
+      output.table(2, matrix(report, compared, /* times= */ true));
+    }
+    details(report, Fate.FAILS, "TLC cannot evaluate these");
+    details(report, Fate.INCONCLUSIVE, "Nothing is known about these");
+    details(report, Fate.PROBE_LOST, "These violate no property, but a probe is no longer reached");
+    details(
+        report, Fate.OTHER_COUNTS, "These violate no property, but change the number of states");
+    survivors(report, compared);
+    idle(report);
+  }
+
+  private void controls(MutationReport report) {
+    Table table = new Table("the spec as it is", "", "distinct", "total", "time");
+    for (Control control : report.controls()) {
+      table.row(
+          control.model(),
+          output.style().good("holds"),
+          control.distinct(),
+          control.total(),
+          Output.duration(control.elapsed()));
+    }
+    output.table(2, table);
+    output.line("");
+  }
+
+  /** Returns the tables for a page of results, without times: these differ from run to run. */
+  static List<String> page(MutationReport report, Map<String, Finding> compared) {
+    return Stream.of(
+            fates(report), properties(report), matrix(report, compared, /* times= */ false))
+        .map(table -> table.render(0, TextStyle.PLAIN))
+        .collect(Collectors.joining("\n"))
+        .lines()
+        .toList();
+  }
+
+  private static Table fates(MutationReport report) {
+    Table table = new Table("the mutants", "", "");
+    table.row("killed", report.count(Fate.KILLED), "a property is violated");
+    row(table, report, Fate.FAILS, "TLC cannot evaluate it");
+    row(table, report, Fate.PROBE_LOST, "every property holds, but a probe is not reached");
+    row(table, report, Fate.OTHER_COUNTS, "every property holds, but there are other states");
+    row(table, report, Fate.INCONCLUSIVE, "a budget ran out, or it was interrupted");
+    table.row("survived", report.count(Fate.SURVIVED), "nothing is different");
+    return table;
+  }
+
+  private static void row(Table table, MutationReport report, Fate fate, String meaning) {
+    if (report.count(fate) > 0) {
+      table.row(fate.word(), report.count(fate), meaning);
+    }
+  }
+
+  private void compared(MutantComparison code, Map<String, Finding> compared) {
+    if (compared.isEmpty()) {
+      output.line("  The code as it is was not compared with them: it was interrupted.");
+      return;
+    }
+    long seen = compared.values().stream().filter(Finding::killed).count();
+    output.line(
+        "  The code as it is differs from %d of them (comparison in model %s)."
+            .formatted(seen, code.model()));
+  }
+
+  private static Table properties(MutationReport report) {
+    boolean asked = report.properties().stream().anyMatch(p -> !p.alone().isEmpty());
+    Table table = new Table("property", "first to fall", "by itself");
+    for (PropertyKills property : report.properties()) {
+      table.row(property.name(), property.first(), asked ? alone(property) : "");
+    }
+    return table;
+  }
+
+  private static String alone(PropertyKills property) {
+    return property.alone().isEmpty()
+        ? ""
+        : property.alone().size() == 1
+            ? property.alone().getFirst()
+            : Output.number(property.alone().size());
+  }
+
+  private void operators(MutationReport report) {
+    Table table = new Table("kind of change", "mutants", "killed", "survived", "");
+    for (SpecMutation.Operator operator : SpecMutation.Operator.values()) {
+      List<Result> same =
+          report.results().stream()
+              .filter(result -> result.mutant().mutation().operator() == operator)
+              .toList();
+      if (!same.isEmpty()) {
+        table.row(
+            operator.word(),
+            same.size(),
+            count(same, Fate.KILLED),
+            count(same, Fate.SURVIVED),
+            operator.meaning());
+      }
+    }
+    output.table(2, table);
+  }
+
+  private static long count(List<Result> results, Fate fate) {
+    return results.stream().filter(result -> result.fate() == fate).count();
+  }
+
+  private static Table matrix(MutationReport report, Map<String, Finding> compared, boolean times) {
+    List<String> header = new ArrayList<>(List.of("mutant", "line", "TLC", "steps", "model"));
+    if (times) {
+      header.add("time");
+    }
+    if (!compared.isEmpty()) {
+      header.add("comparison");
+    }
+    Table table = new Table(header.toArray(String[]::new));
+    for (Result result : report.results()) {
+      SpecMutation change = result.mutant().mutation();
+      List<Object> cells =
+          new ArrayList<>(
+              List.of(
+                  result.mutant().id(),
+                  change.line(),
+                  result.property().orElse(result.fate().word()),
+                  result.length().isPresent() ? String.valueOf(result.length().getAsInt()) : "",
+                  result.model()));
+      if (times) {
+        cells.add(Output.duration(result.elapsed()));
+      }
+      if (!compared.isEmpty()) {
+        cells.add(
+            Optional.ofNullable(compared.get(result.mutant().id()))
+                .map(MutantsText::said)
+                .orElse(""));
+      }
+      table.row(cells.toArray());
+    }
+    return table;
+  }
+
+  private static String said(Finding finding) {
+    String length = finding.length().isPresent() ? finding.length().getAsInt() + " " : "";
+    return finding.killed() ? length + finding.evidence() : "-";
+  }
+
+  private void details(MutationReport report, Fate fate, String heading) {
+    if (report.count(fate) == 0) {
+      return;
+    }
+    output.line("");
+    output.line("  " + heading + ":");
+    for (Result result : report.all(fate)) {
+      output.line("    %s  %s".formatted(place(result), output.style().dim(change(result))));
+      output.line("      " + result.detail());
+    }
+  }
+
+  private void survivors(MutationReport report, Map<String, Finding> compared) {
+    if (report.count(Fate.SURVIVED) == 0) {
+      return;
+    }
+    output.line("");
+    output.line(
+        "  "
+            + output.style().bad("Survivors")
+            + " (a property is missing, or the change makes no difference):");
+    for (Result result : report.all(Fate.SURVIVED)) {
+      boolean seen =
+          Optional.ofNullable(compared.get(result.mutant().id()))
+              .filter(Finding::killed)
+              .isPresent();
+      output.line("    " + place(result) + (seen ? "  (the code differs from it)" : ""));
+      for (String line : MutatedModule.of(result.mutant()).diff()) {
+        output.line("      " + line);
+      }
+    }
+  }
+
+  private void idle(MutationReport report) {
+    List<PropertyKills> idle = report.idle();
+    if (idle.isEmpty()) {
+      return;
+    }
+    output.line("");
+    output.line(
+        "  %s: %s"
+            .formatted(
+                output.style().bad("Properties that kill nothing"),
+                idle.stream().map(MutantsText::named).collect(Collectors.joining(", "))));
+  }
+
+  private static String named(PropertyKills property) {
+    return property.undecided() == 0
+        ? property.name()
+        : property.name() + " (" + property.undecided() + " mutants undecided)";
+  }
+
+  private static String place(Result result) {
+    SpecMutation change = result.mutant().mutation();
+    return "%s.tla:%d:%d  %s"
+        .formatted(change.module(), change.line(), change.column(), result.mutant().id());
+  }
+
+  private static String change(Result result) {
+    SpecMutation change = result.mutant().mutation();
+    return change.before() + "  ->  " + change.after().replaceAll("\\s+", " ");
+  }
+}

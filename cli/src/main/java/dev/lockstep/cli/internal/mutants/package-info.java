@@ -1,0 +1,5 @@
+/** The verb {@code mutants}: mutation testing of a spec. */
+@NullMarked
+package dev.lockstep.cli.internal.mutants;
+
+import org.jspecify.annotations.NullMarked;

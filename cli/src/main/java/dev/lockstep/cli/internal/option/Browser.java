@@ -1,0 +1,95 @@
+package dev.lockstep.cli.internal.option;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Shows files in the browser of whoever sits there: by the programs in {@code $BROWSER}, or by what
+ * the desktop has for that. Java's own way needs a module with all of AWT in it.
+ */
+final class Browser {
+
+  /** A program that has not failed by then shows the file; some end only with the browser. */
+  private static final long PATIENCE_SECONDS = 3;
+
+  private static final String ADDRESS = "%s";
+
+  private final Map<String, String> environment;
+  private final String system;
+
+  /**
+   * Creates it; nothing is started yet.
+   *
+   * @param environment the environment: {@code BROWSER}, and which desktop there is
+   * @param system the name of the operating system, as Java has it
+   */
+  Browser(Map<String, String> environment, String system) {
+    this.environment = environment;
+    this.system = system;
+  }
+
+  /** Shows a file, and says whether there is a program that does. */
+  boolean show(Path file) throws InterruptedException {
+    String address = file.toAbsolutePath().toUri().toASCIIString();
+    for (List<String> program : programs()) {
+      if (starts(withAddress(program, address))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the programs to try, in order. */
+  List<List<String>> programs() {
+    List<List<String>> programs = new ArrayList<>();
+    for (String own : environment.getOrDefault("BROWSER", "").split(":", -1)) {
+      if (!own.isBlank()) {
+        programs.add(
+            Files.isExecutable(Path.of(own)) ? List.of(own) : List.of(own.strip().split("\\s+")));
+      }
+    }
+    if (system.startsWith("Mac")) {
+      programs.add(List.of("open"));
+    }
+    if (isSet("WSL_DISTRO_NAME")) {
+      programs.add(List.of("wslview"));
+    }
+    // Without a screen, it would start a browser that wants the terminal.
+    if (isSet("DISPLAY") || isSet("WAYLAND_DISPLAY")) {
+      programs.add(List.of("xdg-open"));
+    }
+    return programs;
+  }
+
+  private boolean isSet(String variable) {
+    return !environment.getOrDefault(variable, "").isEmpty();
+  }
+
+  private static List<String> withAddress(List<String> program, String address) {
+    return program.stream().anyMatch(word -> word.contains(ADDRESS))
+        ? program.stream().map(word -> word.replace(ADDRESS, address)).toList()
+        : Stream.concat(program.stream(), Stream.of(address)).toList();
+  }
+
+  private static boolean starts(List<String> command) throws InterruptedException {
+    try {
+      Process process =
+          new ProcessBuilder(command)
+              .redirectOutput(Redirect.DISCARD)
+              .redirectError(Redirect.DISCARD)
+              .start();
+      process.getOutputStream().close();
+      return !process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || process.exitValue() == 0;
+    } catch (IOException e) {
+      // There is no such program.
+      return false;
+    }
+  }
+}

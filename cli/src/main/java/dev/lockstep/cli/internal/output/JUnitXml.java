@@ -1,0 +1,120 @@
+package dev.lockstep.cli.internal.output;
+
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.WholeFile;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
+
+/** Verdicts in the XML of JUnit, which build servers show. */
+public final class JUnitXml {
+
+  /** Cases that belong together, and how many of them are violated or have no verdict. */
+  public record Suite(
+      String name, long failures, long errors, Optional<Duration> time, List<Case> cases) {}
+
+  /** What has one verdict. */
+  public record Case(
+      String group, String name, Optional<Duration> time, Optional<Problem> problem) {
+
+    /** Returns the case of an input that cannot be read. */
+    public static Case unreadable(String group, String name, String message) {
+      return new Case(
+          group,
+          name,
+          Optional.empty(),
+          Optional.of(new Problem(Verdict.INCONCLUSIVE, "bad-input", message, "")));
+    }
+  }
+
+  /** Why a case does not hold: a failure if it is violated, else an error. */
+  public record Problem(Verdict verdict, String type, String message, String text) {}
+
+  private JUnitXml() {}
+
+  /** Writes {@code file} as a whole, or not at all. */
+  public static void write(Path file, List<Suite> suites) throws IOException {
+    WholeFile.write(file, output -> write(output, suites));
+  }
+
+  private static void write(OutputStream output, List<Suite> suites) throws IOException {
+    try {
+      XMLStreamWriter xml = XMLOutputFactory.newFactory().createXMLStreamWriter(output, "UTF-8");
+      xml.writeStartDocument("UTF-8", "1.0");
+      xml.writeStartElement("testsuites");
+      for (Suite suite : suites) {
+        write(xml, suite);
+      }
+      xml.writeEndElement();
+      xml.writeEndDocument();
+      xml.close();
+    } catch (XMLStreamException e) {
+      if (e.getNestedException() instanceof IOException cause) {
+        throw cause;
+      }
+      throw new IOException("the report cannot be written: " + e.getMessage(), e);
+    }
+  }
+
+  private static void write(XMLStreamWriter xml, Suite suite) throws XMLStreamException {
+    xml.writeStartElement("testsuite");
+    xml.writeAttribute("name", clean(suite.name()));
+    attribute(xml, "tests", suite.cases().size());
+    attribute(xml, "failures", suite.failures());
+    attribute(xml, "errors", suite.errors());
+    attribute(xml, "skipped", 0);
+    time(xml, suite.time());
+    for (Case test : suite.cases()) {
+      xml.writeStartElement("testcase");
+      xml.writeAttribute("classname", clean(test.group()));
+      xml.writeAttribute("name", clean(test.name()));
+      time(xml, test.time());
+      if (test.problem().isPresent()) {
+        Problem problem = test.problem().get();
+        xml.writeStartElement(problem.verdict() == Verdict.VIOLATED ? "failure" : "error");
+        xml.writeAttribute("type", problem.type());
+        xml.writeAttribute("message", clean(problem.message()));
+        xml.writeCharacters(clean(problem.text()));
+        xml.writeEndElement();
+      }
+      xml.writeEndElement();
+    }
+    xml.writeEndElement();
+  }
+
+  private static void time(XMLStreamWriter xml, Optional<Duration> time) throws XMLStreamException {
+    if (time.isPresent()) {
+      xml.writeAttribute(
+          "time", String.format(Locale.ROOT, "%.3f", time.get().toMillis() / 1000.0));
+    }
+  }
+
+  private static void attribute(XMLStreamWriter xml, String name, long value)
+      throws XMLStreamException {
+    xml.writeAttribute(name, Long.toString(value));
+  }
+
+  /** Logs may contain what XML cannot. */
+  private static String clean(String text) {
+    return text.codePoints()
+        .map(point -> isXml(point) ? point : 0xFFFD)
+        .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+        .toString();
+  }
+
+  private static boolean isXml(int point) {
+    return point == '\t'
+        || point == '\n'
+        || point == '\r'
+        || (point >= 0x20 && point <= 0xD7FF)
+        || (point >= 0xE000 && point <= 0xFFFD)
+        || point >= 0x10000;
+  }
+}

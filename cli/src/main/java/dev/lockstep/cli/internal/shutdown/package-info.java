@@ -1,0 +1,5 @@
+/** Ends a verb with its results so far, after a signal or when its time has run out. */
+@NullMarked
+package dev.lockstep.cli.internal.shutdown;
+
+import org.jspecify.annotations.NullMarked;

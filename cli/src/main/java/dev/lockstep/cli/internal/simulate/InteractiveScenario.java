@@ -1,0 +1,299 @@
+package dev.lockstep.cli.internal.simulate;
+
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Table;
+import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.diagram.Drawing;
+import dev.lockstep.diagram.SequenceDiagram;
+import dev.lockstep.scenario.Choice;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioException;
+import dev.lockstep.scenario.Session;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.trace.WholeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A person plays a protocol: chooses one step after the other, and sees what each of them changes.
+ */
+final class InteractiveScenario implements AutoCloseable {
+
+  /** How many rows of the drawing are shown after each step. */
+  private static final int ROWS = 12;
+
+  private static final String PROMPT = "> ";
+
+  /** What can be entered, besides a number and a step; each also by its first letters. */
+  private enum Word {
+    UNDO("take the last step back"),
+    STATE("show the variables of the spec"),
+    MESSAGES("show the messages in flight"),
+    CHECK("show which invariants of the spec hold now; `check NAME` checks one state predicate"),
+    DIAGRAM("show the whole run as a sequence diagram"),
+    SAVE("`save FILE` writes the run as a scenario"),
+    HELP("show this table"),
+    QUIT("end the game");
+
+    private final String about;
+
+    Word(String about) {
+      this.about = about;
+    }
+
+    private String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    static Optional<Word> of(String typed) {
+      for (Word word : values()) {
+        if (!typed.isEmpty() && word.word().startsWith(typed)) {
+          return Optional.of(word);
+        }
+      }
+      return switch (typed) {
+        case "?" -> Optional.of(HELP);
+        case "exit" -> Optional.of(QUIT);
+        default -> Optional.empty();
+      };
+    }
+  }
+
+  private final Output output;
+  private final String protocol;
+  private final String heading;
+  private final Session session;
+  private final Set<Path> saved = new HashSet<>();
+  private Set<String> fallen = Set.of();
+  private StepMenu menu;
+
+  /**
+   * Plays the beginning.
+   *
+   * @param files the protocol
+   * @param beginning its constants, and perhaps steps
+   */
+  InteractiveScenario(Output output, SpecFiles files, Scenario beginning)
+      throws ScenarioException, SpecException {
+    this.output = output;
+    this.protocol = files.protocol().name();
+    this.heading = heading(beginning);
+    this.session = Session.open(files, beginning);
+    this.menu = menu(List.of());
+  }
+
+  private String heading(Scenario beginning) {
+    String constants =
+        beginning.blocks().stream()
+            .map(Scenario.Block::command)
+            .takeWhile(command -> command.contains(" = "))
+            .collect(Collectors.joining(", "));
+    return output.style().strong(protocol) + (constants.isEmpty() ? "" : " with " + constants);
+  }
+
+  /** Plays until somebody quits, or nothing more is typed. */
+  void play(LineInput keyboard) throws InterruptedException, SpecException, ScenarioException {
+    output.line(heading);
+    output.line("Type the number of a step. `help` shows what else you can type.");
+    output.line("");
+    show();
+    boolean goesOn = true;
+    while (goesOn) {
+      output.out().print(PROMPT);
+      output.out().flush();
+      Optional<String> line = keyboard.line().map(String::strip);
+      if (line.isEmpty() || !output.isInteractive()) {
+        // What comes from a pipe is seen nowhere else.
+        output.line(line.orElse(""));
+      }
+      goesOn = line.isPresent() && answer(line.get());
+    }
+  }
+
+  /** Does what was typed; returns whether the game goes on. */
+  private boolean answer(String line) throws SpecException, ScenarioException {
+    String[] words = line.split("\\s+", 2);
+    Optional<Word> word = Word.of(words[0]);
+    if (line.isEmpty()) {
+      show();
+    } else if (line.matches("[0-9]{1,9}")) {
+      choose(Integer.parseInt(line));
+    } else if (word.isPresent()) {
+      return answer(word.get(), words.length == 2 ? words[1] : "");
+    } else {
+      command(line);
+    }
+    return true;
+  }
+
+  private boolean answer(Word word, String more) throws SpecException, ScenarioException {
+    switch (word) {
+      case UNDO -> {
+        Optional<String> undone = session.undo();
+        undone.ifPresentOrElse(
+            command -> output.line("  took back " + command),
+            () -> output.line("  there is no step to take back"));
+        if (undone.isPresent()) {
+          show();
+        }
+      }
+      case STATE, MESSAGES -> command(word.word());
+      case CHECK -> {
+        if (more.isEmpty()) {
+          session.invariants().forEach(this::invariant);
+        } else {
+          command(word.word() + " " + more);
+        }
+      }
+      case DIAGRAM -> drawing().lines().forEach(output::line);
+      case SAVE -> save(more);
+      case HELP -> help();
+      case QUIT -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void choose(int number) throws SpecException, ScenarioException {
+    Optional<List<Choice>> chosen = menu.at(number);
+    if (chosen.isEmpty()) {
+      output.line("  there is no number " + number + "; an empty line shows the steps again");
+    } else if (chosen.get().size() == 1) {
+      command(chosen.get().getFirst().command());
+    } else {
+      menu = menu(chosen.get());
+      menu.lines().forEach(output::line);
+    }
+  }
+
+  /** Has the scenario play a command; what it cannot understand is no reason to end. */
+  private void command(String command) throws SpecException, ScenarioException {
+    int steps = session.run().size();
+    List<String> results;
+    try {
+      results = session.play(command);
+    } catch (ScenarioException e) {
+      output.line("  " + e.getMessage());
+      return;
+    }
+    if (session.run().size() == steps) {
+      results.forEach(result -> output.line("  " + result));
+      return;
+    }
+    drawing().end(ROWS).forEach(output::line);
+    output.line("");
+    output.line(output.style().strong(command));
+    for (String result : results) {
+      output.line("  " + (result.startsWith("FORBIDDEN") ? output.style().bad(result) : result));
+    }
+    choices();
+  }
+
+  /** Says which invariants held before and do not any more: a wrong version of the code shows. */
+  private void showFallen() throws SpecException, ScenarioException {
+    Set<String> now = new LinkedHashSet<>();
+    session
+        .invariants()
+        .forEach(
+            (name, holds) -> {
+              if (!holds && now.add(name) && !fallen.contains(name)) {
+                invariant(name, false);
+              }
+            });
+    fallen = now;
+  }
+
+  private void invariant(String name, boolean holds) {
+    TextStyle style = output.style();
+    output.line("  " + name + (holds ? style.good(" holds") : style.bad(" does not hold")));
+  }
+
+  /** Shows where the run is, and what can happen next. */
+  private void show() throws SpecException, ScenarioException {
+    if (session.run().size() > 1) {
+      drawing().end(ROWS).forEach(output::line);
+    }
+    choices();
+  }
+
+  private void choices() throws SpecException, ScenarioException {
+    showFallen();
+    List<Choice> choices = session.choices();
+    menu = menu(choices);
+    if (session.run().size() > 1) {
+      output.line("");
+    }
+    if (choices.isEmpty()) {
+      output.line("Nothing more can happen.");
+    }
+    menu.lines().forEach(output::line);
+  }
+
+  private StepMenu menu(List<Choice> choices) {
+    return StepMenu.of(choices, output.columns(), output.style());
+  }
+
+  private Drawing drawing() throws SpecException, ScenarioException {
+    return SequenceDiagram.of(session.run(), List.of(), session.roles(), output.columns());
+  }
+
+  private void save(String name) {
+    if (name.isEmpty()) {
+      output.line("  `save` needs the name of a file, for example `save my.txt`");
+      return;
+    }
+    try {
+      Path file = Path.of(name);
+      if (Files.exists(file) && !saved.contains(file)) {
+        output.line("  " + file + " exists already; choose another name");
+        return;
+      }
+      WholeFile.write(file, session.text());
+      saved.add(file);
+      output.line(
+          ProgramName.in("  saved; `lockstep scenario ")
+              + protocol
+              + " "
+              + file
+              + "` plays it again");
+    } catch (IOException e) {
+      output.line("  " + InputException.ofFile(Path.of(name), e).text());
+    } catch (InvalidPathException e) {
+      output.line("  no file can have this name here: " + e.getReason());
+    }
+  }
+
+  private void help() throws SpecException, ScenarioException {
+    Table table = new Table("type", "to");
+    table.row("a number", "take the step with this number");
+    String example =
+        session.choices().stream()
+            .findFirst()
+            .map(choice -> ", such as `" + choice.command() + "`")
+            .orElse("");
+    table.row("a step", "take this step" + example + "; if it is impossible, see the reason");
+    table.row("Enter", "show the possible steps again");
+    for (Word word : Word.values()) {
+      table.row(word.word(), word.about);
+    }
+    output.table(2, table);
+  }
+
+  @Override
+  public void close() {
+    session.close();
+  }
+}

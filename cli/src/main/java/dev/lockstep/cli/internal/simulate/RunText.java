@@ -1,0 +1,125 @@
+package dev.lockstep.cli.internal.simulate;
+
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.diagram.ChangeTable;
+import dev.lockstep.diagram.Drawing;
+import dev.lockstep.diagram.Roles;
+import dev.lockstep.diagram.SequenceDiagram;
+import dev.lockstep.simulation.Film;
+import dev.lockstep.simulation.RunResult;
+import dev.lockstep.simulation.RunResult.Ending;
+import dev.lockstep.simulation.Simulation;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.Verdict;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.LongStream;
+
+/**
+ * One simulated run, drawn for people.
+ *
+ * @param film the run
+ * @param <M> the messages
+ */
+record RunText<M>(Film<M> film) {
+
+  /** Among so many runs there is one worth seeing, and they take no time. */
+  private static final int CANDIDATES = 100;
+
+  /** With so many kinds of faults a run shows enough of them, and can still be followed. */
+  private static final long ENOUGH_FAULTS = 3;
+
+  /** In fewer steps, hardly anything was done. */
+  private static final int FEW = 10;
+
+  /** So many steps fit on a page. */
+  private static final int SHORT = 25;
+
+  /** Nobody reads more steps than that. */
+  private static final int MOST_STEPS = 1000;
+
+  /** Returns the run with this number, drawn to its end. */
+  static <M> RunText<M> of(Simulation<M> simulation, Spec spec, long seed, long run) {
+    return new RunText<>(simulation.film(seed, run, spec, MOST_STEPS));
+  }
+
+  /**
+   * Returns a run worth seeing, of which no more is drawn than fits on a page: a short one in which
+   * several things go wrong, or, if a property is violated in some runs, the shortest of these.
+   *
+   * @param runs how many there are to choose from
+   */
+  static <M> RunText<M> choose(Simulation<M> simulation, Spec spec, long seed, long runs) {
+    return LongStream.range(0, Math.min(runs, CANDIDATES))
+        .mapToObj(run -> new RunText<>(simulation.film(seed, run, spec, SHORT)))
+        .min(
+            Comparator.comparing((RunText<M> run) -> !run.isViolated())
+                .thenComparingLong(run -> run.isViolated() ? 0 : -run.faults())
+                .thenComparing(run -> !run.isViolated() && run.film().result().steps() < FEW)
+                .thenComparingLong(run -> run.film().result().steps())
+                .thenComparingInt(run -> run.film().mishaps().size()))
+        .orElseThrow();
+  }
+
+  private boolean isViolated() {
+    return film.result().violation().isPresent();
+  }
+
+  private long faults() {
+    return Math.min(ENOUGH_FAULTS, film.faults().size());
+  }
+
+  /** Returns its number under the seed. */
+  long number() {
+    return film.result().run();
+  }
+
+  Verdict verdict() {
+    return isViolated()
+        ? Verdict.VIOLATED
+        : film.result().ending() == Ending.OUT_OF_STEPS ? Verdict.INCONCLUSIVE : Verdict.HOLDS;
+  }
+
+  /**
+   * Shows it.
+   *
+   * @param roles who takes which step, and who sends what to whom
+   * @param again the command that shows all of it again
+   */
+  void show(Output output, String protocol, long seed, Roles roles, String again) {
+    RunResult<M> result = film.result();
+    output.line(
+        "%s: %s; run %d under seed %d: %s after %s steps and %s ms"
+            .formatted(
+                output.style().strong(protocol),
+                output.style().verdict(verdict()),
+                number(),
+                seed,
+                result.outcome(),
+                Output.number(result.steps()),
+                Output.number(Math.round(result.micros() / 1000.0))));
+    output.line("");
+    lines(roles, output.columns()).forEach(output::line);
+    result
+        .violation()
+        .ifPresent(
+            violation -> {
+              output.line("");
+              output.line(
+                  output.style().bad(violation.property()) + " is violated: " + violation.about());
+            });
+    int drawn = film.steps().size() - 1;
+    output.line("");
+    output.line(
+        (drawn < result.steps() ? "These are the first " + drawn + " steps. All: " : "Again: ")
+            + again);
+  }
+
+  private List<String> lines(Roles roles, int columns) {
+    Drawing drawing = SequenceDiagram.of(film.steps(), film.mishaps(), roles, columns);
+    return drawing.isEmpty()
+        ? ChangeTable.lines(film.steps(), OptionalInt.empty(), columns)
+        : drawing.lines();
+  }
+}

@@ -1,0 +1,410 @@
+package dev.lockstep.cli.internal.simulate;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.Nearest;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.option.JobCount;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.conformance.SpecInvariants;
+import dev.lockstep.diagram.Roles;
+import dev.lockstep.mutants.MutantSet;
+import dev.lockstep.simulation.Campaign;
+import dev.lockstep.simulation.Property;
+import dev.lockstep.simulation.RunResult;
+import dev.lockstep.simulation.ShortestRun;
+import dev.lockstep.simulation.Shrinker;
+import dev.lockstep.simulation.Simulation;
+import dev.lockstep.simulation.Subject;
+import dev.lockstep.simulation.Subjects;
+import dev.lockstep.simulation.Summary;
+import dev.lockstep.simulation.Violation;
+import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Background;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Simulates runs of a protocol's code under faults. */
+@Command(
+    name = "simulate",
+    header = "Simulate runs of a protocol with faults, reproducible from a seed.",
+    description = {
+      "This runs the code of a protocol in virtual time. The simulated network delays, reorders,"
+          + " loses and duplicates messages, and is partitioned. The simulated machines pause,"
+          + " crash at any point of a step, and have clocks that are wrong. The same seed always"
+          + " gives the same runs and the same bytes in the same files.",
+      "After every step, properties of the spec are checked; the result says which. Faults stop"
+          + " after ten seconds of virtual time, and then the protocol must reach its goal. With"
+          + " --out, the log of every run is written to a file that `lockstep validate` can read."
+    },
+    footer = {
+      "  lockstep simulate two-phase-commit --runs 10000",
+      "  lockstep simulate two-phase-commit --seed 42 --show            draw one run as a diagram",
+      "  lockstep simulate two-phase-commit --seed 42 --runs 20 --out runs",
+      "  lockstep simulate two-phase-commit --seed 42 --loss 0.3 --crash 0",
+      "  lockstep simulate raft-snapshot --runs 1 --steps 100000 --out runs     one long run",
+      "  lockstep simulate two-phase-commit --mutant presumes-abort     a violation by wrong code",
+      "  lockstep simulate two-phase-commit --disk sends-early          a violation by a wrong disk"
+    })
+public final class SimulateCommand implements Callable<Integer> {
+
+  static final int DEFAULT_NODES = 3;
+  private static final int MOST_NODES = 64;
+  private static final int SMALL_SEEDS = 1_000_000;
+
+  @Mixin Output output;
+
+  @Parameters(index = "0", paramLabel = "PROTOCOL", description = "The protocol.")
+  String protocol = "";
+
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description = "The seed of all runs (default: a random one, which is shown).")
+  @Nullable Long seed;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description = "The number of runs (default: ${DEFAULT-VALUE}).")
+  long runs = 1000;
+
+  @Option(
+      names = "--run",
+      paramLabel = "K",
+      description = "Simulate only run number K of the seed.")
+  @Nullable Long onlyRun;
+
+  @Option(
+      names = {"--nodes", "--participants"},
+      paramLabel = "N",
+      description = "The number of participants or processes (default: ${DEFAULT-VALUE}).")
+  int nodes = DEFAULT_NODES;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description =
+          "Write the log of every run to DIR/PROTOCOL-SEED-RUN.ndjson. If the protocol has clients,"
+              + " also write what they saw to DIR/PROTOCOL-SEED-RUN.history, for `lockstep"
+              + " history`.")
+  @Nullable Path out;
+
+  @Option(
+      names = "--show",
+      description =
+          "Draw one run as a sequence diagram, with its faults: the one of --run, or else a short"
+              + " one.")
+  boolean show;
+
+  @Option(
+      names = "--per-node",
+      description =
+          "With --out, write a log for each node: DIR/PROTOCOL-SEED-RUN.NODE.ndjson. `lockstep"
+              + " validate --merge` reads the logs of one run.")
+  boolean perNode;
+
+  @Option(
+      names = "--variant",
+      paramLabel = "NAME",
+      description = "Simulate this form of a protocol that has several, such as available.")
+  @Nullable String variant;
+
+  @Option(
+      names = "--mutant",
+      paramLabel = "ID",
+      description = "Simulate the wrong version of the code with this name.")
+  @Nullable String mutant;
+
+  @Option(
+      names = "--spec-invariants",
+      description =
+          "After every step, also check the invariants of the spec with TLC. This is two to four"
+              + " times slower.")
+  boolean specInvariants;
+
+  @Option(
+      names = "--steps",
+      paramLabel = "N",
+      description =
+          "Continue each run for N steps, with faults until its end, even if the protocol has"
+              + " reached its goal.")
+  @Nullable Long steps;
+
+  @Option(
+      names = "--budget-steps",
+      paramLabel = "N",
+      description =
+          "Stop a run after N steps; its result is then inconclusive (default: ${DEFAULT-VALUE}).")
+  long maxSteps = Simulation.DEFAULT_MAX_STEPS;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      description =
+          "The number of threads, which has no influence on the result (default: one for each"
+              + " processor).")
+  int jobs = Runtime.getRuntime().availableProcessors();
+
+  @ArgGroup(validate = false, heading = "%nFaults, each with a rate from 0 (off) to 1:%n")
+  FaultOptions faultOptions = new FaultOptions();
+
+  @Override
+  public Integer call() throws Exception {
+    Protocol known = Catalog.load().protocol(protocol);
+    protocol = known.name();
+    require(runs >= 1, "--runs must be at least 1");
+    require(!perNode || out != null, "--per-node is for --out, which is missing");
+    require(!show || out == null, "--show draws one run, and does not go with --out");
+    require(!show || !output.isJson(), "--show is for people, and does not go with --format json");
+    JobCount.check("--jobs", jobs);
+    require(maxSteps >= 1, "--budget-steps must be at least 1");
+    require(steps == null || steps >= 1, "--steps must be at least 1");
+    require(onlyRun == null || onlyRun >= 0, "--run must be 0 or more");
+    require(nodes >= 1 && nodes <= MOST_NODES, "--nodes must be between 1 and " + MOST_NODES);
+    Optional<Subject<?>> subject = Subjects.of(known.name(), nodes);
+    if (subject.isEmpty()) {
+      throw InputException.of(known.name() + " cannot be simulated yet")
+          .hint("These can: " + String.join(", ", Subjects.protocols()) + ".");
+    }
+    Subject<?> chosen = variant == null ? subject.get() : variant(variant);
+    if (out != null) {
+      Files.createDirectories(out);
+    }
+    return simulate(known, chosen);
+  }
+
+  private Subject<?> variant(String name) throws InputException {
+    SortedMap<String, Subject<?>> variants = Subjects.variants(protocol, nodes);
+    Subject<?> found = variants.get(name);
+    if (found == null) {
+      throw InputException.of("no variant of " + protocol + " is called '" + name + "'")
+          .hint(
+              variants.isEmpty()
+                  ? "It has only one form: leave out --variant."
+                  : "There are: " + String.join(", ", variants.keySet()) + ".");
+    }
+    return found;
+  }
+
+  private <M> int simulate(Protocol known, Subject<M> original)
+      throws InputException, InterruptedException, SpecException {
+    Subject<M> subject = mutant == null ? original : mutated(original, mutant);
+    Simulation<M> simulation = new Simulation<>(subject, faultOptions.faults(), maxSteps);
+    if (steps != null) {
+      simulation = simulation.lasting(steps);
+    }
+    try (SpecFiles files = Catalog.load().extract(known);
+        Spec spec = Spec.load(files.spec(Subjects.constants(subject)))) {
+      if (specInvariants) {
+        simulation =
+            simulation.alsoChecking(
+                Property.ofSpec(new SpecInvariants<>(files, spec, subject.binding())));
+      }
+      if (show) {
+        return show(simulation, known, spec).exitCode();
+      }
+      try (Interruption interruption = Interruption.watch()) {
+        SimulationReport<M> report =
+            report(simulation, spec, unchecked(files, simulation), interruption);
+        if (output.isJson()) {
+          output.print(SimulationJson.document(output.document(report.verdict()), report));
+        } else {
+          new SimulationText(output).show(report);
+        }
+        return report.verdict().exitCode();
+      }
+    }
+  }
+
+  /** A run that holds says nothing about these, and nobody should have to guess that. */
+  private static List<String> unchecked(SpecFiles files, Simulation<?> simulation)
+      throws SpecException {
+    Set<String> names = new LinkedHashSet<>();
+    for (Model model : files.protocol().models()) {
+      if (model.kind() == Model.Kind.HOLDS) {
+        Configuration configuration = Configuration.of(files.model(model));
+        names.addAll(configuration.names(Configuration.INVARIANT));
+        names.addAll(configuration.names(Configuration.PROPERTY));
+      }
+    }
+    SimulationReport.checkedBy(simulation).forEach(names::remove);
+    return List.copyOf(names);
+  }
+
+  private <M> Verdict show(Simulation<M> simulation, Protocol known, Spec spec) {
+    long usedSeed = seed();
+    RunText<M> shown =
+        onlyRun != null
+            ? RunText.of(simulation, spec, usedSeed, onlyRun)
+            : RunText.choose(simulation, spec, usedSeed, runs);
+    String again = again(usedSeed, shown.number()) + " --show";
+    shown.show(output, protocol, usedSeed, Roles.of(known.diagram(), spec), again);
+    return shown.verdict();
+  }
+
+  /** Unless somebody asks for a certain seed, each time is another chance to find something. */
+  private long seed() {
+    return seed != null ? seed : new SplittableRandom().nextInt(SMALL_SEEDS);
+  }
+
+  private <M> SimulationReport<M> report(
+      Simulation<M> simulation, Spec spec, List<String> unchecked, Interruption interruption)
+      throws InterruptedException {
+    long usedSeed = seed();
+    Campaign<M> campaign =
+        new Campaign<>(
+            simulation,
+            usedSeed,
+            onlyRun == null ? 0 : onlyRun,
+            onlyRun == null ? runs : 1,
+            jobs,
+            Optional.ofNullable(out),
+            perNode,
+            /* histories= */ true);
+    long start = System.nanoTime();
+    Summary<M> summary;
+    Duration elapsed;
+    Optional<ShortestRun<M>> shortest = Optional.empty();
+    try (Progress progress = output.progress()) {
+      summary = campaign.run(new Watcher(interruption, progress, campaign.runs()));
+      elapsed = Duration.ofNanos(System.nanoTime() - start);
+      summary.first().ifPresent(first -> output.phases().found(Verdict.VIOLATED));
+      Optional<Violation<M>> violation = summary.first().flatMap(RunResult::violation);
+      if (violation.isPresent() && !interruption.isAsked()) {
+        progress.clear();
+        progress.show("looking for a shorter run with the violation");
+        shortest =
+            Background.await(
+                    () -> new Shrinker<>(simulation).shrink(violation.get()), interruption::isAsked)
+                .flatMap(run -> run);
+      }
+    }
+    return new SimulationReport<>(
+        protocol,
+        nodes,
+        Optional.ofNullable(mutant),
+        campaign,
+        summary,
+        elapsed,
+        spec.actionLabels().stream()
+            .filter(action -> !summary.actions().containsKey(action))
+            .sorted()
+            .toList(),
+        unchecked,
+        shortest,
+        summary.first().map(first -> again(usedSeed, first.run())).orElse(""));
+  }
+
+  static void require(boolean condition, String message) throws InputException {
+    if (!condition) {
+      throw InputException.of(message);
+    }
+  }
+
+  private static <M> Subject<M> mutated(Subject<M> subject, String id) throws InputException {
+    Optional<Subject<M>> mutated = Subjects.mutated(subject, id);
+    if (mutated.isPresent()) {
+      return mutated.get();
+    }
+    List<String> ids =
+        MutantSet.of(subject.binding().protocol()).stream()
+            .flatMap(set -> set.mutants().stream())
+            .map(known -> known.id())
+            .toList();
+    throw InputException.of(
+            "no mutant of " + subject.binding().protocol() + " is called '" + id + "'")
+        .hint(
+            Nearest.to(id, ids).map(near -> "Did you mean '" + near + "'? ").orElse("")
+                + "There are: "
+                + String.join(", ", ids)
+                + ".");
+  }
+
+  /** Shows how far it is, lets Ctrl-C end it, and keeps what cannot be written for the end. */
+  private final class Watcher implements Campaign.Watcher {
+
+    private final Interruption interruption;
+    private final Progress progress;
+    private final long all;
+
+    Watcher(Interruption interruption, Progress progress, long all) {
+      this.interruption = interruption;
+      this.progress = progress;
+      this.all = all;
+    }
+
+    @Override
+    public void done(long number) {
+      progress.show(
+          number,
+          all,
+          "simulating: %s of %s runs".formatted(Output.number(number), Output.number(all)));
+    }
+
+    @Override
+    public boolean isStopped() {
+      return interruption.isAsked();
+    }
+
+    @Override
+    public void unsaved(IOException failure) {
+      output.save(
+          Objects.requireNonNull(out),
+          () -> {
+            throw failure;
+          });
+    }
+  }
+
+  /** The one command that shows the same again. */
+  private String again(long usedSeed, long run) {
+    List<String> words = new ArrayList<>(List.of(ProgramName.in("lockstep simulate"), protocol));
+    words.add("--seed " + usedSeed + " --run " + run);
+    if (nodes != DEFAULT_NODES) {
+      words.add("--nodes " + nodes);
+    }
+    words.addAll(faultOptions.words());
+    if (variant != null) {
+      words.add("--variant " + variant);
+    }
+    if (mutant != null) {
+      words.add("--mutant " + mutant);
+    }
+    if (specInvariants) {
+      words.add("--spec-invariants");
+    }
+    if (steps != null) {
+      words.add("--steps " + steps);
+    }
+    if (maxSteps != Simulation.DEFAULT_MAX_STEPS) {
+      words.add("--budget-steps " + maxSteps);
+    }
+    return String.join(" ", words);
+  }
+}

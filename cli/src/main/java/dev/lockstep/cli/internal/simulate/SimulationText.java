@@ -1,0 +1,200 @@
+package dev.lockstep.cli.internal.simulate;
+
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Table;
+import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.conformance.Transition;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.simulation.Disk;
+import dev.lockstep.simulation.Fault;
+import dev.lockstep.simulation.Faults;
+import dev.lockstep.simulation.RunResult;
+import dev.lockstep.simulation.ShortestRun;
+import dev.lockstep.simulation.Summary;
+import dev.lockstep.simulation.Violation;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Shows what a simulation came to, to people. */
+final class SimulationText {
+
+  private static final String SENDS = "  sends ";
+
+  private final Output output;
+
+  SimulationText(Output output) {
+    this.output = output;
+  }
+
+  <M> void show(SimulationReport<M> report) {
+    Summary<M> summary = report.summary();
+    TextStyle style = output.style();
+    output.line(
+        "%s: %s; %s under seed %d, %s steps"
+            .formatted(
+                style.strong(report.protocol()),
+                style.verdict(report.verdict()),
+                summary.runs() == 1 ? "1 run" : Output.number(summary.runs()) + " runs",
+                report.campaign().seed(),
+                Output.number(summary.steps())));
+    output.line("  outcomes  " + outcomes(report));
+    output.line("  actions   " + coverage(report));
+    output.line("  checked   " + String.join(", ", report.checked()));
+    if (!report.unchecked().isEmpty()) {
+      output.line("  unchecked " + String.join(", ", report.unchecked()));
+    }
+    output.line(
+        "  speed     %s steps a second, %s seconds of virtual time a second (%s)"
+            .formatted(
+                Output.number(report.stepsPerSecond()),
+                Output.number(report.virtualSecondsPerSecond()),
+                Output.duration(report.elapsed())));
+    showFaults(report);
+    report.campaign().directory().ifPresent(directory -> showLogs(report, directory));
+    if (report.notRun() > 0) {
+      output.line(
+          "  left out  %s of %s runs: it was interrupted"
+              .formatted(Output.number(report.notRun()), Output.number(report.campaign().runs())));
+    }
+    if (summary.unfinished() > 0) {
+      output.line(
+          "  stopped   %s runs at the limit of %s steps (--budget-steps)"
+              .formatted(
+                  Output.number(summary.unfinished()),
+                  Output.number(report.campaign().simulation().maxSteps())));
+    }
+    summary.first().ifPresent(first -> showViolation(report, first));
+  }
+
+  private void showFaults(SimulationReport<?> report) {
+    Faults faults = report.campaign().simulation().faults();
+    Map<String, Long> others = new TreeMap<>(report.summary().faults());
+    Table table = new Table("fault", "times", "rate", "per");
+    for (Fault fault : Fault.values()) {
+      Long times = others.remove(fault.toString());
+      if (faults.rate(fault) > 0 || times != null) {
+        table.row(fault, times == null ? 0L : times, rate(faults.rate(fault)), fault.per());
+      }
+    }
+    if (table.isEmpty()) {
+      output.line("  faults    none");
+    } else {
+      output.line("");
+      output.table(2, table);
+    }
+    if (!others.isEmpty()) {
+      output.line("  effects   " + effects(others));
+    }
+    if (faults.disk() != Disk.SYNCS) {
+      output.line("  disk        " + faults.disk() + ": " + faults.disk().about());
+    }
+  }
+
+  private static String rate(double rate) {
+    return Double.toString(rate);
+  }
+
+  private void showLogs(SimulationReport<?> report, Path directory) {
+    output.line(
+        report.campaign().perNode()
+            ? ProgramName.in("  logs      lockstep validate %s --merge %s")
+                .formatted(
+                    report.protocol(),
+                    report.campaign().file(directory, report.campaign().firstRun()))
+            : ProgramName.in("  logs      lockstep validate %s %s/*.ndjson")
+                .formatted(report.protocol(), directory));
+    report
+        .campaign()
+        .simulation()
+        .subject()
+        .clients()
+        .ifPresent(
+            clients ->
+                output.line(
+                    ProgramName.in("  histories lockstep history %s %s/*.history")
+                        .formatted(clients.options(), directory)));
+  }
+
+  private <M> void showViolation(SimulationReport<M> report, RunResult<M> first) {
+    TextStyle style = output.style();
+    Violation<M> violation = first.violation().orElseThrow();
+    output.line("");
+    output.line(
+        "%s is violated in run %d: %s"
+            .formatted(style.bad(violation.property()), first.run(), violation.about()));
+    output.line("  runs with a violation: " + counts(report.summary().violations()));
+    List<String> last = SimulationReport.lastSteps(violation.shortLines());
+    if (last.size() < violation.shortLines().size()) {
+      output.line("  ... " + (violation.shortLines().size() - last.size()) + " steps before");
+    }
+    // Times are as wide as hours; most runs end in a second.
+    String.join("\n", last).stripIndent().lines().forEach(this::showStep);
+    report.shortest().ifPresent(this::showShortest);
+    output.line("");
+    output.line("Again: " + report.again());
+    report.log(first).ifPresent(log -> output.line("Log:   " + log));
+  }
+
+  private <M> void showShortest(ShortestRun<M> shortest) {
+    output.line("");
+    output.line("The shortest run that was found with this violation:");
+    int number = 1;
+    for (Transition<M> step : shortest.steps()) {
+      String sent = step.sent().isEmpty() ? "" : SENDS + Scenario.words(step.sent());
+      showStep("%2d  %s%s".formatted(number++, Scenario.words(step.action()), sent));
+    }
+    String then =
+        switch (shortest.ending()) {
+          case LAST_STEP -> "";
+          case NEVER_DONE -> "from here on nothing fails, but the protocol never reaches its goal";
+          case THROWS -> "in this state, an input can make the code throw an exception";
+        };
+    if (!then.isEmpty()) {
+      output.line("      " + then);
+    }
+  }
+
+  /** What a step sends has a line of its own if there is no room behind the step. */
+  private void showStep(String line) {
+    int sends = line.indexOf(SENDS);
+    if (sends < 0 || 2 + line.length() <= output.columns()) {
+      output.line("  " + line);
+    } else {
+      output.line("  " + line.substring(0, sends));
+      output.line("      " + line.substring(sends).strip());
+    }
+  }
+
+  private static String outcomes(SimulationReport<?> report) {
+    Summary<?> summary = report.summary();
+    return report.campaign().simulation().subject().outcomes().stream()
+        .map(word -> Output.number(summary.outcomes().getOrDefault(word, 0L)) + " " + word)
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String counts(Map<String, Long> counts) {
+    return counts.entrySet().stream()
+        .map(entry -> Output.number(entry.getValue()) + " " + entry.getKey())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String effects(Map<String, Long> counts) {
+    return counts.entrySet().stream()
+        .map(entry -> entry.getKey() + ": " + Output.number(entry.getValue()))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String coverage(SimulationReport<?> report) {
+    int taken = report.summary().actions().size();
+    int never = report.neverTaken().size();
+    return "%d of %d of the spec%s"
+        .formatted(
+            taken,
+            taken + never,
+            never == 0 ? "" : "; never " + String.join(", ", report.neverTaken()));
+  }
+}

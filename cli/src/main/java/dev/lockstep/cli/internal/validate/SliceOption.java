@@ -1,0 +1,104 @@
+package dev.lockstep.cli.internal.validate;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.corpus.RunReport;
+import dev.lockstep.evidence.Slice;
+import dev.lockstep.evidence.Slicer;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.validation.RunSpecs;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/**
+ * What {@code validate --slice} does. It validates the log a second time, because the first time
+ * keeps no states, and only one log of many needs them.
+ */
+final class SliceOption {
+
+  /** Validates a log once more, or the merged logs that go by its name. */
+  @FunctionalInterface
+  interface Again {
+    LogReport validate(LogValidator validator, String log, LogValidator.Listener listener)
+        throws InputException, SpecException, IOException;
+  }
+
+  @Option(
+      names = "--slice",
+      description =
+          "Show only the events that led to the false guard of the first run that is violated"
+              + " (docs/evidence.md).")
+  boolean wanted;
+
+  /** Prints the slice, or adds it to {@code document}, if it was asked for. */
+  void run(
+      List<LogReport> logs,
+      Again again,
+      TraceOptions input,
+      RunSpecs specs,
+      Output output,
+      Optional<ObjectNode> document)
+      throws InputException, SpecException, IOException {
+    if (!wanted) {
+      return;
+    }
+    if (document.isEmpty()) {
+      output.line("");
+    }
+    for (LogReport log : logs) {
+      for (RunReport run : log.runs()) {
+        if (run.validation().stopped().isEmpty()) {
+          continue;
+        }
+        Optional<SliceText> text =
+            slice(log.name(), run.number(), again, input, specs)
+                .map(slice -> new SliceText(slice, output, specs.stepNames()));
+        String name = log.name() + (log.runs().size() == 1 ? "" : ", run " + run.number());
+        if (text.isEmpty()) {
+          output.note(
+              "%s has no slice: validated a second time, it is not violated. Either a budget ran"
+                      .formatted(name)
+                  + " out (raise --budget-seconds), or the log cannot be read twice (use a file).");
+        } else if (document.isPresent()) {
+          ObjectNode node = document.get().putObject("slice");
+          text.get().addTo(node.put("file", log.name()).put("run", run.number()));
+        } else {
+          text.get().print(name);
+        }
+        return;
+      }
+    }
+    if (document.isEmpty()) {
+      output.line("No run is violated, so there is none to slice.");
+    }
+  }
+
+  private static Optional<Slice> slice(
+      String log, int number, Again again, TraceOptions input, RunSpecs specs)
+      throws InputException, SpecException, IOException {
+    Slicer slicer = new Slicer(input.search());
+    List<Slice> slices = new ArrayList<>();
+    again.validate(
+        new LogValidator(specs, input.names(), slicer.options()),
+        log,
+        run -> {
+          try {
+            slicer.slice(specs.spec(run.header(), log), run.validation()).ifPresent(slices::add);
+          } catch (TraceException e) {
+            throw new IllegalStateException("the spec of a run that was validated is gone", e);
+          }
+          if (run.number() < number) {
+            slices.clear();
+          }
+          return run.number() < number;
+        });
+    return slices.stream().findFirst();
+  }
+}

@@ -1,0 +1,166 @@
+package dev.lockstep.cli.internal.validate;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.diagram.StepNames;
+import dev.lockstep.evidence.Fact;
+import dev.lockstep.evidence.Slice;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.validation.Reason;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+
+/** The steps that led to a violation, for people and for programs. */
+final class SliceText {
+
+  private static final int MAX_STEPS = 30;
+  private static final int MAX_CAUSES = 12;
+  private static final int MAX_EFFECTS = 4;
+
+  private final Slice slice;
+  private final Output output;
+  private final StepNames names;
+
+  SliceText(Slice slice, Output output, StepNames names) {
+    this.slice = slice;
+    this.output = output;
+    this.names = names;
+  }
+
+  /** Prints the slice of the run that is called {@code run}. */
+  void print(String run) {
+    String title = output.style().strong("Slice") + " of " + run + ": ";
+    if (slice.causes().isEmpty()) {
+      output.line(title + "the reason reads nothing of the state, so no event led to it.");
+      return;
+    }
+    long hidden = slice.steps().stream().filter(step -> step.event().isEmpty()).count();
+    output.line(
+        "%s%s of %s%s led to the violation"
+            .formatted(
+                title,
+                Output.number(slice.events().size()),
+                Output.count(slice.before(), "event"),
+                hidden == 0 ? "" : " and " + Output.count(hidden, "hidden step")));
+    printSteps();
+    output.line("  " + reader());
+    for (Slice.Cause cause : first(slice.causes(), MAX_CAUSES)) {
+      output.line("      " + ValidationText.cut(cause.fact().toString()) + dim(since(cause)));
+    }
+    printRest(slice.causes().size() - MAX_CAUSES);
+    if (slice.stop().prefix().states() > 1 || slice.stop().prefix().others() > 0 || hidden > 0) {
+      output.line("  The log leaves steps open; this is one behaviour that agrees with it.");
+    }
+    if (!slice.complete()) {
+      output.line("  The beginning of the run is left out: the search has not kept it.");
+    }
+  }
+
+  /** Of many steps, those that the reason reads from are shown, and then the last ones. */
+  private void printSteps() {
+    NavigableSet<Integer> shown = new TreeSet<>();
+    first(slice.causes(), MAX_CAUSES).forEach(cause -> cause.changedBy().ifPresent(shown::add));
+    for (int index = slice.steps().size() - 1; index >= 0 && shown.size() < MAX_STEPS; index--) {
+      shown.add(index);
+    }
+    int next = 0;
+    for (int index : shown) {
+      if (index > next) {
+        output.line("  … " + Output.count(index - next, "step") + ", listed by --format json");
+      }
+      next = index + 1;
+      Slice.Step step = slice.steps().get(index);
+      String start = "  " + where(index) + ": ";
+      output.line(start + names.of(step.call(), output.columns() - start.length()));
+      for (Slice.Effect effect : first(step.effects(), MAX_EFFECTS)) {
+        OptionalInt reader = effect.readBy();
+        output.line(
+            "      "
+                + ValidationText.cut(effect.fact().toString())
+                + (reader.isPresent() ? dim("read by " + where(reader.getAsInt())) : ""));
+      }
+      printRest(step.effects().size() - MAX_EFFECTS);
+    }
+  }
+
+  private void printRest(int more) {
+    if (more > 0) {
+      output.line("      and " + Output.number(more) + " more");
+    }
+  }
+
+  private String reader() {
+    TraceEvent event = slice.stop().event();
+    return switch (slice.stop().reason()) {
+      case Reason.InvariantBroken broken -> "The invariant " + broken.invariant() + " reads:";
+      case Reason.OrderImpossible ignored -> "The events that could come next depend on:";
+      default -> {
+        String start = where(event) + ": ";
+        String step =
+            LoggedStepNames.name(event.steps(), output.columns() - start.length() - 23, names);
+        yield start + output.style().strong(step + " is impossible") + ", with:";
+      }
+    };
+  }
+
+  private String since(Slice.Cause cause) {
+    if (cause.changedBy().isPresent()) {
+      return "since " + where(cause.changedBy().getAsInt());
+    }
+    return slice.complete() ? "no step has changed that" : "no step that is kept has changed that";
+  }
+
+  private String where(int index) {
+    return slice.steps().get(index).event().map(this::where).orElse("hidden step " + (index + 1));
+  }
+
+  private String where(TraceEvent event) {
+    boolean merged = !slice.stop().prefix().byLog().isEmpty();
+    return (merged ? event.origin().file() + ", " : "") + "line " + event.line();
+  }
+
+  private String dim(String remark) {
+    return output.style().dim("  (" + remark + ")");
+  }
+
+  private static <T> List<T> first(List<T> all, int most) {
+    return all.subList(0, Math.min(all.size(), most));
+  }
+
+  /** Adds all of the slice to {@code node}. */
+  void addTo(ObjectNode node) {
+    node.put("before", slice.before())
+        .put("after", slice.events().size())
+        .put("complete", slice.complete());
+    ArrayNode causes = node.putArray("reads");
+    for (Slice.Cause cause : slice.causes()) {
+      ObjectNode one = add(causes, cause.fact());
+      cause.changedBy().ifPresent(index -> one.put("changedBy", index));
+    }
+    ArrayNode steps = node.putArray("steps");
+    for (Slice.Step step : slice.steps()) {
+      ObjectNode one = steps.addObject();
+      step.event()
+          .ifPresent(event -> one.put("file", event.origin().file()).put("line", event.line()));
+      one.put("hidden", step.event().isEmpty()).put("action", step.call().name());
+      ArrayNode arguments = one.putArray("args");
+      step.call().arguments().forEach(argument -> arguments.add(argument.toString()));
+      ArrayNode changes = one.putArray("changes");
+      for (Slice.Effect effect : step.effects()) {
+        ObjectNode change = add(changes, effect.fact());
+        effect.readBy().ifPresent(index -> change.put("readBy", index));
+      }
+    }
+  }
+
+  private static ObjectNode add(ArrayNode facts, Fact fact) {
+    return facts
+        .addObject()
+        .put("place", fact.place())
+        .put("relation", Output.word(fact.relation()))
+        .put("value", fact.value());
+  }
+}

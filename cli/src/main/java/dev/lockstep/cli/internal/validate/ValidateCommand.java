@@ -1,0 +1,449 @@
+package dev.lockstep.cli.internal.validate;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.causality.Order;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.JobCount;
+import dev.lockstep.cli.internal.option.OpenOption;
+import dev.lockstep.cli.internal.option.OutputFile;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Phases;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.corpus.Corpus;
+import dev.lockstep.corpus.LogFiles;
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.diagram.StepNames;
+import dev.lockstep.mapping.Mapping;
+import dev.lockstep.report.Report;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.validation.Explanation;
+import dev.lockstep.validation.RunSpecs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Validates the logs of runs against a spec. */
+@Command(
+    name = "validate",
+    header = "Check the log of a run against a spec: did this run follow the design?",
+    customSynopsis = {
+      "lockstep validate [OPTIONS] PROTOCOL LOG...",
+      "lockstep validate [OPTIONS] --spec FILE [--config FILE] LOG..."
+    },
+    description = {
+      "",
+      "Each LOG is a file with one or more runs, a directory with such files, or a quoted pattern."
+          + " With PROTOCOL, the spec is from the catalog, and the header of the log gives its"
+          + " constants. docs/trace-format.md describes the format of the logs.",
+      ""
+    },
+    sortOptions = false,
+    footer = {
+      "  lockstep validate two-phase-commit run.ndjson",
+      "  lockstep validate two-phase-commit runs/ --junit junit.xml --report runs.html",
+      "  lockstep validate two-phase-commit run.ndjson --report run.html --open",
+      "  lockstep validate two-phase-commit 'logs/**.ndjson'",
+      "  lockstep validate two-phase-commit --merge tm.ndjson rm1.ndjson rm2.ndjson",
+      "  lockstep validate --spec My.tla --config My.cfg --mapping my.json run.ndjson",
+      "  lockstep validate --spec My.tla --config My.cfg --input-format inria logs/"
+    })
+public final class ValidateCommand implements Callable<Integer> {
+
+  /** With more logs than this, only those that do not hold are printed one by one. */
+  private static final int MANY = 50;
+
+  private static final int SHOWN_LEFT_OUT = 5;
+
+  private static final Pattern EVENT =
+      Pattern.compile("((?<run>[1-9][0-9]{0,8}):)?(?<event>[1-9][0-9]{0,17})");
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "PROTOCOL LOG",
+      description = "A protocol of the catalog (not with --spec), then the logs.")
+  List<String> words = List.of();
+
+  @Mixin TraceOptions input;
+
+  @Option(
+      names = "--merge",
+      description = "All logs belong to one run, for example one log for each node.")
+  boolean merge;
+
+  @Option(
+      names = "--order",
+      paramLabel = "auto|vector|messages|lamport|logs",
+      description =
+          "With --merge, what determines the order of events in different logs: vector clocks, sent"
+              + " and received messages, Lamport clocks, or nothing (default: the first of these"
+              + " that the logs have).")
+  Optional<Order> order = Optional.empty();
+
+  @Option(
+      names = "--by-node",
+      description =
+          "With --merge, the order of the lines in a log does not determine the order of events of"
+              + " different nodes.")
+  boolean byNode;
+
+  @Option(
+      names = "--all",
+      description =
+          "Print the result of every log. By default, if there are more than 50 logs, only those"
+              + " that do not hold are printed.")
+  boolean all;
+
+  @Option(
+      names = {"-j", "--jobs"},
+      paramLabel = "N",
+      description =
+          "The number of logs that are validated at the same time (default: one for each"
+              + " processor).")
+  int jobs = Runtime.getRuntime().availableProcessors();
+
+  @Option(
+      names = "--junit",
+      paramLabel = "FILE",
+      description = "Write the verdicts as JUnit XML, for a build server.")
+  Optional<Path> junit = Optional.empty();
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description =
+          "Write an HTML page that shows each run as a diagram, with the state after every event.")
+  Optional<Path> report = Optional.empty();
+
+  @Mixin OpenOption opening = new OpenOption();
+
+  @Option(
+      names = "--explain",
+      paramLabel = "[RUN:]EVENT",
+      description =
+          "Instead of a verdict, show which steps were possible at this event. Events are counted"
+              + " from 1 in each run.")
+  Optional<String> explain = Optional.empty();
+
+  @Mixin SliceOption slice = new SliceOption();
+
+  @Mixin Analyses analyses;
+
+  @Mixin Output output;
+
+  @SuppressWarnings("NullAway.Init") // set when the logs are validated
+  private ValidationTracker underWay;
+
+  @Override
+  public Integer call() throws Exception {
+    JobCount.check("--jobs", jobs);
+    analyses.check();
+    if (!merge && (order.isPresent() || byNode)) {
+      throw InputException.of("--order and --by-node are for --merge, which is missing")
+          .hint("Without --merge, each log is of a run of its own, in the order of its lines.");
+    }
+    OutputFile.check(junit);
+    opening.check(report, "--report");
+    if (report.isPresent()) {
+      OutputFile.check(report);
+      if (analyses.covering().isPresent()) {
+        throw InputException.of("--report and --coverage do not go together")
+            .hint(
+                "A report needs every step of a run, coverage forgets them: ask for one at a"
+                    + " time.");
+      }
+    }
+    LogFiles files = logFiles(input.logs(words));
+    if (explain.isPresent() && slice.wanted) {
+      throw InputException.of("--explain and --slice do not go together")
+          .hint("Ask for one at a time.");
+    }
+    if (explain.isPresent()) {
+      return explain(files, explain.get());
+    }
+    if (merge && analyses.areRequested()) {
+      throw InputException.of(
+              "--mutate, --coverage, --shrink, --engine and --emit are for runs that are in one"
+                  + " log")
+          .hint("Merge the logs into one first, for example by their Lamport clocks.");
+    }
+    List<LogReport> reports = Collections.synchronizedList(new ArrayList<>());
+    try (RunSpecs specs = input.specs(words)) {
+      output.soFar(() -> unfinished(reports));
+      try {
+        validate(files, specs, reports);
+      } finally {
+        output.keepSoFar();
+      }
+    }
+    return exitCode(reports);
+  }
+
+  private void validate(LogFiles files, RunSpecs specs, List<LogReport> reports) throws Exception {
+    Mapping names = input.names();
+    SearchOptions options = report.isPresent() ? input.search().withPaths() : input.search();
+    LogValidator validator =
+        new LogValidator(
+            specs,
+            names,
+            options.withProgress(matched -> Activity.note(activity -> activity.count(matched))),
+            analyses.covering());
+    underWay = new ValidationTracker(output.phases());
+    output
+        .phases()
+        .ifEndedEarly((cause, members) -> endedEarly(files, specs, reports, cause, members));
+    Report page = new Report(specs);
+    if (merge) {
+      LogReport merged = validateMerged(files, validator, names, page);
+      output.phases().begin(Phases.REPORTING);
+      reports.add(merged);
+      found(merged);
+      if (!output.isJson()) {
+        new ValidationText(output, specs.stepNames()).print(merged);
+      }
+    } else {
+      validate(files, validator, names, reports, page, specs.stepNames());
+    }
+    output.phases().begin(Phases.REPORTING);
+    boolean isWritten =
+        report.isPresent() && output.save(report.get(), () -> page.write(report.get()));
+    Optional<ObjectNode> document =
+        output.isJson() ? Optional.of(document(reports)) : Optional.empty();
+    if (document.isEmpty()) {
+      noteLeftOut(files);
+      ValidationText.printTotal(reports, output);
+    }
+    output.phases().begin("the runs were analysed");
+    slice.run(
+        reports,
+        (again, log, listener) -> {
+          output.phases().follow(Activity.READING);
+          return merge
+              ? again.validateMerged(logs(files, names), order.orElse(Order.AUTO), byNode, listener)
+              : again.validate(log, input.log(Path.of(log), names), listener);
+        },
+        input,
+        specs,
+        output,
+        document);
+    output.phases().begin("the runs were analysed");
+    analyses.run(reports, validator, input, specs, output, document);
+    output.phases().begin(Phases.REPORTING);
+    document.ifPresent(output::print);
+    writeJUnit(reports);
+    if (isWritten) {
+      opening.show(report.get(), output);
+    }
+  }
+
+  private void writeJUnit(List<LogReport> reports) {
+    if (junit.isPresent()) {
+      output.save(junit.get(), () -> ValidationXml.write(junit.get(), reports));
+    }
+  }
+
+  /** Gives each log that has no report yet the one that it has now. */
+  private void endedEarly(
+      LogFiles files, RunSpecs specs, List<LogReport> done, String cause, ObjectNode members) {
+    List<String> each = files.logs().stream().map(Path::toString).toList();
+    List<String> logs = merge ? List.of(String.join(" + ", each)) : each;
+    List<LogReport> reports = new ArrayList<>(done);
+    List<LogReport> rest =
+        logs.stream().skip(reports.size()).map(log -> underWay.report(log, cause)).toList();
+    rest.forEach(this::found);
+    reports.addAll(rest);
+    if (output.isJson()) {
+      ValidationJson.addTo(members, reports);
+    } else {
+      rest.forEach(new ValidationText(output, specs.stepNames())::print);
+    }
+    writeJUnit(reports);
+  }
+
+  private void found(LogReport result) {
+    result.verdict().ifPresentOrElse(output.phases()::found, output.phases()::foundBadInput);
+  }
+
+  private static LogFiles logFiles(List<String> words) throws InputException {
+    try {
+      return LogFiles.of(words);
+    } catch (TraceException e) {
+      throw InputException.of(e);
+    }
+  }
+
+  private void validate(
+      LogFiles files,
+      LogValidator validator,
+      Mapping names,
+      List<LogReport> reports,
+      Report page,
+      StepNames steps)
+      throws SpecException, IOException, InterruptedException {
+    ValidationText text = new ValidationText(output, steps);
+    int logs = files.logs().size();
+    output.phases().end();
+    try (Progress progress = output.progress()) {
+      Corpus.validate(
+          files.logs(),
+          jobs,
+          log -> validate(validator, log, names, page),
+          result -> {
+            output.phases().begin(Phases.REPORTING);
+            reports.add(result);
+            found(result);
+            page.add(result);
+            if (!output.isJson() && (all || logs <= MANY || exitCode(result) != ExitCode.OK)) {
+              progress.clear();
+              text.print(result);
+            }
+            progress.show(
+                reports.size(),
+                logs,
+                Output.number(reports.size()) + " of " + Output.number(logs) + " logs");
+            output.phases().end();
+          });
+    }
+  }
+
+  private LogReport validate(LogValidator validator, Path log, Mapping names, Report page)
+      throws SpecException, IOException {
+    String name = log.toString();
+    return underWay.validate(
+        name,
+        listener -> validator.validate(name, input.log(log, names), listener),
+        drawing(name, page));
+  }
+
+  private LogValidator.Listener drawing(String name, Report page) {
+    return run -> {
+      if (report.isPresent()) {
+        Activity.note(Activity::restart);
+        Activity.enter(Phases.REPORTING);
+        page.draw(name, run);
+      }
+      return true;
+    };
+  }
+
+  private SequencedMap<String, LogValidator.Log> logs(LogFiles files, Mapping names)
+      throws InputException {
+    SequencedMap<String, LogValidator.Log> logs = new LinkedHashMap<>();
+    for (Path log : files.logs()) {
+      if (logs.put(log.toString(), input.log(log, names)) != null) {
+        throw InputException.of(log + " is named twice; with --merge, each log counts once");
+      }
+    }
+    return logs;
+  }
+
+  private LogReport validateMerged(
+      LogFiles files, LogValidator validator, Mapping names, Report page)
+      throws InputException, SpecException, IOException {
+    SequencedMap<String, LogValidator.Log> logs = logs(files, names);
+    String name = String.join(" + ", logs.keySet());
+    LogReport result =
+        underWay.validate(
+            name,
+            listener -> validator.validateMerged(logs, order.orElse(Order.AUTO), byNode, listener),
+            drawing(name, page));
+    page.add(result);
+    return result;
+  }
+
+  private int explain(LogFiles files, String place)
+      throws InputException, SpecException, IOException {
+    Matcher numbers = EVENT.matcher(place);
+    if (!numbers.matches() || files.logs().size() > 1 || merge || output.isJson()) {
+      throw InputException.of(
+              "--explain takes the number of an event, or of a run and an event, and one log")
+          .hint("For example: --explain 8, or --explain 2:8 for event 8 of run 2; as text only.");
+    }
+    Path log = files.logs().getFirst();
+    int run = numbers.group("run") == null ? 1 : Integer.parseInt(numbers.group("run"));
+    long event = Long.parseLong(numbers.group("event"));
+    Mapping names = input.names();
+    try (RunSpecs specs = input.specs(words)) {
+      Activity activity = output.phases().follow(Activity.READING);
+      List<Explanation> explanations =
+          new LogValidator(specs, names, input.search())
+              .explain(log.toString(), input.log(log, names), run, event);
+      Optional<Activity.Exhausted> exhausted = activity.kept(Activity.Exhausted.class);
+      if (explanations.isEmpty() && exhausted.isPresent()) {
+        output.line(output.style().verdict(Verdict.INCONCLUSIVE) + ": " + exhausted.get().reason());
+        return ExitCode.INCONCLUSIVE;
+      }
+      if (explanations.isEmpty()) {
+        throw InputException.in(
+            log, "run " + run + " does not get to event " + event + ": it stops or ends before it");
+      }
+      ExplanationText text = new ExplanationText(output, specs.stepNames());
+      explanations.forEach(found -> text.print(log.toString(), found));
+      return ExitCode.OK;
+    } catch (TraceException e) {
+      throw InputException.of(e);
+    }
+  }
+
+  private void noteLeftOut(LogFiles files) {
+    if (!files.leftOut().isEmpty()) {
+      output.note(
+          "left out, because their names are not those of logs: "
+              + files.leftOut().stream()
+                  .limit(SHOWN_LEFT_OUT)
+                  .map(Path::toString)
+                  .collect(Collectors.joining(", "))
+              + (files.leftOut().size() > SHOWN_LEFT_OUT
+                  ? " and " + (files.leftOut().size() - SHOWN_LEFT_OUT) + " more"
+                  : ""));
+    }
+  }
+
+  private static int exitCode(LogReport report) {
+    return report.verdict().map(Verdict::exitCode).orElse(ExitCode.BAD_INPUT);
+  }
+
+  /** Bad input is worst, then a violation, then a budget that ran out. */
+  private static int exitCode(List<LogReport> reports) {
+    if (reports.stream().anyMatch(report -> report.error().isPresent())) {
+      return ExitCode.BAD_INPUT;
+    }
+    return worst(reports).exitCode();
+  }
+
+  private static Verdict worst(List<LogReport> reports) {
+    return Verdict.worstOf(reports.stream().flatMap(report -> report.verdict().stream()).toList());
+  }
+
+  /** Returns the document of logs after which others were to follow. */
+  private ObjectNode unfinished(List<LogReport> reports) {
+    ObjectNode document = output.document();
+    ValidationJson.addTo(document, List.copyOf(reports));
+    return document;
+  }
+
+  private ObjectNode document(List<LogReport> reports) {
+    boolean readable = reports.stream().allMatch(report -> report.error().isEmpty());
+    ObjectNode document = readable ? output.document(worst(reports)) : output.document();
+    ValidationJson.addTo(document, reports);
+    return document;
+  }
+}

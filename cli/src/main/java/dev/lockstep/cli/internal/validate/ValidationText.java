@@ -1,0 +1,356 @@
+package dev.lockstep.cli.internal.validate;
+
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.RunReport;
+import dev.lockstep.diagram.StepNames;
+import dev.lockstep.observation.Difference;
+import dev.lockstep.tlc.Conjunct;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.validation.Advice;
+import dev.lockstep.validation.Reason;
+import dev.lockstep.validation.Validation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** What {@code validate} found, for people: what matched, where it stopped, why, what to do. */
+final class ValidationText {
+
+  private static final int MAX_VALUE = 300;
+
+  private final TextStyle style;
+  private final int columns;
+  private final StepNames names;
+  private final Consumer<String> lines;
+  private final Consumer<String> notes;
+
+  /** Creates a printer to the output of a verb. */
+  ValidationText(Output output, StepNames names) {
+    this(output.style(), output.columns(), names, output::line, output::note);
+  }
+
+  /**
+   * Creates a printer.
+   *
+   * @param columns from how many columns on steps are short
+   * @param names what they are called then
+   * @param lines takes the lines of the result
+   * @param notes takes the lines that are no result: input that could not be read
+   */
+  private ValidationText(
+      TextStyle style,
+      int columns,
+      StepNames names,
+      Consumer<String> lines,
+      Consumer<String> notes) {
+    this.style = style;
+    this.columns = columns;
+    this.names = names;
+    this.lines = lines;
+    this.notes = notes;
+  }
+
+  /** Returns the text about one run, without colours. */
+  static String plain(String log, RunReport run) {
+    List<String> lines = new ArrayList<>();
+    new ValidationText(
+            TextStyle.PLAIN, Integer.MAX_VALUE, StepNames.WITHOUT_SPEC, lines::add, lines::add)
+        .print(log, run);
+    return String.join("\n", lines);
+  }
+
+  /** Prints one log. */
+  void print(LogReport report) {
+    for (RunReport run : report.runs()) {
+      print(
+          report.runs().size() == 1 ? report.name() : report.name() + ", run " + run.number(), run);
+    }
+    report.error().ifPresent(error -> printError(report, error));
+  }
+
+  /** Prints why a log could not be read to its end. */
+  void printError(LogReport report, TraceException error) {
+    String place = error.file().isEmpty() ? report.name() : error.file();
+    place += error.line() == 0 ? "" : ":" + error.line();
+    place += error.column() == 0 ? "" : ":" + error.column();
+    notes.accept(place + ": " + style.bad("bad input") + ": " + error.problem());
+    if (error.problem().startsWith("this is not JSON")) {
+      notes.accept("  If the log is mixed with other text, --only-events leaves that out.");
+    }
+    if (!report.runs().isEmpty()) {
+      notes.accept("  The verdicts above are for the runs before it.");
+    }
+  }
+
+  /** Prints a last line, if there was more than one log. */
+  static void printTotal(List<LogReport> reports, Output output) {
+    if (reports.size() < 2) {
+      return;
+    }
+    long bad = reports.stream().filter(report -> report.error().isPresent()).count();
+    String total =
+        count(reports, Verdict.HOLDS)
+            + " hold, "
+            + count(reports, Verdict.VIOLATED)
+            + " violated, "
+            + count(reports, Verdict.INCONCLUSIVE)
+            + " inconclusive"
+            + (bad == 0 ? "" : ", " + bad + " bad input");
+    output.line(reports.size() + " logs: " + total);
+  }
+
+  private static long count(List<LogReport> reports, Verdict verdict) {
+    return reports.stream()
+        .filter(report -> report.verdict().filter(verdict::equals).isPresent())
+        .count();
+  }
+
+  /** Prints one run. */
+  void print(String name, RunReport run) {
+    Validation validation = run.validation();
+    lines.accept(
+        name + ": " + style.verdict(validation.verdict()) + style.dim(" (" + figures(run) + ")"));
+    validation.exhausted().ifPresent(budget -> lines.accept("  " + budget));
+    validation.stopped().ifPresent(stop -> print(stop, validation, ""));
+    validation
+        .furthest()
+        .ifPresent(stop -> print(stop, validation, "Where the attempt that came furthest stops: "));
+    run.warnings().forEach(warning -> lines.accept("  " + style.unsure("warning: ") + warning));
+    validation
+        .warnings()
+        .forEach(warning -> lines.accept("  " + style.unsure("warning: ") + warning));
+  }
+
+  private static String figures(RunReport run) {
+    Validation validation = run.validation();
+    long matched = validation.matched();
+    return Output.number(matched)
+        + (matched == 1 ? " event" : " events")
+        + (validation.verdict() == Verdict.HOLDS ? ", " : " matched, ")
+        + run.order().map(order -> "ordered by " + order.words() + ", ").orElse("")
+        + Output.duration(validation.elapsed());
+  }
+
+  private void print(Validation.Stop stop, Validation validation, String introduction) {
+    boolean initial = stop.reason() instanceof Reason.InitialStateImpossible;
+    String start = "  " + introduction + where(stop);
+    String sentence = sentence(stop.reason(), stop.event(), columns - start.length() - 1);
+    String end = sentence.endsWith("?") ? "" : ".";
+    lines.accept(start + style.strong(sentence) + end);
+    print(stop.reason());
+    if (!initial) {
+      printPrefix(stop.prefix());
+      printState(stop, validation);
+    }
+    if (!initial && !(stop.reason() instanceof Reason.InvariantBroken)) {
+      printAllowed(stop);
+    }
+    lines.accept("  What to do: " + Advice.of(stop.reason()));
+  }
+
+  /**
+   * Returns why an event is impossible, with its step in short if there is no room for it. If it is
+   * an argument that is wrong, it has to be seen.
+   */
+  String sentence(Reason reason, TraceEvent event, int room) {
+    String whole = reason.sentence();
+    return whole.length() <= room || reason instanceof Reason.UnknownArgument
+        ? whole
+        : whole.replace(event.steps().toString(), LoggedStepNames.name(event.steps(), 0, names));
+  }
+
+  private static String where(Validation.Stop stop) {
+    TraceEvent event = stop.event();
+    String place =
+        (stop.prefix().byLog().isEmpty() ? "" : event.origin().file() + ", ")
+            + "line "
+            + event.line();
+    return switch (stop.reason()) {
+      case Reason.InitialStateImpossible ignored ->
+          "The initial state (" + place + ") is impossible: ";
+      case Reason.InvariantBroken ignored -> "Event " + stop.number() + " (" + place + "): ";
+      case Reason.OrderImpossible ignored -> "No event can be event " + stop.number() + ": ";
+      default -> "Event " + stop.number() + " (" + place + ") is impossible: ";
+    };
+  }
+
+  private void printPrefix(Validation.Prefix prefix) {
+    List<String> some = new ArrayList<>();
+    List<String> none = new ArrayList<>();
+    prefix
+        .byLog()
+        .forEach(
+            (log, count) -> {
+              if (count > 0) {
+                some.add(Output.number(count) + " of " + log);
+              } else {
+                none.add(log);
+              }
+            });
+    if (!some.isEmpty()) {
+      lines.accept(
+          "  The events that match are the first "
+              + String.join(", ", some)
+              + (none.isEmpty() ? "" : "; none of " + String.join(", ", none)));
+    }
+  }
+
+  /** Prints what is behind a reason. */
+  void print(Reason reason) {
+    switch (reason) {
+      case Reason.UnknownAction unknown ->
+          lines.accept(
+              unknown
+                  .nearest()
+                  .map(nearest -> "    Did you mean " + nearest + "?")
+                  .orElseGet(() -> "    Its actions: " + String.join(", ", unknown.known())));
+      case Reason.UnknownArgument ignored -> {}
+      case Reason.NotEnabled notEnabled -> {
+        notEnabled.conjuncts().stream()
+            .sorted(
+                Comparator.comparing(Reason.FalseConjunct::conjunct, FalseConjuncts.NEAREST_FIRST))
+            .forEach(this::print);
+        if (!notEnabled.note().isEmpty()) {
+          lines.accept("    " + notEnabled.note());
+        }
+      }
+      case Reason.ValuesDiffer values -> {
+        values
+            .nearest()
+            .filter(ignored -> values.steps() > 1)
+            .ifPresent(
+                nearest ->
+                    lines.accept("    The nearest is " + names.of(nearest, columns - 20) + ":"));
+        values.differences().forEach(this::print);
+      }
+      case Reason.InitialStateImpossible initial -> initial.differences().forEach(this::print);
+      case Reason.InvariantBroken ignored -> {}
+      case Reason.OrderImpossible order -> order.blocked().forEach(this::print);
+    }
+  }
+
+  private void print(Reason.Blocked blocked) {
+    TraceEvent event = blocked.event();
+    String start =
+        "    "
+            + event.node().map(node -> "of " + node + ", ").orElse("")
+            + event.origin().file()
+            + ", line "
+            + event.line()
+            + ": ";
+    int room = columns - start.length();
+    lines.accept(start + style.strong(sentence(blocked.reason(), event, room)));
+    new ValidationText(style, columns - 2, names, line -> lines.accept("  " + line), notes)
+        .print(blocked.reason());
+  }
+
+  private void print(Reason.FalseConjunct guard) {
+    Conjunct conjunct = guard.conjunct();
+    lines.accept("    false: " + heading(conjunct));
+    if (guard.candidates() > 1) {
+      lines.accept(
+          "      "
+              + (guard.falseIn() == guard.candidates()
+                  ? "in each of the " + guard.candidates()
+                  : "in " + guard.falseIn() + " of the " + guard.candidates())
+              + " cases that the log leaves open; the nearest is "
+              + names.of(guard.instance(), 0)
+              + " with");
+    }
+    FalseConjuncts.details(conjunct, this::heading).forEach(line -> lines.accept("      " + line));
+  }
+
+  private String heading(Conjunct conjunct) {
+    return style.strong(conjunct.summary())
+        + style.dim(
+            "  ("
+                + conjunct.module()
+                + ", line "
+                + conjunct.line()
+                + ", column "
+                + conjunct.column()
+                + ")");
+  }
+
+  private void print(Difference difference) {
+    lines.accept("    " + style.strong(difference.place()));
+    lines.accept("      log:  " + cut(difference.logged()));
+    if (!difference.expected().equals(difference.logged())) {
+      lines.accept("            = " + cut(difference.expected()));
+    }
+    lines.accept("      spec: " + cut(difference.spec()));
+    difference.notes().forEach(note -> lines.accept("      " + cut(note)));
+  }
+
+  private void printState(Validation.Stop stop, Validation validation) {
+    if (stop.nearest().isEmpty()) {
+      return;
+    }
+    long matched = validation.matched();
+    if (stop.reason() instanceof Reason.InvariantBroken) {
+      lines.accept("  After it the spec is in this state, or in one that breaks it as well:");
+      printValues(stop.nearest().get());
+      return;
+    }
+    String after =
+        matched == 0
+            ? "Before it"
+            : "After the " + (matched == 1 ? "event that matches" : matched + " events that match");
+    lines.accept(
+        "  "
+            + after
+            + ", the spec is in "
+            + (stop.prefix().states() == 1
+                ? "this state:"
+                : "one of " + stop.prefix().states() + " states, for example:"));
+    printValues(stop.nearest().get());
+  }
+
+  private void printValues(SpecState state) {
+    state
+        .values()
+        .forEach((name, value) -> lines.accept("    " + name + " = " + cut(value.toString())));
+  }
+
+  private void printAllowed(Validation.Stop stop) {
+    if (stop.allowed().isEmpty()) {
+      lines.accept(
+          stop.moreAllowed()
+              ? "  The spec has too many steps to try which it allows there."
+              : "  The spec allows no step there.");
+      return;
+    }
+    String start = "  The spec allows there: ";
+    lines.accept(
+        start
+            + names.list(stop.allowed(), columns - start.length())
+            + (stop.moreAllowed() ? ", …" : ""));
+  }
+
+  /** Returns {@code text}, shortened to what a line has room for. */
+  static String cut(String text) {
+    return text.length() <= MAX_VALUE ? text : text.substring(0, MAX_VALUE) + "…";
+  }
+
+  /** Returns how an event's step is called: its action and arguments as logged. */
+  static String call(TraceEvent event) {
+    return event.action().orElse("")
+        + event
+            .arguments()
+            .map(
+                values ->
+                    values.stream()
+                        .map(LoggedValue::toString)
+                        .collect(Collectors.joining(", ", "(", ")")))
+            .orElse("");
+  }
+}

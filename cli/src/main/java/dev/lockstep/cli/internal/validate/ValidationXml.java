@@ -1,0 +1,64 @@
+package dev.lockstep.cli.internal.validate;
+
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.OutputFile;
+import dev.lockstep.cli.internal.output.JUnitXml;
+import dev.lockstep.cli.internal.output.JUnitXml.Case;
+import dev.lockstep.cli.internal.output.JUnitXml.Problem;
+import dev.lockstep.cli.internal.output.JUnitXml.Suite;
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.RunReport;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.validation.Validation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What {@code validate} found, for build servers: a suite for each log, a case for each run. */
+final class ValidationXml {
+
+  private ValidationXml() {}
+
+  /** Writes {@code file} as a whole, or not at all. */
+  static void write(Path file, List<LogReport> logs) throws IOException, InputException {
+    OutputFile.check(file);
+    JUnitXml.write(file, logs.stream().map(ValidationXml::suite).toList());
+  }
+
+  private static Suite suite(LogReport log) {
+    List<Case> cases = new ArrayList<>();
+    Duration all = Duration.ZERO;
+    for (RunReport run : log.runs()) {
+      Duration time = run.validation().elapsed();
+      all = all.plus(time);
+      cases.add(new Case(log.name(), "run " + run.number(), Optional.of(time), problem(log, run)));
+    }
+    log.error()
+        .ifPresent(
+            error ->
+                cases.add(
+                    Case.unreadable(log.name(), "readable", String.valueOf(error.getMessage()))));
+    long errors = count(log, Verdict.INCONCLUSIVE) + (log.error().isPresent() ? 1 : 0);
+    return new Suite(log.name(), count(log, Verdict.VIOLATED), errors, Optional.of(all), cases);
+  }
+
+  private static Optional<Problem> problem(LogReport log, RunReport run) {
+    Validation found = run.validation();
+    if (found.stopped().isEmpty()) {
+      return found
+          .exhausted()
+          .map(why -> new Problem(Verdict.INCONCLUSIVE, "inconclusive", why, ""));
+    }
+    Validation.Stop stop = found.stopped().get();
+    String text = ValidationText.plain(log.name(), run);
+    return Optional.of(
+        new Problem(Verdict.VIOLATED, stop.reason().kind(), stop.reason().sentence(), text));
+  }
+
+  private static long count(LogReport log, Verdict verdict) {
+    return log.runs().stream().filter(run -> run.validation().verdict() == verdict).count();
+  }
+}

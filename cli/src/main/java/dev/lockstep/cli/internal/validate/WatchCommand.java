@@ -1,0 +1,217 @@
+package dev.lockstep.cli.internal.validate;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.corpus.RunReport;
+import dev.lockstep.mapping.Mapping;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceSource;
+import dev.lockstep.trace.internal.LogTail;
+import dev.lockstep.trace.internal.StoppablePipe;
+import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.Validation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Validates a log while it is being written. */
+@Command(
+    name = "watch",
+    header = "Check a log against a spec while it is written.",
+    customSynopsis = {
+      "lockstep watch [OPTIONS] PROTOCOL LOG",
+      "lockstep watch [OPTIONS] --spec FILE [--config FILE] LOG"
+    },
+    description = {
+      "",
+      "This reads LOG as it grows, or standard input if LOG is -. It stops with exit code 1 at the"
+          + " first event that the spec does not allow. It gives its verdict when standard input"
+          + " ends, or when LOG has not grown for --patience seconds. The memory that it needs does"
+          + " not grow with the log. It follows LOG when it is rotated; if lines may have been"
+          + " lost, the verdict is inconclusive.",
+      ""
+    },
+    sortOptions = false,
+    footer = {
+      "  lockstep watch two-phase-commit run.ndjson",
+      "  my-system | lockstep watch --spec My.tla --config My.cfg --mapping my.json -"
+    })
+public final class WatchCommand implements Callable<Integer> {
+
+  private static final String STANDARD_INPUT = "-";
+
+  @Parameters(
+      arity = "1..2",
+      paramLabel = "PROTOCOL LOG",
+      description = "A protocol of the catalog (not with --spec), then the log.")
+  List<String> words = List.of();
+
+  @Mixin TraceOptions input;
+
+  @Option(
+      names = "--patience",
+      paramLabel = "SECONDS",
+      description =
+          "Stop and give the verdict when the file has not grown for this time (default: wait for"
+              + " Ctrl-C).")
+  Optional<Long> patience = Optional.empty();
+
+  @Mixin Output output;
+
+  private Optional<LogTail> growing = Optional.empty();
+
+  @Override
+  public Integer call() throws Exception {
+    List<String> logs = input.logs(words);
+    if (logs.size() > 1) {
+      throw InputException.of("watch reads one log; start it once for each");
+    }
+    if (patience.filter(seconds -> seconds < 0).isPresent()) {
+      throw InputException.of("--patience must not be negative");
+    }
+    String log = logs.getFirst();
+    String name = log.equals(STANDARD_INPUT) ? "standard input" : log;
+    Mapping names = input.names();
+    if (names.readsWholeRuns()) {
+      throw InputException.of(
+          "watch cannot use a mapping whose \"start\" has \"byNode\": a node may join at any time,"
+              + " so the first state is known only at the end of the log. Use validate");
+    }
+    AtomicLong matched = new AtomicLong();
+    try (Interruption interruption = Interruption.watch();
+        RunSpecs specs = input.specs(words);
+        Progress progress = output.progress()) {
+      Runnable show =
+          () ->
+              progress.show(
+                  name + ": " + Output.number(matched.get()) + " events match so far; waiting");
+      // A run may go on for days, so it has a budget only if the user names one.
+      SearchOptions options =
+          input
+              .search()
+              .withBudget(
+                  input.budgetStates,
+                  output
+                      .phases()
+                      .budget()
+                      .orElse(Duration.ofSeconds(Long.MAX_VALUE / 2_000_000_000L)))
+              .withoutLookAhead()
+              .withProgress(
+                  events -> {
+                    matched.set(events);
+                    if (events % 1000 == 0) {
+                      progress.show(name + ": " + Output.number(events) + " events match");
+                    }
+                  });
+      LogValidator validator = new LogValidator(specs, names, options);
+      ValidationText text = new ValidationText(output, specs.stepNames());
+      List<RunReport> runs = new ArrayList<>();
+      output.phases().follow(Activity.READING);
+      LogReport read =
+          validator.validate(
+              name,
+              () -> open(log, name, names, show, interruption),
+              found -> {
+                RunReport run = growing.map(file -> afterRotations(found, file)).orElse(found);
+                runs.add(run);
+                output.phases().found(run.validation().verdict());
+                if (!output.isJson()) {
+                  progress.clear();
+                  text.print(run.number() == 1 ? name : name + ", run " + run.number(), run);
+                }
+                return run.validation().verdict() == Verdict.HOLDS;
+              });
+      progress.clear();
+      LogReport report = new LogReport(name, runs, read.error());
+      if (report.error().isPresent() && !output.isJson()) {
+        text.printError(report, report.error().get());
+        growing
+            .flatMap(LogTail::doubt)
+            .ifPresent(doubt -> output.note("  Before that, " + doubt + "."));
+      }
+      if (output.isJson()) {
+        output.print(document(report));
+      }
+      return report.verdict().map(Verdict::exitCode).orElse(ExitCode.BAD_INPUT);
+    }
+  }
+
+  private TraceSource open(
+      String log, String name, Mapping names, Runnable idle, Interruption interruption)
+      throws TraceException {
+    if (log.equals(STANDARD_INPUT)) {
+      return input.read(name, new StoppablePipe(System.in, interruption::isAsked), names);
+    }
+    Path file = Path.of(log);
+    if (!Files.isRegularFile(file)) {
+      return input.open(file, names);
+    }
+    LogTail stream;
+    try {
+      stream =
+          new LogTail(
+              file,
+              patience.map(Duration::ofSeconds).orElse(Duration.ofSeconds(-1)),
+              idle,
+              interruption::isAsked);
+    } catch (IOException e) {
+      throw new TraceException(name, 0, 0, "cannot be opened: " + e.getMessage(), e);
+    }
+    growing = Optional.of(stream);
+    return input.follow(name, stream, names);
+  }
+
+  /** A line that was lost may have been the wrong one, or the one that makes a later one right. */
+  private static RunReport afterRotations(RunReport run, LogTail file) {
+    List<String> warnings = new ArrayList<>(run.warnings());
+    if (file.rotations() > 0) {
+      warnings.add(
+          "the log was rotated "
+              + (file.rotations() == 1 ? "once" : file.rotations() + " times")
+              + "; lines are counted from 1 in each file");
+    }
+    Validation found = run.validation();
+    Validation validation =
+        file.doubt().isEmpty() || found.verdict() == Verdict.INCONCLUSIVE
+            ? found
+            : new Validation(
+                Verdict.INCONCLUSIVE,
+                found.matched(),
+                Optional.empty(),
+                found.stopped(),
+                file.doubt(),
+                found.nodes(),
+                found.stateCount(),
+                found.peakStates(),
+                found.examined(),
+                found.warnings(),
+                found.elapsed());
+    return new RunReport(run.number(), run.header(), validation, warnings, run.order());
+  }
+
+  private ObjectNode document(LogReport report) {
+    ObjectNode document =
+        report.verdict().isPresent() ? output.document(report.verdict().get()) : output.document();
+    ValidationJson.addTo(document, List.of(report));
+    return document;
+  }
+}

@@ -1,0 +1,104 @@
+package dev.lockstep.cli.internal.warm;
+
+import dev.lockstep.cli.internal.output.Terminal;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A command line of {@code validate}, with all about its process that its result can depend on.
+ * Each short validation makes one before anything is compiled, so there are no streams here.
+ *
+ * @param program which Java and which build of lockstep it is, with which specs, and whose
+ * @param folder the current one
+ * @param files which file each word names, if any
+ * @param terminal as {@link Terminal#of} takes it
+ */
+record Request(
+    List<String> words,
+    List<String> program,
+    List<String> folder,
+    List<String> files,
+    String terminal,
+    Map<String, String> environment) {
+
+  private static final List<String> PROGRAM =
+      List.of("java.home", "lockstep.specs", "sun.jnu.encoding", "user.name");
+
+  /** Returns the request of this process. */
+  static Request of(List<String> words, String terminal, Map<String, String> environment) {
+    List<String> program = new ArrayList<>();
+    for (String property : PROGRAM) {
+      program.add(System.getProperty(property, ""));
+    }
+    program.add(identity(System.getProperty("java.class.path", ""), /* withTime= */ true));
+    // A name may lead elsewhere in another process, as /dev/stdin does.
+    List<String> files = new ArrayList<>();
+    for (String word : words) {
+      files.add(identity(word, /* withTime= */ false));
+      files.add(identity(word.substring(word.indexOf('=') + 1), /* withTime= */ false));
+    }
+    List<String> folder =
+        List.of(System.getProperty("user.dir"), identity(".", /* withTime= */ false));
+    return new Request(words, program, folder, files, terminal, environment);
+  }
+
+  private static String identity(String name, boolean withTime) {
+    try {
+      BasicFileAttributes file = Files.readAttributes(Path.of(name), BasicFileAttributes.class);
+      String key = String.valueOf(file.fileKey());
+      return withTime ? key.concat(Long.toString(file.lastModifiedTime().toMillis())) : key;
+    } catch (IOException | InvalidPathException e) {
+      return "";
+    }
+  }
+
+  static Request read(DataInputStream in) throws IOException {
+    List<String> words = readTexts(in);
+    List<String> program = readTexts(in);
+    List<String> folder = readTexts(in);
+    List<String> files = readTexts(in);
+    String terminal = in.readUTF();
+    Map<String, String> environment = new HashMap<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      environment.put(in.readUTF(), in.readUTF());
+    }
+    return new Request(words, program, folder, files, terminal, environment);
+  }
+
+  /**
+   * Writes it.
+   *
+   * @throws IOException also if a word or a variable has more than 65,535 bytes
+   */
+  void write(DataOutputStream out) throws IOException {
+    for (List<String> texts : List.of(words, program, folder, files)) {
+      out.writeInt(texts.size());
+      for (String text : texts) {
+        out.writeUTF(text);
+      }
+    }
+    out.writeUTF(terminal);
+    out.writeInt(environment.size());
+    for (Map.Entry<String, String> variable : environment.entrySet()) {
+      out.writeUTF(variable.getKey());
+      out.writeUTF(variable.getValue());
+    }
+  }
+
+  private static List<String> readTexts(DataInputStream in) throws IOException {
+    List<String> texts = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      texts.add(in.readUTF());
+    }
+    return texts;
+  }
+}

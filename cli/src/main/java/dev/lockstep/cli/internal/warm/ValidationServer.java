@@ -1,0 +1,146 @@
+package dev.lockstep.cli.internal.warm;
+
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.output.Terminal;
+import dev.lockstep.cli.internal.warm.Response.Piece;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Runs the command lines of {@link ValidationClient}s in this process, each on a thread of its own.
+ * It keeps nothing of one for the next but loaded classes: every file is read anew. To decline a
+ * request is to hang up. Safe for use by several threads.
+ */
+final class ValidationServer implements AutoCloseable {
+
+  private final Path socket;
+  private final ServerSocketChannel listener;
+  private final AdmissionCheck admission;
+  private final CommandRunner runner;
+  private final SortedMap<String, Long> declined = new TreeMap<>();
+  private long answered;
+
+  private ValidationServer(
+      Path socket, ServerSocketChannel listener, AdmissionCheck admission, CommandRunner runner) {
+    this.socket = socket;
+    this.listener = listener;
+    this.admission = admission;
+    this.runner = runner;
+  }
+
+  /**
+   * Starts one.
+   *
+   * @param socket a new file in a folder that only the user can enter
+   */
+  static ValidationServer listen(Path socket, AdmissionCheck admission, CommandRunner runner)
+      throws IOException {
+    ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    try {
+      listener.bind(UnixDomainSocketAddress.of(socket));
+    } catch (IOException e) {
+      listener.close();
+      throw e;
+    }
+    ValidationServer server = new ValidationServer(socket, listener, admission, runner);
+    Thread.ofPlatform().daemon().name("lockstep-warm").start(server::accept);
+    return server;
+  }
+
+  Path socket() {
+    return socket;
+  }
+
+  synchronized long answered() {
+    return answered;
+  }
+
+  /** Returns how many requests were declined, by reason. */
+  synchronized SortedMap<String, Long> declined() {
+    return new TreeMap<>(declined);
+  }
+
+  private void accept() {
+    // Closed in any case, for a client would wait at an open one for ever.
+    try (listener) {
+      while (true) {
+        SocketChannel client = listener.accept();
+        Thread.ofPlatform().daemon().name("lockstep-validate").start(() -> serve(client));
+      }
+    } catch (IOException closed) {
+      return;
+    }
+  }
+
+  private void serve(SocketChannel client) {
+    try (client) {
+      if (!listener.isOpen()) {
+        // An accept that was under way may return one more connection.
+        return;
+      }
+      Request request =
+          Request.read(
+              new DataInputStream(new BufferedInputStream(Channels.newInputStream(client))));
+      Optional<String> objection = admission.objection(request);
+      if (objection.isPresent()) {
+        decline(objection.get());
+        return;
+      }
+      Response answer = run(request);
+      if (answer.exitCode() != ExitCode.OK && answer.exitCode() != ExitCode.VIOLATED) {
+        // It may be this process that lacked memory or stack: compiled code needs more of that.
+        decline("it came to neither holds nor violated");
+        return;
+      }
+      synchronized (this) {
+        answered++;
+      }
+      DataOutputStream out =
+          new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(client)));
+      answer.write(out);
+      out.flush();
+    } catch (IOException | OutOfMemoryError e) {
+      // Nobody waits for the answer any more, or the client will find it by itself.
+      return;
+    }
+  }
+
+  private synchronized void decline(String reason) {
+    declined.merge(reason, 1L, Long::sum);
+  }
+
+  private Response run(Request request) {
+    Terminal theirs = Terminal.of(request.terminal(), request.environment());
+    // A line of progress would arrive together with the result.
+    Terminal terminal = new Terminal(theirs.out(), false, theirs.colour(), theirs.columns());
+    List<Piece> pieces = Collections.synchronizedList(new ArrayList<>());
+    int code =
+        runner.run(
+            terminal,
+            Response.recorder(pieces, /* isError= */ false),
+            Response.recorder(pieces, /* isError= */ true),
+            request.words());
+    return new Response(List.copyOf(pieces), code);
+  }
+
+  /** Takes no more requests. */
+  @Override
+  public void close() throws IOException {
+    listener.close();
+  }
+}

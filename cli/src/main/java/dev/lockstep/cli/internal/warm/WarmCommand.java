@@ -1,0 +1,133 @@
+package dev.lockstep.cli.internal.warm;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.shutdown.Signals;
+import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.Tlc;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Runs a command of the user's, and does the validations that it asks for. */
+@Command(
+    name = "warm",
+    header = "Run a command that calls validate many times, and start TLC only once.",
+    customSynopsis = "lockstep warm [OPTIONS] -- COMMAND...",
+    description = {
+      "",
+      "Most of the time of a short validation goes into starting Java and TLC. While COMMAND runs,"
+          + " each `lockstep validate` that it calls in this folder lets this process do the work,"
+          + " and has the same output and exit code. The exit code of warm is that of COMMAND."
+          + " docs/warm.md says which validations are not handed over.",
+      ""
+    },
+    footer = {"  lockstep warm -- pytest -x", "  lockstep warm -- bash"})
+public final class WarmCommand implements Callable<Integer> {
+
+  /** How long the command has between SIGTERM and SIGKILL. */
+  private static final long GRACE_SECONDS = 10;
+
+  private static final long LOOK_MILLIS = 200;
+
+  @Mixin Output output;
+
+  @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "A program and its arguments.")
+  List<String> words = List.of();
+
+  private final CommandRunner runner;
+
+  /** Creates the verb; {@code runner} does the validations. */
+  public WarmCommand(CommandRunner runner) {
+    this.runner = runner;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    if (words.isEmpty()) {
+      throw InputException.of("a COMMAND is needed")
+          .hint(ProgramName.in("It stands behind `--`, as in `lockstep warm -- pytest -x`."));
+    }
+    ProcessBuilder command = new ProcessBuilder(words).inheritIO();
+    Map<String, String> environment = command.environment();
+    if (!Tlc.current().jars().isEmpty()) {
+      environment.put(
+          Tlc.VARIABLE,
+          Tlc.current().jars().stream()
+              .map(Path::toString)
+              .collect(Collectors.joining(File.pathSeparator)));
+    }
+    try (TemporaryDirectory folder = TemporaryDirectory.create("lockstep-warm-");
+        ValidationServer server = listen(folder.path().resolve("socket"), environment)) {
+      environment.put(ValidationClient.VARIABLE, server.socket().toString());
+      int code = run(command);
+      report(code, server.answered(), server.declined());
+      return code;
+    }
+  }
+
+  private ValidationServer listen(Path socket, Map<String, String> environment)
+      throws InputException {
+    try {
+      return ValidationServer.listen(
+          socket.toAbsolutePath(), new AdmissionCheck(environment), runner);
+    } catch (IOException e) {
+      throw InputException.in(socket, "cannot listen there: " + e.getMessage())
+          .hint("TMPDIR names another place; its name has to be short.");
+    }
+  }
+
+  private int run(ProcessBuilder command) throws InputException, InterruptedException {
+    output.waiting();
+    Signals.ignoreCtrlC(true);
+    try (Interruption interruption = Interruption.watch()) {
+      interruption.needsTime();
+      Process process = start(command);
+      while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        if (interruption.isAsked()) {
+          process.destroy();
+          if (!process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
+            process.destroyForcibly();
+          }
+        }
+      }
+      return process.exitValue();
+    } finally {
+      Signals.ignoreCtrlC(false);
+    }
+  }
+
+  private Process start(ProcessBuilder command) throws InputException {
+    try {
+      return command.start();
+    } catch (IOException e) {
+      throw InputException.of("cannot start " + words.getFirst())
+          .hint("It has to be a program on the PATH, or the path of a file that may be executed.");
+    }
+  }
+
+  private void report(int code, long answered, SortedMap<String, Long> declined) {
+    if (output.isJson()) {
+      ObjectNode document = output.document().put("exitCode", code).put("validations", answered);
+      declined.forEach(document.putObject("declined")::put);
+      output.print(document);
+    } else {
+      output.note("lockstep warm: did " + Output.count(answered, "validation"));
+      declined.forEach(
+          (reason, count) ->
+              output.note("  declined " + Output.number(count) + ", because " + reason));
+    }
+  }
+}

@@ -1,0 +1,231 @@
+package dev.lockstep.cli.internal.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.ResultsPage;
+import dev.lockstep.catalog.ResultsPage.Part;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.cli.CommandRun;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.output.Terminal;
+import dev.lockstep.mutants.KillLayer.Finding;
+import dev.lockstep.mutants.KillMatrix;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.verification.Answer;
+import dev.lockstep.verification.Question;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class PinCommandTest {
+
+  private static final String MODELS =
+      """
+      {
+        "protocol": "tally", "chapter": "time", "chapterNumber": 3, "title": "A tally", "spec": "Tally",
+        "models": [
+          {
+            "name": "new", "module": "Tally", "config": "Holds.cfg", "kind": "holds", "time": "ci",
+            "about": "It counts.", "expect": {"verdict": "holds"}
+          },
+          {
+            "name": "old", "module": "Tally", "config": "Holds.cfg", "kind": "holds", "time": "ci",
+            "about": "It counted.", "expect": {"verdict": "holds"}, "distinct": 3, "total": 3
+          }
+        ]
+      }
+      """;
+
+  @TempDir Path folder;
+
+  private Path models;
+
+  @BeforeEach
+  void makeProtocol() throws IOException {
+    Path tally = Files.createDirectories(folder.resolve("time/tally"));
+    models = Files.writeString(tally.resolve("models.json"), MODELS);
+    Files.writeString(tally.resolve("Holds.cfg"), "INIT Init NEXT Next INVARIANT Small");
+    Files.writeString(
+        tally.resolve("Tally.tla"),
+        """
+        ---- MODULE Tally ----
+        EXTENDS Naturals
+        VARIABLE n
+        Init == n = 0
+        Next == n' = (n + 1) % 4
+        Small == n < 4
+        ====
+        """);
+  }
+
+  @Test
+  void numbers_that_are_missing_are_written_and_nothing_else_changes() throws IOException {
+    CommandRun run = pin("tally");
+
+    assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
+    assertThat(run.out())
+        .isEqualTo(
+            """
+            tally
+              model  distinct  total
+              new           4      5  written
+              RESULTS.md written
+            """);
+    assertThat(models)
+        .content()
+        .isEqualTo(MODELS.replace("holds\"}\n", "holds\"}, \"distinct\": 4, \"total\": 5\n"));
+    assertThat(models.resolveSibling("RESULTS.md"))
+        .content()
+        .startsWith("# A tally: results\n")
+        .contains("| `new` | It counts. | 4 | 5 | holds | ci |\n")
+        .doesNotContain("Mutants");
+    assertThat(pin("tally").out()).contains("every model has its numbers");
+  }
+
+  @Test
+  void all_models_are_asked_again_and_what_changed_is_said() throws IOException {
+    assertThat(pin("--all", "--dry-run").out())
+        .contains("old    3 -> 4    3 -> 5  would be written");
+    assertThat(models).content().isEqualTo(MODELS);
+    assertThat(models.resolveSibling("RESULTS.md")).doesNotExist();
+
+    CommandRun run = pin("tally", "--model=old", "--format=json");
+
+    JsonNode document = new ObjectMapper().readTree(run.out());
+    assertThat(document.at("/verdict").asText()).isEqualTo("holds");
+    assertThat(document.at("/models/0/before/distinct").asInt()).isEqualTo(3);
+    assertThat(document.at("/models/0/distinct").asInt()).isEqualTo(4);
+    assertThat(models)
+        .content()
+        .isEqualTo(
+            MODELS.replace("\"distinct\": 3, \"total\": 3", "\"distinct\": 4, \"total\": 5"));
+  }
+
+  @Test
+  void wrong_versions_of_the_spec_stay_on_the_page_until_they_are_asked_again() throws IOException {
+    Path page = models.resolveSibling("RESULTS.md");
+    // There is one way to change it.
+    Files.writeString(
+        models.resolveSibling("Tally.tla"),
+        """
+        ---- MODULE Tally ----
+        VARIABLE n
+        Init == n = "a"
+        Next == n' = "b"
+        Small == n # "c"
+        ====
+        """);
+    assertThat(pin("tally", "--spec-mutants", "--model=new").err()).isEmpty();
+    assertThat(page)
+        .content()
+        .contains("## Mutants of the spec\n", "    mutant ", "a property is violated")
+        .doesNotContainPattern("\\d s\\b");
+
+    String measured = Files.readString(page);
+    Files.writeString(models, Files.readString(models).replace("It counts.", "It goes round."));
+    assertThat(pin("tally").out()).isEqualTo("tally\n  RESULTS.md written\n");
+
+    assertThat(page).content().isEqualTo(measured.replace("It counts.", "It goes round."));
+  }
+
+  @Test
+  void a_model_that_is_not_as_expected_gets_no_numbers() throws IOException {
+    Files.writeString(models, MODELS.replaceFirst("Holds.cfg", "Falls.cfg"));
+    Files.writeString(models.resolveSibling("Falls.cfg"), "INIT Init NEXT Next INVARIANT Tiny");
+    Path spec = models.resolveSibling("Tally.tla");
+    Files.writeString(spec, Files.readString(spec).replace("====", "Tiny == n < 3\n===="));
+    String before = Files.readString(models);
+
+    CommandRun run = pin("tally");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(run.out()).contains("not written: TLC says violated (Tiny), expected is holds");
+    assertThat(models).content().isEqualTo(before);
+  }
+
+  @Test
+  void numbers_of_what_was_changed_since_are_not_written() throws Exception {
+    Catalog catalog = Catalog.of(List.of(folder));
+    try (SpecFiles files = catalog.extract(catalog.protocol("tally"))) {
+      Files.writeString(models, MODELS.replace("\"distinct\": 3", "\"distinct\": 4"));
+      PinCommand.requireUnchanged(files);
+
+      Files.writeString(models, MODELS.replace("Holds.cfg", "Falls.cfg"));
+      assertThatThrownBy(() -> PinCommand.requireUnchanged(files))
+          .isInstanceOf(InputException.class)
+          .hasMessageContaining("was changed meanwhile");
+
+      Files.writeString(models, MODELS);
+      Files.writeString(models.resolveSibling("Tally.tla"), "---- MODULE Tally ----");
+      assertThatThrownBy(() -> PinCommand.requireUnchanged(files))
+          .hasMessageContaining("was changed meanwhile");
+    }
+  }
+
+  @Test
+  void tables_of_mutants_are_written_only_if_all_searches_have_killed_all_mutants() {
+    ResultsPage page = ResultsPage.of(Catalog.of(List.of(folder)).protocol("tally"), List.of(), "");
+    page.put(Part.MUTANTS, List.of("as it was"));
+    String before = page.text();
+    Answer ofCode = answer(Question.MUTANTS, Verdict.HOLDS, Optional.of(matrix(true)));
+    Answer ofBoth = answer(Question.SHARED, Verdict.HOLDS, Optional.of(matrix(true)));
+    Answer survivor = answer(Question.SHARED, Verdict.VIOLATED, Optional.of(matrix(false)));
+    Answer interrupted = answer(Question.MUTANTS, Verdict.INCONCLUSIVE, Optional.empty());
+
+    assertThat(PinCommand.putTables(page, List.of(ofCode, survivor))).isFalse();
+    assertThat(PinCommand.putTables(page, List.of(interrupted, ofBoth))).isFalse();
+    assertThat(page.text()).isEqualTo(before);
+
+    assertThat(PinCommand.putTables(page, List.of(ofCode, ofBoth))).isTrue();
+    assertThat(page.lines(Part.MUTANTS)).endsWith("1 of 1 mutants killed");
+    assertThat(page.lines(Part.SHARED)).endsWith("1 of 1 mutants killed");
+  }
+
+  private static Answer answer(Question question, Verdict verdict, Optional<KillMatrix> matrix) {
+    return new Answer("tally", question, verdict, "", Map.of(), List.of(), matrix, Duration.ZERO);
+  }
+
+  private static KillMatrix matrix(boolean killed) {
+    return new KillMatrix(List.of("tlc"), row("control", false), List.of(row("skips", killed)));
+  }
+
+  private static KillMatrix.Row row(String id, boolean killed) {
+    return new KillMatrix.Row(
+        id, "", List.of(new Finding(killed, Duration.ZERO, OptionalInt.empty(), "Small")));
+  }
+
+  @Test
+  void packed_specs_cannot_be_written() {
+    CommandRun run = CommandRun.of("pin", "lamport-clock");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.err()).contains("are packed in a jar", "lockstep.specs=FOLDER");
+    assertThat(CommandRun.of("pin", "--model=small").err()).contains("needs one PROTOCOL");
+  }
+
+  private CommandRun pin(String... arguments) {
+    CommandLine verbs = CommandRun.verbs();
+    PinCommand command = Objects.requireNonNull(verbs.getSubcommands().get("pin")).getCommand();
+    command.catalog = () -> Catalog.of(List.of(folder));
+    return CommandRun.run(
+        verbs,
+        Terminal.NONE,
+        Stream.concat(Stream.of("pin"), Stream.of(arguments)).toArray(String[]::new));
+  }
+}

@@ -1,0 +1,184 @@
+package dev.lockstep.cli.internal.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.cli.CommandRun;
+import dev.lockstep.cli.internal.error.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CheckCommandTest {
+
+  private static final String LAMP =
+      """
+      ---- MODULE Lamp ----
+      EXTENDS TLC
+      VARIABLE on
+      Init == on = FALSE
+      Switch == on' = ~on
+      Spec == Init /\\ [][Switch]_on
+      Dark == ~on
+      TypeOK == on \\in BOOLEAN
+      Bright == IF on THEN on.watt = 60 ELSE TRUE
+      Shines == <>on \\/ <>~on
+      Tells == PrintT(<<"\u001B[31mred", on>>)
+      ====
+      """;
+
+  @TempDir private Path directory;
+
+  @Test
+  void a_model_that_holds_is_shown_with_its_counts_and_the_comparison() {
+    CommandRun run =
+        CommandRun.of("check", "two-phase-commit", "--model", "problem", "--workers", "1");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out())
+        .contains("two-phase-commit problem")
+        .contains("holds; 34 distinct of 94 states, depth 7")
+        .contains("as expected: holds, 34 distinct of 94 states");
+  }
+
+  @Test
+  void a_probe_that_is_refuted_as_expected_holds_and_its_run_is_shown() {
+    CommandRun run = CommandRun.of("check", "two-phase-commit", "--model", "probe-blocked");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(run.out())
+        .contains("violated: invariant NeverBlocked")
+        .contains("refuted as expected: NeverBlocked")
+        .contains("2  TMPrepare")
+        .contains("├─Prepare")
+        .contains("╳ TMCrash");
+  }
+
+  @Test
+  void the_document_of_one_model_holds_expectation_result_and_counterexample() throws IOException {
+    CommandRun run =
+        CommandRun.of("check", "two-phase-commit", "--model", "probe-aborted", "--format", "json");
+    JsonNode document = new ObjectMapper().readTree(run.out());
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(document.path("command").asText()).isEqualTo("check");
+    assertThat(document.path("verdict").asText()).isEqualTo("holds");
+    assertThat(document.path("asExpected").asBoolean()).isTrue();
+    assertThat(document.at("/actual/verdict").asText()).isEqualTo("violated");
+    assertThat(document.at("/actual/property").asText()).isEqualTo("NeverAborted");
+    assertThat(document.at("/actual/kind").asText()).isEqualTo("invariant");
+    assertThat(document.at("/actual/distinct").asLong()).isEqualTo(33);
+    assertThat(document.at("/counterexample/steps/1/action").asText()).isEqualTo("RMChooseToAbort");
+    assertThat(document.at("/counterexample/steps/1/args/0").asText()).isEqualTo("rm1");
+    assertThat(document.at("/counterexample/steps/1/state/rmLog/rm1").asText())
+        .isEqualTo("aborted");
+  }
+
+  @Test
+  void a_spec_of_ones_own_has_tlcs_verdict() throws IOException {
+    Path spec = lamp("SPECIFICATION Spec INVARIANT TypeOK INVARIANT Dark");
+
+    CommandRun run = CommandRun.of("check", "--spec", spec.toString());
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(run.out())
+        .contains("Lamp  violated: invariant Dark")
+        .contains("1  (start)  on = FALSE")
+        .contains("2  Switch   on: FALSE -> TRUE");
+
+    lamp("SPECIFICATION Spec INVARIANT TypeOK");
+    assertThat(CommandRun.of("check", "--spec", spec.toString()).exitCode()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
+  void a_warning_stands_beside_the_verdict_and_strict_takes_it_for_an_error() throws IOException {
+    Path spec = lamp("SPECIFICATION Spec CONSTRAINT TypeOK PROPERTY Shines");
+
+    CommandRun plain = CommandRun.of("check", "--spec", spec.toString());
+    CommandRun strict =
+        CommandRun.of("check", "--spec", spec.toString(), "--strict", "--format", "json");
+    JsonNode document = new ObjectMapper().readTree(strict.out());
+
+    assertThat(plain.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(plain.out()).contains("Lamp  holds;").contains("  warning: temporal properties");
+    assertThat(strict.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(document.path("verdict").asText()).isEqualTo("inconclusive");
+    assertThat(document.at("/warnings/0").asText()).startsWith("temporal properties");
+    assertThat(
+            CommandRun.of("check", "--spec", lamp("INIT Init NEXT Switch").toString(), "--strict")
+                .exitCode())
+        .isEqualTo(ExitCode.OK);
+  }
+
+  @Test
+  void what_a_spec_prints_is_shown_as_text_and_never_commands_the_terminal() throws IOException {
+    Path spec = lamp("SPECIFICATION Spec INVARIANT Tells");
+
+    CommandRun text = CommandRun.of("check", "--spec", spec.toString());
+    JsonNode document =
+        new ObjectMapper()
+            .readTree(CommandRun.of("check", "--spec", spec.toString(), "--format", "json").out());
+
+    assertThat(text.out())
+        .contains("printed by the spec:")
+        .contains("\\u001b[31mred")
+        .doesNotContain("\u001B");
+    assertThat(document.at("/printed")).hasSize(2);
+    assertThat(document.at("/printed/0").asText()).isEqualTo("<<\"\u001B[31mred\", FALSE>>");
+  }
+
+  @Test
+  void a_state_that_cannot_be_evaluated_is_bad_input_with_the_run_up_to_there() throws IOException {
+    Path spec = lamp("SPECIFICATION Spec INVARIANT Bright");
+
+    CommandRun text = CommandRun.of("check", "--spec", spec.toString());
+    CommandRun json = CommandRun.of("check", "--spec", spec.toString(), "--format", "json");
+    JsonNode document = new ObjectMapper().readTree(json.out());
+
+    assertThat(text.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(text.out())
+        .contains("Lamp  no verdict: TLC cannot go on after step 2")
+        .contains("2  Switch   on: FALSE -> TRUE");
+    assertThat(text.err()).contains(spec + ":9:");
+    assertThat(json.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(document.has("verdict")).isFalse();
+    assertThat(document.at("/run/steps/1/state/on").asBoolean()).isTrue();
+    assertThat(document.at("/evaluating/0/line").asInt()).isEqualTo(9);
+    assertThat(document.at("/error/line").asInt()).isEqualTo(9);
+  }
+
+  @Test
+  void a_spec_that_does_not_parse_is_bad_input_with_its_place() throws IOException {
+    Path spec = lamp("SPECIFICATION Spec");
+    Files.writeString(spec, LAMP.replace("on' = ~on", "on' = ~off"));
+
+    CommandRun run = CommandRun.of("check", "--spec", spec.toString());
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.out()).isEmpty();
+    assertThat(run.err()).contains(spec + ":5:18: ").contains("off").doesNotContain("\tat ");
+  }
+
+  @Test
+  void names_and_options_that_do_not_fit_are_bad_usage() {
+    assertThat(CommandRun.of("check").err()).contains("a PROTOCOL is needed");
+    assertThat(CommandRun.of("check", "two-phase-commit", "--spec", "x.tla").err())
+        .contains("exclude each other");
+    assertThat(CommandRun.of("check", "two-phase-comit").err())
+        .contains("did you mean 'two-phase-commit'?");
+    assertThat(CommandRun.of("check", "two-phase-commit", "--model", "smal").err())
+        .contains("did you mean 'small'?");
+    assertThat(CommandRun.of("check", "two-phase-commit", "--workers", "0").exitCode())
+        .isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(CommandRun.of("check", "--spec", "nowhere.tla").err()).contains("nowhere.tla");
+  }
+
+  private Path lamp(String config) throws IOException {
+    Files.writeString(directory.resolve("Lamp.cfg"), config + "\n");
+    return Files.writeString(directory.resolve("Lamp.tla"), LAMP);
+  }
+}

@@ -1,0 +1,214 @@
+package dev.lockstep.cli.internal.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.cli.CommandRun;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Terminal;
+import dev.lockstep.tlc.Search;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LongRunsTest {
+
+  private static final String POST =
+      """
+      ---- MODULE Post ----
+      EXTENDS Naturals, TLC
+      CONSTANT Box
+      VARIABLES sent, odd
+      Init == /\\ sent = {}
+              /\\ odd = <<Box :> "a\\"&\\\\", "#set" :> TRUE, [n |-> 7]>>
+      Send(n) == n \\notin sent /\\ sent' = sent \\union {n} /\\ UNCHANGED odd
+      Take(n) == sent' = sent \\ {n} /\\ UNCHANGED odd
+      Lose(n) == n > 2 /\\ Take(n)
+      Next == \\/ \\E n \\in 1 .. 2 : Send(n)
+              \\/ \\E n \\in sent : Take(n) \\/ Lose(n)
+      Spec == Init /\\ [][Next]_<<sent, odd>> /\\ WF_sent(Next)
+      Few == sent # {1, 2}
+      Glance == <<sent, Assert(Few, "full")>>
+      Rests == <>[](sent = {})
+      ====
+      """;
+
+  private final ObjectMapper json = new ObjectMapper();
+
+  @TempDir private Path directory;
+
+  private CommandRun check(String config, String... options) throws IOException {
+    Path module = Files.writeString(directory.resolve("Post.tla"), POST);
+    Files.writeString(
+        directory.resolve("Post.cfg"), "SPECIFICATION Spec CONSTANT Box = b " + config);
+    return CommandRun.of(
+        Stream.concat(Stream.of("check", "--spec", module.toString()), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void a_counterexample_is_written_as_itf_with_the_kind_of_each_value() throws IOException {
+    Path file = directory.resolve("few.itf.json");
+
+    CommandRun run = check("INVARIANT Few", "--workers", "1", "--itf", file.toString());
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    JsonNode trace = json.readTree(file.toFile());
+    assertThat(trace.get("vars")).hasToString("[\"sent\",\"odd\"]");
+    assertThat(trace.has("loop")).isFalse();
+    assertThat(trace.get("states")).hasSize(3);
+    assertThat(trace.at("/states/1"))
+        .isEqualTo(
+            json.readTree(
+                """
+                {"#meta": {"index": 1, "action": "Send", "args": [{"#bigint": "1"}]},
+                 "sent": {"#set": [{"#bigint": "1"}]},
+                 "odd": [{"#map": [["b", "a\\"&\\\\"]]}, {"#map": [["#set", true]]},
+                         {"n": {"#bigint": "7"}}]}
+                """));
+  }
+
+  @Test
+  void a_tilde_that_the_shell_has_left_does_not_become_a_folder() throws IOException {
+    CommandRun run = check("", "--checkpoint=~/states");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.err()).contains("--checkpoint", "write $HOME");
+  }
+
+  @Test
+  void an_endless_counterexample_has_its_loop() throws IOException {
+    Path file = directory.resolve("rests.itf.json");
+
+    CommandRun run = check("PROPERTY Rests", "--itf", file.toString(), "--format", "json");
+
+    JsonNode document = json.readTree(run.out());
+    assertThat(document.get("itf").asText()).isEqualTo(file.toString());
+    assertThat(json.readTree(file.toFile()).get("loop").asInt())
+        .isEqualTo(document.at("/counterexample/loopsBackToStep").asInt() - 1);
+  }
+
+  @Test
+  void the_graph_has_the_states_that_tlc_counts_and_text_stays_text() throws IOException {
+    Path file = directory.resolve("post.dot");
+    Path none = directory.resolve("none.itf.json");
+
+    CommandRun run = check("", "--dot", file.toString(), "--itf", none.toString());
+
+    assertThat(run.out()).contains("holds; 4 distinct of 9 states");
+    assertThat(run.err()).contains("the graph of 4 states and 8 steps", "no counterexample");
+    assertThat(none).doesNotExist();
+    assertThat(Files.readString(file))
+        .contains("s0 -> s1 [label=\"Send(1)\\l\"];")
+        .contains("\\\"a\\\\\\\"&amp;\\\\\\\\\\\"")
+        .containsOnlyOnce("peripheries=2")
+        .doesNotContain("dashed", "red");
+  }
+
+  @Test
+  void a_graph_that_is_cut_off_says_so_and_shows_the_counterexample() throws IOException {
+    Path file = directory.resolve("post.dot");
+
+    CommandRun run =
+        check("INVARIANT Few", "--workers", "1", "--dot", file.toString(), "--dot-states", "2");
+
+    assertThat(run.err()).contains("a graph of 2 states and 2 steps", "the model has more");
+    assertThat(Files.readString(file))
+        .contains("style=dashed", "s0 -> s1 [label=\"Send(1)\\l\", color=red];")
+        .doesNotContain("s2");
+  }
+
+  @Test
+  void a_graph_ends_where_its_view_fails() throws IOException {
+    Path file = directory.resolve("post.dot");
+
+    CommandRun run = check("VIEW Glance", "--workers", "1", "--dot", file.toString());
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(Files.readString(file)).contains("s2", "style=dashed").doesNotContain("s3");
+  }
+
+  @Test
+  void coverage_names_an_action_that_never_happened_below_a_quantifier_over_the_state()
+      throws IOException {
+    assertThat(check("", "--coverage").out())
+        .containsPattern("Send +Post.tla:7 +8 +4 +0 ")
+        .containsPattern("Lose +Post.tla:9 +4 +0 +0 .* never")
+        .contains("never happened: Lose");
+  }
+
+  @Test
+  void a_simulation_that_finds_nothing_is_inconclusive_and_shows_its_seed() throws IOException {
+    CommandRun run =
+        check("", "--simulate", "--behaviours", "3", "--depth", "5", "--format", "json");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
+    JsonNode document = json.readTree(run.out());
+    assertThat(run.err()).contains("--seed " + document.at("/simulation/seed").asLong());
+    assertThat(document.at("/simulation/behaviours").asInt()).isEqualTo(3);
+    assertThat(document.get("total").asInt()).isEqualTo(1 + 3 * 4);
+    assertThat(document.has("distinct")).isFalse();
+  }
+
+  @Test
+  void a_simulation_that_refutes_a_probe_does_not_hold() {
+    CommandRun run =
+        CommandRun.of(
+            "check", "two-phase-commit", "--model", "probe-blocked", "--simulate", "--seed", "1");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(run.out()).contains("violated: invariant NeverBlocked; seed 1, ");
+  }
+
+  @Test
+  void a_distributed_check_listens_on_loopback_unless_it_is_told_otherwise() throws Exception {
+    SearchOptions options = new SearchOptions();
+    options.distributed = true;
+
+    assertThat(options.search(false, new Output(Terminal.NONE)))
+        .isInstanceOfSatisfying(
+            Search.Distributed.class,
+            search -> assertThat(search.address().getAddress().isLoopbackAddress()).isTrue());
+  }
+
+  @Test
+  void a_fingerprint_set_takes_no_threads() {
+    CommandRun run = CommandRun.of("worker", "127.0.0.1:0", "--fingerprints", "--workers", "2");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.err()).contains("--fingerprints and --workers exclude each other");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--seed 1 | --seed is for --simulate",
+        "--simulate --depth 1 | --depth must be at least 2",
+        "--simulate --behaviours 0 | --behaviours must be at least 1",
+        "--simulate --recover x | --simulate and --recover exclude each other",
+        "--checkpoint-seconds 5 | --checkpoint-seconds is for --checkpoint",
+        "--distributed --checkpoint x | --distributed and --checkpoint exclude each other",
+        "--distributed --workers 2 | --distributed and --workers exclude each other",
+        "--model problem --distributed --listen 10997 | --listen must be HOST:PORT",
+        "--model small --distributed --listen 127.0.0.1:0 | cannot check temporal properties",
+        "--fingerprint-sets 2 | --fingerprint-sets is for --distributed",
+        "--distributed --fingerprint-sets 0 | --fingerprint-sets must be between 1 and",
+        "--dot-states 5 | --dot-states is for --dot",
+        "--itf x --dot ./x | name the same file",
+        "--coverage | --coverage is for one model"
+      })
+  void options_that_make_no_sense_are_refused(String options, String message) {
+    CommandRun run = CommandRun.of(("check two-phase-commit " + options).split(" ", -1));
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.err()).contains(message);
+  }
+}

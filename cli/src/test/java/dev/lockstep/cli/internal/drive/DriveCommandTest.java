@@ -1,0 +1,306 @@
+package dev.lockstep.cli.internal.drive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.cli.CommandRun;
+import dev.lockstep.cli.internal.error.ExitCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DriveCommandTest {
+
+  private static final String SWITCH =
+      """
+      ---- MODULE Switch ----
+      VARIABLE on
+      Init == on = FALSE
+      TurnOn == ~on /\\ on' = TRUE
+      TurnOff == on /\\ on' = FALSE
+      Next == TurnOn \\/ TurnOff
+      ====
+      """;
+
+  /** A switch that turns off only if told so; {@code %s} is what it does then. */
+  private static final String CODE =
+      """
+      answer() { echo "{\\"accepted\\":$1,\\"state\\":{\\"on\\":$on}}"; }
+      while read -r line; do
+        case $line in
+          *'"hello"'*) echo '{"lockstep-drive":1}' ;;
+          *'"init"'*) on=false; echo '{"state":{"on":false}}' ;;
+          *'"TurnOn"'*) if $on; then answer false; else on=true; answer true; fi ;;
+          *'"TurnOff"'*) %s ;;
+          *) exit 0 ;;
+        esac
+      done
+      """;
+
+  private static final String RIGHT =
+      CODE.formatted("if $on; then on=false; answer true; else answer false; fi");
+  private static final String WRONG = CODE.formatted("answer $on");
+
+  @TempDir Path directory;
+
+  @BeforeEach
+  void writeSpec() throws Exception {
+    Files.writeString(directory.resolve("Switch.tla"), SWITCH);
+    Files.writeString(
+        directory.resolve("Switch.cfg"), "INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE\n");
+  }
+
+  private CommandRun drive(String code, String... options) {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "drive",
+                "--spec",
+                directory.resolve("Switch.tla").toString(),
+                "--config",
+                directory.resolve("Switch.cfg").toString()));
+    arguments.addAll(List.of(options));
+    arguments.addAll(List.of("--", "sh", "-c", code));
+    return CommandRun.of(arguments.toArray(String[]::new));
+  }
+
+  /** Holds the log of a run against the spec. */
+  private CommandRun validate(Path log) {
+    return CommandRun.of(
+        "validate",
+        "--spec",
+        directory.resolve("Switch.tla").toString(),
+        "--config",
+        directory.resolve("Switch.cfg").toString(),
+        log.toString());
+  }
+
+  @Test
+  void code_that_follows_the_spec_holds_with_exit_code_0() {
+    CommandRun run = drive(RIGHT);
+    assertThat(run.err()).isEmpty();
+    assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(run.out())
+        .startsWith(
+            """
+            Switch  holds
+              2 of 2 states and 2 of 2 steps of the spec taken, on 1 path
+              all 2 actions taken wherever the spec allows them
+              2 steps that the spec forbids tried in 2 states: none taken
+            """);
+  }
+
+  @Test
+  void a_difference_is_violated_with_exit_code_1_and_can_be_replayed() throws Exception {
+    Path scenario = directory.resolve("bug.ndjson");
+    CommandRun run = drive(WRONG, "--scenario", scenario.toString());
+    assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(run.out())
+        .contains("The code takes the step to another state than the spec: TurnOff")
+        .contains("    expected FALSE\n")
+        .contains("    observed true\n")
+        .contains("by the shortest way:");
+    assertThat(Files.readAllLines(scenario)).hasSize(3);
+    CommandRun again = drive(WRONG, "--replay", scenario.toString(), "--step");
+    assertThat(again.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(again.out()).startsWith("1/2  TurnOn  taken\n      on: FALSE -> TRUE\n");
+    CommandRun right = drive(RIGHT, "--replay", scenario.toString());
+    assertThat(right.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(right.out()).endsWith("holds: code and spec agree on all 2 steps\n");
+  }
+
+  @Test
+  void what_the_code_refused_is_no_step_in_the_log_of_the_run() throws Exception {
+    Path scenario = directory.resolve("bug.ndjson");
+    CommandRun run = drive(CODE.formatted("answer false"), "--scenario", scenario.toString());
+    assertThat(run.out()).contains("The code refuses a step that the spec allows: TurnOff");
+    assertThat(Files.readAllLines(scenario))
+        .last()
+        .isEqualTo("{\"action\":\"TurnOff\",\"args\":[],\"refused\":true}");
+    CommandRun valid = validate(scenario);
+    assertThat(valid.exitCode()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
+  void a_run_that_differs_at_the_start_can_be_validated_and_replayed() throws Exception {
+    Path scenario = directory.resolve("bug.ndjson");
+    String code = RIGHT.replace("{\"state\":{\"on\":false}}", "{\"state\":{\"on\":true}}");
+    CommandRun run = drive(code, "--scenario", scenario.toString());
+    assertThat(run.out()).contains("The code does not start as the spec does");
+    CommandRun valid = validate(scenario);
+    assertThat(valid.exitCode()).as(valid.err()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(valid.out()).containsPattern("log: +true\\s+spec: FALSE");
+    CommandRun again = drive(code, "--replay", scenario.toString());
+    assertThat(again.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(again.out()).contains("The code does not start as the spec does");
+  }
+
+  @Test
+  void a_verdict_that_nothing_supports_is_told_as_one_and_with_strict_it_is_none()
+      throws Exception {
+    String blind = RIGHT.replaceAll("\\{\\\\?\"on\\\\?\":[^}]*}", "{}");
+    CommandRun run = drive(blind);
+    assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
+    assertThat(run.out())
+        .startsWith(
+            """
+            Switch  holds, but this says next to nothing
+              warning: the adapter shows no variable of the spec\
+            """);
+    CommandRun strict = drive(blind, "--strict", "--format=json");
+    assertThat(strict.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
+    JsonNode document = new ObjectMapper().readTree(strict.out());
+    assertThat(document.path("verdict").asText()).isEqualTo("inconclusive");
+    assertThat(document.path("warnings")).hasSize(1);
+    assertThat(document.path("reason").asText()).contains("--strict");
+    assertThat(drive(RIGHT, "--strict").exitCode()).isEqualTo(ExitCode.OK);
+
+    Path scenario = directory.resolve("bug.ndjson");
+    drive(WRONG, "--scenario", scenario.toString());
+    assertThat(drive(blind, "--replay", scenario.toString()).out())
+        .contains("holds, but this says next to nothing");
+  }
+
+  @Test
+  void code_that_takes_no_step_is_no_support_either() {
+    CommandRun run =
+        drive(
+            CODE.formatted("answer false").replace("$on; then", "true; then"),
+            "--may-refuse=TurnOn=broken",
+            "--strict");
+    assertThat(run.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(run.out()).contains("the code was not seen to take any step of the spec");
+  }
+
+  @Test
+  void a_step_without_a_name_in_the_spec_is_told_as_one() throws Exception {
+    Files.writeString(
+        directory.resolve("Switch.tla"),
+        SWITCH.replace("TurnOn \\/ TurnOff", "(~on /\\ on' = TRUE) \\/ TurnOff"));
+    CommandRun run = drive(RIGHT.replace("TurnOn", "Next").replace("on=true;", ""));
+    assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(run.out())
+        .contains("to another state than the spec: Next\n  ")
+        .contains("Next is the next-state relation: this step is a part of it that has no name");
+    CommandRun made =
+        CommandRun.of("drive", "--new", "js", directory.resolve("Switch.tla").toString());
+    assertThat(made.out()).contains("Next has steps without a name of their own.");
+    assertThat(directory.resolve("SwitchDriver.mjs"))
+        .content()
+        .contains("// Next, the steps that have no name\n", "// TurnOff\n");
+  }
+
+  @Test
+  void with_keep_going_each_action_has_its_difference_and_its_file() throws Exception {
+    String broken =
+        CODE.formatted("on=true; answer true")
+            .replace("on=true; answer true; fi", "answer false; fi");
+    Path scenario = directory.resolve("bug.ndjson");
+    CommandRun run = drive(broken, "--keep-going", "--scenario", scenario.toString());
+    assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(run.out())
+        .contains("2 differences, the first one of each action: ")
+        .contains("The code refuses a step that the spec allows: TurnOn")
+        .contains("The code takes a step that the spec forbids: TurnOff")
+        .contains("The runs are in ");
+    assertThat(directory).isDirectoryContaining("glob:**/bug-Turn{On,Off}.ndjson");
+    JsonNode document =
+        new ObjectMapper().readTree(drive(broken, "--keep-going", "--format=json").out());
+    assertThat(document.path("divergence").path("action").asText()).startsWith("Turn");
+    assertThat(document.path("moreDivergences")).hasSize(1);
+  }
+
+  @Test
+  void json_is_one_document_with_the_divergence() throws Exception {
+    JsonNode document = new ObjectMapper().readTree(drive(WRONG, "--format=json").out());
+    assertThat(document.path("verdict").asText()).isEqualTo("violated");
+    JsonNode divergence = document.path("divergence");
+    assertThat(divergence.path("kind").asText()).isEqualTo("other-state");
+    assertThat(divergence.path("action").asText()).isEqualTo("TurnOff");
+    assertThat(divergence.path("observed").path("on").asBoolean()).isTrue();
+    assertThat(divergence.path("run")).hasSize(2);
+  }
+
+  @Test
+  void a_budget_that_runs_out_ends_with_exit_code_3() {
+    CommandRun run = drive(RIGHT, "--budget-steps", "1");
+    assertThat(run.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(run.out()).contains("not finished: the limit of 1 steps was reached");
+  }
+
+  @Test
+  void what_may_be_refused_is_said_with_its_reason() {
+    CommandRun run =
+        drive(CODE.formatted("answer false"), "--may-refuse", "TurnOff=the button is stuck");
+    assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(run.out())
+        .contains("left open: TurnOff may be refused, and was 1 times: the button");
+  }
+
+  @Test
+  void bad_input_says_what_to_do() {
+    CommandRun noCommand = CommandRun.of("drive", "lamport-clock");
+    assertThat(noCommand.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(noCommand.err()).contains("Write it after `--`");
+    CommandRun unknown = CommandRun.of("drive", "lamport-clock", "--", "no-such-program-here");
+    assertThat(unknown.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(unknown.err()).contains("there is no such program");
+    CommandRun debug = drive("echo debugging");
+    assertThat(debug.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(debug.err()).contains("does not speak the line protocol").contains("debugging");
+    assertThat(drive(RIGHT, "--may-refuse", "TurnOf=x").err()).contains("did you mean TurnOff?");
+    assertThat(drive(RIGHT, "--replay", "no-such-file.ndjson").exitCode())
+        .isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(drive(RIGHT, "--step").err()).contains("--step is for --replay");
+    assertThat(drive(RIGHT, "--step-timeout", "0").err()).contains("--step-timeout needs");
+  }
+
+  @Test
+  void where_the_budget_ends_the_model_it_is_not_taken_for_its_bounds() {
+    CommandRun run = drive(RIGHT, "--budget-states", "1");
+    assertThat(run.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(run.out())
+        .contains("2 of the first 2 states")
+        .contains("within the budget; it has more states")
+        .doesNotContain("all 1 actions")
+        .doesNotContain("bounds of the model");
+  }
+
+  @Test
+  void refused_steps_and_what_lies_behind_are_told_from_those_never_chosen() throws Exception {
+    CommandRun run =
+        drive(
+            CODE.formatted("answer false").replace("$on; then", "true; then"),
+            "--may-refuse",
+            "TurnOn=broken");
+    assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(run.out())
+        .contains("1 steps were refused, as they may be; 1 more can only be reached through them")
+        .doesNotContain("never taken");
+  }
+
+  @Test
+  void a_protocol_and_a_spec_exclude_each_other() {
+    CommandRun run =
+        CommandRun.of("drive", "lamport-clock", "--spec", "Switch.tla", "--", "sh", "-c", RIGHT);
+    assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.err()).contains("a PROTOCOL and --spec exclude each other: lamport-clock");
+  }
+
+  @Test
+  void a_spec_that_is_no_module_is_said_before_its_configuration_is_missed() throws Exception {
+    CommandRun folder =
+        CommandRun.of("drive", "--spec", directory.toString(), "--", "sh", "-c", RIGHT);
+    assertThat(folder.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(folder.err()).contains("--spec names a directory").doesNotContain("needs --config");
+    String text = Files.writeString(directory.resolve("Switch.txt"), SWITCH).toString();
+    CommandRun other = CommandRun.of("drive", "--spec", text, "--", "sh", "-c", RIGHT);
+    assertThat(other.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(other.err()).contains("does not end in .tla").doesNotContain("needs --config");
+  }
+}

@@ -1,0 +1,230 @@
+package dev.lockstep.cli.internal.drive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import dev.lockstep.cli.CommandRun;
+import dev.lockstep.cli.internal.drive.NewDriverTest.Language;
+import dev.lockstep.cli.internal.drive.NewDriverTest.Started;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.scaffold.internal.DriverLanguage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a driver for threads and timers sees of code that starts both by itself. */
+class NewAsyncDriverTest {
+
+  private static final String JOBS =
+      """
+      ---- MODULE Jobs ----
+      VARIABLE seen
+      Init == seen = <<>>
+      Submit(j) == seen = <<>> /\\ seen' = <<j>>
+      End(j) == seen = <<j>> /\\ seen' = <<>>
+      Rest == UNCHANGED seen
+      Next == Submit("a") \\/ End("a") \\/ Rest
+      ====
+      """;
+
+  @TempDir Path folder;
+
+  /** Starts a new driver in which each text has replaced the first one like it. */
+  private Started start(DriverLanguage name, Map<String, String> written) throws IOException {
+    Optional<Language> installed =
+        NewDriverTest.languages().filter(one -> one.name() == name).findFirst();
+    assumeThat(installed).as("this machine has " + name).isPresent();
+    Language language = installed.orElseThrow();
+    Path spec = Files.writeString(folder.resolve("Jobs.tla"), JOBS);
+    Files.writeString(folder.resolve("Jobs.cfg"), "INIT Init\nNEXT Next\n");
+    CommandRun run = CommandRun.of("drive", "--new", language.toString(), "--async", "" + spec);
+    assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
+    Path file = folder.resolve("JobsDriver" + name.extension());
+    String driver = Files.readString(file);
+    for (Map.Entry<String, String> part : written.entrySet()) {
+      assertThat(driver).contains(part.getKey());
+      int at = driver.indexOf(part.getKey());
+      driver =
+          driver.substring(0, at) + part.getValue() + driver.substring(at + part.getKey().length());
+    }
+    Files.writeString(file, driver);
+    Started started = Started.of(language, file);
+    started.ask("{\"request\":\"hello\",\"constants\":{}}");
+    return started;
+  }
+
+  private static String init(Started driver) throws IOException {
+    return seen(driver, "{\"request\":\"init\",\"state\":{}}");
+  }
+
+  private static String take(Started driver, String action, String... words) throws IOException {
+    String arguments = words.length == 0 ? "" : '"' + String.join("\",\"", words) + '"';
+    return seen(
+        driver,
+        "{\"action\":\"%s\",\"args\":[%s],\"request\":\"step\"}".formatted(action, arguments));
+  }
+
+  private static String seen(Started driver, String request) throws IOException {
+    Map<String, String> answer = driver.ask(request);
+    return answer.getOrDefault("state", "no state, but " + answer);
+  }
+
+  /** A pool of two threads, whose jobs take a moment until they say that they run. */
+  private static void testPool(Started driver) throws IOException {
+    for (int run = 0; run < 3; run++) {
+      assertThat(init(driver)).isEqualTo("{\"seen\":[]}");
+      assertThat(take(driver, "Submit", "a")).isEqualTo("{\"seen\":[\"a\"]}");
+      assertThat(take(driver, "Submit", "b")).isEqualTo("{\"seen\":[\"a\",\"b\"]}");
+      assertThat(take(driver, "Submit", "c")).isEqualTo("{\"seen\":[\"a\",\"b\"]}");
+      assertThat(take(driver, "End", "a")).isEqualTo("{\"seen\":[\"a\",\"b\",\"c\"]}");
+    }
+  }
+
+  @Test
+  void in_python_it_waits_for_the_threads_of_a_pool() throws Exception {
+    Map<String, String> written =
+        Map.of(
+            "state):\n        pass",
+            """
+            state):
+                    self.pool = ThreadPoolExecutor(2)
+                    self.begun, self.ends = [], {}
+
+                def work(self, j):
+                    sum(range(200_000))
+                    self.begun.append(j)
+                    self.ends[j].wait()
+            """,
+            "Submit(self, j):\n        raise NotWritten",
+            """
+            Submit(self, j):
+                    self.ends[j] = threading.Event()
+                    self.pool.submit(self.work, j)
+            """,
+            "End(self, j):\n        raise NotWritten",
+            "End(self, j):\n        self.ends[j].set()",
+            "\"seen\": None",
+            "\"seen\": self.begun");
+    try (Started driver = start(DriverLanguage.PYTHON, written)) {
+      testPool(driver);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void in_java_it_waits_for_the_threads_of_a_pool() throws Exception {
+    Map<String, String> written =
+        Map.of(
+            "state) throws Exception {}",
+            """
+            state) {
+                pool = Executors.newFixedThreadPool(2);
+                begun = new java.util.concurrent.CopyOnWriteArrayList<>();
+              }
+
+              ExecutorService pool;
+              List<String> begun;
+              final Map<String, java.util.concurrent.CountDownLatch> ends = new HashMap<>();
+
+              void work(String j) throws Exception {
+                for (long end = System.nanoTime() + 5_000_000; System.nanoTime() < end; ) {}
+                begun.add(j);
+                ends.get(j).await();
+              }
+            """,
+            "submit(String j) throws Exception {\n    throw new NotWritten();",
+            """
+            submit(String j) throws Exception {
+                ends.put(j, new java.util.concurrent.CountDownLatch(1));
+                pool.submit(() -> { work(j); return null; });
+                return true;
+            """,
+            "end(String j) throws Exception {\n    throw new NotWritten();",
+            "end(String j) throws Exception {\n    ends.get(j).countDown();\n    return true;",
+            "state.put(\"seen\", null)",
+            "state.put(\"seen\", begun)");
+    try (Started driver = start(DriverLanguage.JAVA, written)) {
+      testPool(driver);
+    }
+  }
+
+  @Test
+  void in_python_time_goes_from_timer_to_timer_and_a_lock_has_an_owner() throws Exception {
+    Map<String, String> written =
+        Map.of(
+            "state):\n        pass",
+            """
+            state):
+                    self.seen, self.lock = [], threading.RLock()
+                    self.calls.start("loop", self.tick())
+                    self.calls.start("thread", self.tick_in_a_thread)
+
+                async def tick(self):
+                    while True:
+                        await asyncio.sleep(2)
+                        self.seen.append(f"loop {time.time():g}")
+
+                def tick_in_a_thread(self):
+                    while True:
+                        time.sleep(3)
+                        self.seen.append(f"thread {time.time():g}")
+            """,
+            "Submit(self, j):\n        raise NotWritten",
+            "Submit(self, j):\n        self.calls.start(j, self.lock.acquire)",
+            "End(self, j):\n        raise NotWritten",
+            "End(self, j):\n        self.calls.run(j, self.lock.release)",
+            "Rest(self):\n        raise NotWritten",
+            "Rest(self):\n        self.calls.advance(5)",
+            "\"seen\": None",
+            "\"seen\": self.seen + self.calls.returned()");
+    try (Started driver = start(DriverLanguage.PYTHON, written)) {
+      init(driver);
+      take(driver, "Submit", "a");
+      assertThat(take(driver, "Submit", "b")).isEqualTo("{\"seen\":[\"a\"]}");
+      assertThat(take(driver, "End", "a")).isEqualTo("{\"seen\":[\"b\"]}");
+      assertThat(init(driver)).isEqualTo("{\"seen\":[]}");
+      assertThat(take(driver, "Rest")).isEqualTo("{\"seen\":[\"loop 2\",\"thread 3\",\"loop 4\"]}");
+    }
+  }
+
+  @Test
+  void in_javascript_time_goes_from_timer_to_timer_whatever_sets_them() throws Exception {
+    Map<String, String> written =
+        Map.of(
+            "// import { … } from \"./your-code.js\";",
+            "import { setTimeout as sleep } from \"node:timers/promises\";",
+            "function init(constants, state) {}",
+            """
+            let seen;
+            function init(constants, state) {
+              const mine = (seen = []);
+              const see = (what) => mine.push(what + " " + performance.now());
+              const tick = async () => {
+                for (;;) {
+                  await sleep(2000);
+                  see("sleep");
+                }
+              };
+              tick();
+              setInterval(() => see("interval"), 3000);
+              setTimeout(() => setTimeout(() => see("soon"), 0));
+            }
+            """,
+            "Rest() {\n    notWritten();",
+            "Rest() {\n    calls.advance(5);",
+            "seen: undefined",
+            "seen");
+    try (Started driver = start(DriverLanguage.JS, written)) {
+      for (int run = 0; run < 2; run++) {
+        assertThat(init(driver)).isEqualTo("{\"seen\":[\"soon 0\"]}");
+        assertThat(take(driver, "Rest"))
+            .isEqualTo("{\"seen\":[\"soon 0\",\"sleep 2000\",\"interval 3000\",\"sleep 4000\"]}");
+      }
+    }
+  }
+}

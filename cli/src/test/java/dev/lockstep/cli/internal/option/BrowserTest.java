@@ -1,0 +1,63 @@
+package dev.lockstep.cli.internal.option;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.CommandRun;
+import dev.lockstep.cli.internal.error.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class BrowserTest {
+
+  @TempDir Path folder;
+
+  @Test
+  void a_program_gets_the_address_of_the_file_as_one_argument() throws Exception {
+    Path shown = folder.resolve("shown");
+    Path program = program("my browser", "printf '%s\\n' \"$#\" \"$1\" > '" + shown + "'");
+
+    assertThat(browser("no-such-program:" + program).show(folder.resolve("a $(run) b.html")))
+        .isTrue();
+    assertThat(shown).content().startsWith("1\nfile:///").endsWith("/a%20$(run)%20b.html\n");
+  }
+
+  @Test
+  void a_program_that_fails_has_shown_nothing() throws Exception {
+    assertThat(browser(program("broken", "exit 3").toString()).show(folder)).isFalse();
+    assertThat(browser("").show(folder)).isFalse();
+  }
+
+  @Test
+  void the_desktop_is_asked_where_there_is_one() {
+    assertThat(new Browser(Map.of("DISPLAY", ":0"), "Linux").programs())
+        .containsExactly(List.of("xdg-open"));
+    assertThat(new Browser(Map.of("DISPLAY", ""), "Linux").programs()).isEmpty();
+    assertThat(new Browser(Map.of("WSL_DISTRO_NAME", "Debian"), "Linux").programs())
+        .containsExactly(List.of("wslview"));
+    assertThat(new Browser(Map.of("BROWSER", "firefox --new-window"), "Mac OS X").programs())
+        .containsExactly(List.of("firefox", "--new-window"), List.of("open"));
+  }
+
+  @Test
+  void without_a_report_there_is_nothing_to_open() {
+    CommandRun run = CommandRun.of("validate", "two-phase-commit", "run.ndjson", "--open");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.err()).contains("--open is for --report, which is missing");
+  }
+
+  private Browser browser(String programs) {
+    return new Browser(Map.of("BROWSER", programs), "Linux");
+  }
+
+  private Path program(String name, String script) throws IOException {
+    Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script + "\n");
+    assertThat(file.toFile().setExecutable(true)).isTrue();
+    return file;
+  }
+}

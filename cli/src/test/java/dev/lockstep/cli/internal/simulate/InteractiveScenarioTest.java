@@ -1,0 +1,136 @@
+package dev.lockstep.cli.internal.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.CommandRun;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.PipedReader;
+import java.io.PipedWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class InteractiveScenarioTest {
+
+  @TempDir Path folder;
+
+  @Test
+  void a_number_takes_a_step_and_shows_what_it_changed_and_the_run_so_far() {
+    CommandRun run = play("1\nRMPrepare(rm1)\n", "two-phase-commit");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out())
+        .startsWith("two-phase-commit with RM = {rm1, rm2, rm3}\n")
+        .contains("\n  1 TMPrepare\n")
+        .contains("> 1\n")
+        .contains("\nTMPrepare\n  sends Prepare(rm1), Prepare(rm2), Prepare(rm3)\n")
+        .contains("2  │               ▶ RMPrepare ←1")
+        .contains("  rmState[rm1]: \"working\" -> \"prepared\"\n");
+  }
+
+  @Test
+  void a_run_that_was_saved_is_a_scenario_that_holds() {
+    Path file = folder.resolve("my.txt");
+    CommandRun run =
+        play(
+            "1\n1\n1\nundo\nsave " + file + "\n1\nsave " + file + "\nquit\n1\n",
+            "two-phase-commit");
+
+    assertThat(run.out())
+        .contains("took back ", "saved; `lockstep scenario two-phase-commit " + file + "`")
+        .endsWith("> quit\n");
+    CommandRun again = CommandRun.of("scenario", "two-phase-commit", file.toString());
+    assertThat(again.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(again.out()).contains("> RMPrepare(rm1)").contains("holds; 4 commands");
+  }
+
+  @Test
+  void nothing_that_was_there_is_overwritten_and_no_mistake_ends_the_game() throws Exception {
+    Path file = Files.writeString(folder.resolve("mine.txt"), "mine");
+    CommandRun run =
+        play(
+            String.join(
+                "\n",
+                "save " + file,
+                "save",
+                "save " + folder.resolve("no/such/folder.txt"),
+                "99",
+                "RMCrash(",
+                "RM = {rm1}",
+                "Nonsense",
+                "RMRcvCommitMsg(rm1)",
+                "check",
+                "help"),
+            "two-phase-commit");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out())
+        .contains("mine.txt exists already; choose another name")
+        .contains("`save` needs the name of a file")
+        .contains("there is no folder ")
+        .contains("there is no number 99")
+        .contains("a '(' is never closed")
+        .contains("constants and code cannot change after the beginning")
+        .contains("TwoPhaseCommit has no action 'Nonsense'")
+        .contains("impossible: not rmState[r] = \"prepared\"")
+        .contains("  OneDecision holds\n")
+        .contains("take the last step back")
+        .doesNotContain("Exception");
+    assertThat(file).hasContent("mine");
+  }
+
+  @Test
+  void it_goes_on_from_the_end_of_a_scenario_and_says_what_wrong_code_breaks() {
+    CommandRun run = play("diagram\n", "two-phase-commit", "presumes-abort");
+
+    assertThat(run.out())
+        .containsPattern("(OneDecision|CommitOnlyIfAllVotedYes) does not hold")
+        .contains("● acts   ▶ acts on a message");
+  }
+
+  @Test
+  void it_is_for_people_only() {
+    for (String option : List.of("--write", "--format=json")) {
+      CommandRun run = play("", "two-phase-commit", "all-commit", option);
+
+      assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+      assertThat(run.err()).contains("--play is for a person");
+    }
+  }
+
+  @Test
+  void an_interruption_ends_the_wait_for_a_key() throws Exception {
+    Interruption interruption = new Interruption();
+    try (PipedWriter nobody = new PipedWriter();
+        PipedReader input = new PipedReader(nobody)) {
+      LineInput keyboard = new LineInput(input, interruption);
+      interruption.ask();
+
+      assertThat(keyboard.line()).isEmpty();
+    }
+  }
+
+  /** Standard input belongs to the process; tests of this class run one after the other. */
+  private static CommandRun play(String keys, String... arguments) {
+    InputStream before = System.in;
+    System.setIn(new ByteArrayInputStream(keys.getBytes(StandardCharsets.UTF_8)));
+    try {
+      return CommandRun.of(
+          Stream.of(List.of("scenario", "--play"), Arrays.asList(arguments))
+              .flatMap(List::stream)
+              .toArray(String[]::new));
+    } finally {
+      System.setIn(before);
+    }
+  }
+}

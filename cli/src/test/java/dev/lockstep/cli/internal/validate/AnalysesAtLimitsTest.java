@@ -1,0 +1,100 @@
+package dev.lockstep.cli.internal.validate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What is said beside a verdict is true, also where not all states can be looked at. */
+class AnalysesAtLimitsTest {
+
+  /** {@code Late} is possible only in the last of the states that a hidden step leads to. */
+  private static final String MODULE =
+      """
+      ---- MODULE Wide ----
+      EXTENDS Naturals
+      VARIABLE x
+      Init == x = 0
+      Hide == x = 0 /\\ x' \\in 1..1200
+      Early == x = 0 /\\ x' = 5000
+      Late == x = 1200 /\\ x' = 5000
+      Never == x = 4000 /\\ x' = 5000
+      Next == Hide \\/ Early \\/ Late \\/ Never
+      Small == x < 5000
+      ====
+      """;
+
+  @TempDir Path directory;
+
+  @Test
+  void a_legal_run_is_not_counted_as_rejected_when_the_states_run_out() throws IOException {
+    CommandRun whole = validate("Early", "--hidden", "Hide", "--mutate");
+    CommandRun cut = validate("Early", "--hidden", "Hide", "--mutate", "--budget-states", "10");
+
+    assertThat(whole.out()).contains("50.0 % of 4 rejected").contains("Early -> Late");
+    assertThat(cut.exitCode()).isZero();
+    assertThat(cut.out())
+        .contains("0.0 % of 1 rejected")
+        .contains("a budget ran out for 3 more")
+        .containsPattern("duplicate an event +0 +0 +0 +-");
+  }
+
+  @Test
+  void an_event_is_explained_by_all_states_that_hidden_steps_lead_to() throws IOException {
+    CommandRun run = validate("Late", "--hidden", "Hide", "--explain", "1");
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.out()).contains("x: 1200 -> 5000").doesNotContain("impossible");
+  }
+
+  @Test
+  void no_event_is_called_impossible_because_the_states_ran_out() throws IOException {
+    CommandRun verdict = validate("Late", "--hidden", "Hide", "--budget-states", "1100");
+    CommandRun explained =
+        validate("Late", "--hidden", "Hide", "--budget-states", "1100", "--explain", "1");
+
+    assertThat(verdict.exitCode()).isEqualTo(3);
+    assertThat(verdict.out()).contains("--budget-states").doesNotContain("impossible");
+    assertThat(explained.exitCode()).isEqualTo(3);
+    assertThat(explained.out()).startsWith("inconclusive: ").doesNotContain("impossible");
+  }
+
+  @Test
+  void a_reason_says_that_it_has_asked_only_some_states() throws IOException {
+    CommandRun run = validate("Never", "--hidden", "Hide");
+
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.out()).contains("only the first 1000 states");
+  }
+
+  @Test
+  void stock_tlc_is_not_expected_to_see_a_broken_invariant() throws IOException {
+    CommandRun run = validate("Early", "--invariants", "--engine", "tlc");
+
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.out())
+        .contains("the invariant Small")
+        .contains("stock TLC agrees that the run is a behaviour, and does not check invariants");
+  }
+
+  private CommandRun validate(String action, String... options) throws IOException {
+    Path spec = Files.writeString(directory.resolve("Wide.tla"), MODULE);
+    Files.writeString(directory.resolve("Wide.cfg"), "INIT Init NEXT Next INVARIANT Small");
+    Path log =
+        Files.writeString(
+            directory.resolve("run.ndjson"),
+            "{\"lockstep-trace\":1,\"spec\":\"Wide\",\"constants\":{}}\n{\"action\":\""
+                + action
+                + "\"}\n");
+    List<String> words =
+        new ArrayList<>(List.of("validate", "--spec", spec.toString(), log.toString()));
+    words.addAll(List.of(options));
+    return CommandRun.of(words.toArray(String[]::new));
+  }
+}

@@ -1,0 +1,67 @@
+package dev.lockstep.cli.internal.validate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The verdicts on logs of others that depend on what the spec has. */
+class ForeignLogsTest {
+
+  @TempDir Path directory;
+
+  private CommandRun validate(String layout, String log) throws IOException {
+    Path spec =
+        Files.writeString(
+            directory.resolve("Seat.tla"),
+            """
+            ---- MODULE Seat ----
+            EXTENDS Naturals
+            VARIABLES guest, sold
+            Init == guest = "none" /\\ sold = 0
+            Book(g) == guest = "none" /\\ guest' = g /\\ sold' = sold + 1
+            Leave == guest' = "none" /\\ UNCHANGED sold
+            Next == Leave \\/ \\E g \\in {"ann", "bob", "7"} : Book(g)
+            ====
+            """);
+    Files.writeString(directory.resolve("Seat.cfg"), "INIT Init NEXT Next");
+    Path mapping =
+        Files.writeString(
+            directory.resolve("seat.json"),
+            """
+            {"lockstep-mapping":1,"layout":{%s"name":"op","args":{"g":"by"},"state":{"sold":"n"}}}
+            """
+                .formatted(layout));
+    Path file = Files.writeString(directory.resolve("seat.log"), log);
+    return CommandRun.of(
+        "validate", "--spec", spec.toString(), "--mapping", mapping.toString(), file.toString());
+  }
+
+  @Test
+  void a_heartbeat_does_not_stand_in_for_a_missing_step() throws Exception {
+    CommandRun run = validate("", "op=Book by=ann n=1\nmsg=alive\nop=Book by=bob n=2\n");
+
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.out()).contains("Event 2 (line 3) is impossible", "line 2: left out");
+  }
+
+  @Test
+  void a_number_in_quotes_leads_to_the_type_with_which_it_holds() throws Exception {
+    String log = "{\"op\":\"Book\",\"by\":\"ann\",\"n\":\"1\"}\n";
+
+    assertThat(validate("", log).out()).contains("violated", "\"types\": {\"FIELD\": \"integer\"}");
+    assertThat(validate("\"types\":{\"n\":\"integer\"},", log).exitCode()).isZero();
+  }
+
+  @Test
+  void digits_that_the_spec_has_as_a_string_need_a_type() throws Exception {
+    String log = "op,by,n\nBook,7,1\n";
+
+    assertThat(validate("", log).err()).contains("seat.log:2:6", "\"types\": {\"by\": \"string\"}");
+    assertThat(validate("\"types\":{\"by\":\"string\"},", log).exitCode()).isZero();
+  }
+}

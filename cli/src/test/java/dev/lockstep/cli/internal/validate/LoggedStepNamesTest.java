@@ -1,0 +1,32 @@
+package dev.lockstep.cli.internal.validate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.diagram.StepNames;
+import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Steps;
+import dev.lockstep.value.TlaValue;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class LoggedStepNamesTest {
+
+  @Test
+  void a_message_in_a_log_is_short_where_there_is_no_room_for_it() {
+    LoggedValue vote =
+        LoggedValue.of(
+            TlaValue.record(
+                Map.of(
+                    "type", TlaValue.of("Vote"),
+                    "from", TlaValue.of("s2"),
+                    "granted", TlaValue.of(true))));
+    LoggedCall call = LoggedCall.of("RcvVote", List.of(new LoggedValue.Text("s1"), vote));
+
+    assertThat(LoggedStepNames.name(Steps.of(call), 50, StepNames.WITHOUT_SPEC))
+        .isEqualTo("RcvVote(\"s1\", Vote(from \"s2\", granted TRUE))");
+    assertThat(LoggedStepNames.name(Steps.of(call), 80, StepNames.WITHOUT_SPEC))
+        .isEqualTo(call.toString());
+  }
+}

@@ -1,0 +1,243 @@
+package dev.lockstep.cli.internal.warm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.cli.CommandRun;
+import dev.lockstep.cli.Start;
+import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.warm.Response.Piece;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WarmCommandTest {
+
+  private static final String COUNTER =
+      """
+      ---- MODULE Counter ----
+      EXTENDS Naturals
+      VARIABLE n
+      Init == n = 0
+      Up == n < 2 /\\ n' = n + 1
+      Next == Up
+      ====
+      """;
+
+  private final AdmissionCheck admission = new AdmissionCheck(Map.of());
+
+  @TempDir Path folder;
+
+  private Path spec;
+
+  @BeforeEach
+  void writeSpec() throws IOException {
+    spec = Files.writeString(folder.resolve("Counter.tla"), COUNTER);
+    Files.writeString(folder.resolve("Counter.cfg"), "INIT Init NEXT Next");
+  }
+
+  @Test
+  void answers_are_those_of_a_validation_by_itself_also_at_the_same_time() throws Exception {
+    List<List<String>> lines =
+        List.of(validate(log(1)), validate(log(2)), validate(log(3)), validate(log(4), "--slice"));
+    try (ValidationServer server = listen()) {
+      List<CommandRun> runs =
+          lines.parallelStream().map(words -> ask(server, words).orElseThrow()).toList();
+
+      assertThat(runs).extracting(CommandRun::exitCode).containsExactly(0, 0, 1, 1);
+      for (int i = 0; i < lines.size(); i++) {
+        assertThat(timeless(runs.get(i)))
+            .isEqualTo(timeless(CommandRun.of(lines.get(i).toArray(String[]::new))));
+      }
+      assertThat(server.answered()).isEqualTo(lines.size());
+    }
+  }
+
+  @Test
+  void a_spec_that_was_edited_is_read_anew() throws Exception {
+    List<String> words = validate(log(3));
+    try (ValidationServer server = listen()) {
+      assertThat(ask(server, words).map(CommandRun::exitCode)).hasValue(ExitCode.VIOLATED);
+      Files.writeString(spec, COUNTER.replace("n < 2", "n < 3"));
+
+      assertThat(ask(server, words).map(CommandRun::exitCode)).hasValue(ExitCode.OK);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--tlc", "--path", "--junit", "--report", "--shrink", "--emit"})
+  void a_client_is_left_to_itself_if_the_server_declines_or_is_gone(String option)
+      throws Exception {
+    ValidationServer server = listen();
+    try (server) {
+      assertThat(ask(server, validate(option, "file", log(1)))).isEmpty();
+      assertThat(ask(server, validate(option + "=file", log(1)))).isEmpty();
+      assertThat(ask(server, List.of("check", "--spec", spec.toString()))).isEmpty();
+      assertThat(server.declined()).containsOnly(entry("it had the option " + option, 2L));
+    }
+    assertThat(ask(server, validate(log(1)))).isEmpty();
+  }
+
+  @Test
+  void a_process_that_sees_other_files_is_declined() throws Exception {
+    Request here = Request.of(validate(log(1)), "", Map.of());
+    List<String> words = here.words();
+    List<String> other = List.of("other");
+
+    assertThat(admission.objection(here)).isEmpty();
+    assertThat(
+            Stream.of(
+                    new Request(words, other, here.folder(), here.files(), "", Map.of()),
+                    new Request(words, here.program(), other, here.files(), "", Map.of()),
+                    Request.of(validate("@more"), "", Map.of()))
+                .flatMap(request -> admission.objection(request).stream()))
+        .satisfiesExactly(
+            reason -> assertThat(reason).contains("another build"),
+            reason -> assertThat(reason).contains("another folder"),
+            reason -> assertThat(reason).contains("arguments in a file"));
+    Files.move(Path.of(words.getLast()), folder.resolve("moved"));
+    log(1);
+    assertThat(admission.objection(here)).hasValue("it named a file that only its own process has");
+  }
+
+  @Test
+  void what_has_no_verdict_is_left_to_the_client() throws Exception {
+    try (ValidationServer server = listen()) {
+      assertThat(ask(server, validate("nowhere"))).isEmpty();
+      assertThat(server.declined()).containsOnlyKeys("it came to neither holds nor violated");
+    }
+  }
+
+  @Test
+  void of_the_environment_only_the_settings_have_to_be_the_same() {
+    Map<String, String> own = Map.of("LOCKSTEP_SPECS", "mine");
+
+    assertThat(admission.objection(Request.of(validate(), "", Map.of("TEST", "7")))).isEmpty();
+    assertThat(admission.objection(Request.of(validate(), "", Map.of("LOCKSTEP_TLC", "a"))))
+        .hasValue("it had another value of LOCKSTEP_TLC");
+    assertThat(new AdmissionCheck(own).objection(Request.of(List.of("validate", "a"), "", own)))
+        .hasValue("its spec may be from LOCKSTEP_SPECS");
+  }
+
+  @Test
+  void a_spec_that_can_see_its_process_is_declined() throws Exception {
+    Request request = Request.of(validate(), "", Map.of());
+    Files.writeString(folder.resolve("Trace.tla"), "EXTENDS Counter, IOUtils");
+    assertThat(admission.objection(request)).as("a module that it does not use").isEmpty();
+
+    Files.writeString(spec, COUNTER.replace("VARIABLE", "T == INSTANCE Trace VARIABLE"));
+    assertThat(admission.objection(request)).hasValue("its spec names IOUtils");
+
+    Files.writeString(folder.resolve("Counter.class"), "");
+    assertThat(admission.objection(request)).hasValue("there were classes beside its spec");
+  }
+
+  @Test
+  void the_words_of_the_command_reach_it_unchanged() throws Exception {
+    Path printed = folder.resolve("printed");
+    String script = "echo \"$@\" >\"$0\"";
+
+    CommandRun run =
+        CommandRun.of("warm", "sh", "-c", script, printed.toString(), "@" + spec, "--debug");
+
+    assertThat(run.err()).isEqualTo("lockstep warm: did 0 validations\n");
+    assertThat(printed).hasContent("@" + spec + " --debug");
+  }
+
+  @Test
+  void long_text_in_any_letters_arrives_whole_and_in_order() throws Exception {
+    List<Piece> pieces = new ArrayList<>();
+    String text = "€😀".repeat(30_000);
+    Response.recorder(pieces, /* isError= */ true).print("first ");
+    Response.recorder(pieces, /* isError= */ false).print(text);
+    Response.recorder(pieces, /* isError= */ true).print(" last");
+    ByteArrayOutputStream wire = new ByteArrayOutputStream();
+    StringWriter both = new StringWriter();
+
+    new Response(pieces, 0).write(new DataOutputStream(wire));
+    Response.read(new DataInputStream(new ByteArrayInputStream(wire.toByteArray())))
+        .print(new PrintWriter(both), new PrintWriter(both));
+
+    assertThat(both).hasToString("first " + text + " last");
+  }
+
+  @Test
+  void the_process_of_a_command_hands_over_and_warm_ends_with_its_exit_code() throws Exception {
+    Path printed = folder.resolve("printed");
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    List<String> words = new ArrayList<>(List.of("warm", "--format=json", "--", "sh", "-c"));
+    words.addAll(List.of("echo \"$LOCKSTEP_WARM\" >\"$0\"; \"$@\" >>\"$0\"", printed.toString()));
+    words.addAll(List.of(java, "-cp", System.getProperty("java.class.path")));
+    words.add("-Dlockstep.specs=" + System.getProperty("lockstep.specs", ""));
+    words.add(Start.class.getName());
+    words.addAll(validate(log(3)));
+
+    CommandRun run = CommandRun.of(words.toArray(String[]::new));
+
+    JsonNode document = new ObjectMapper().readTree(run.out());
+    assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
+    assertThat(document.path("validations").asInt()).as(run.out()).isEqualTo(1);
+    assertThat(printed).content().contains("violated", "n < 2");
+    assertThat(Path.of(Files.readAllLines(printed).getFirst()).getParent()).doesNotExist();
+  }
+
+  @Test
+  void a_command_that_is_missing_or_cannot_start_is_bad_usage() {
+    CommandRun none = CommandRun.of("warm");
+    CommandRun unknown = CommandRun.of("warm", "--", "./no such program");
+
+    assertThat(List.of(none, unknown)).allMatch(run -> run.exitCode() == ExitCode.BAD_INPUT);
+    assertThat(none.err()).contains("a COMMAND is needed");
+    assertThat(unknown.err()).contains("cannot start ./no such program");
+  }
+
+  private ValidationServer listen() throws IOException {
+    return ValidationServer.listen(folder.resolve("socket"), admission, CommandRun.RUNNER);
+  }
+
+  private static Optional<CommandRun> ask(ValidationServer server, List<String> words) {
+    return ValidationClient.ask(
+            words, "", Map.of(ValidationClient.VARIABLE, server.socket().toString()))
+        .map(
+            answer -> {
+              StringWriter out = new StringWriter();
+              StringWriter err = new StringWriter();
+              answer.print(new PrintWriter(out), new PrintWriter(err));
+              return new CommandRun(answer.exitCode(), out.toString(), err.toString());
+            });
+  }
+
+  private List<String> validate(String... more) {
+    return Stream.concat(Stream.of("validate", "--spec", spec.toString()), Stream.of(more))
+        .toList();
+  }
+
+  private String log(int events) throws IOException {
+    String lines =
+        "{\"lockstep-trace\":1,\"spec\":\"Counter\",\"constants\":{}}\n"
+            + "{\"action\":\"Up\"}\n".repeat(events);
+    return Files.writeString(folder.resolve(events + ".ndjson"), lines).toString();
+  }
+
+  private static CommandRun timeless(CommandRun run) {
+    return new CommandRun(run.exitCode(), run.out().replaceAll("[0-9.]+ s\\b", "s"), run.err());
+  }
+}

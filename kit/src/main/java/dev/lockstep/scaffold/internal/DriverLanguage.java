@@ -1,0 +1,190 @@
+package dev.lockstep.scaffold.internal;
+
+import dev.lockstep.scaffold.internal.SpecSummary.Action;
+import dev.lockstep.scaffold.internal.SpecSummary.Kind;
+import dev.lockstep.scaffold.internal.SpecSummary.Parameter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A language in which {@code drive --new} writes a driver: what differs between them. */
+public enum DriverLanguage {
+  /** For Node.js, as a module: it can import what is a module and what is not. */
+  JS(".mjs", "node") {
+    @Override
+    String method(Action action) {
+      return identifier(action.name());
+    }
+
+    @Override
+    String parameter(String name, Kind kind) {
+      return name;
+    }
+
+    @Override
+    String argument(int index, Kind kind) {
+      return "";
+    }
+  },
+
+  /** For Python 3. */
+  PYTHON(".py", "python3") {
+    @Override
+    String method(Action action) {
+      return identifier(action.name());
+    }
+
+    @Override
+    String parameter(String name, Kind kind) {
+      return ", " + name;
+    }
+
+    @Override
+    String argument(int index, Kind kind) {
+      return "";
+    }
+  },
+
+  /** As one file that {@code java} compiles when it starts it. */
+  JAVA(".java", "java") {
+    @Override
+    String method(Action action) {
+      // RMPrepare is rmPrepare, as in the code of the catalog.
+      return identifier(
+          CAPITALS
+              .matcher(action.name())
+              .replaceFirst(first -> first.group().toLowerCase(Locale.ROOT)));
+    }
+
+    @Override
+    String parameter(String name, Kind kind) {
+      return type(kind) + " " + name;
+    }
+
+    @Override
+    String argument(int index, Kind kind) {
+      return kind == Kind.ANY
+          ? "args.get(" + index + ")"
+          : "(" + type(kind) + ") args.get(" + index + ")";
+    }
+
+    private String type(Kind kind) {
+      return switch (kind) {
+        case TEXT -> "String";
+        case NUMBER -> "int";
+        case TRUTH -> "boolean";
+        case LIST -> "List<?>";
+        case MAP -> "Map<?, ?>";
+        case ANY -> "Object";
+      };
+    }
+  },
+
+  /** As one file of the package {@code main}. */
+  GO(".go", "go run") {
+    @Override
+    String method(Action action) {
+      String name = identifier(action.name());
+      return name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
+    }
+
+    @Override
+    String parameter(String name, Kind kind) {
+      return name + " " + (kind == Kind.NUMBER ? "int" : type(kind));
+    }
+
+    @Override
+    String argument(int index, Kind kind) {
+      String argument = "args[" + index + "]";
+      return switch (kind) {
+        case ANY -> argument;
+        // Numbers of JSON are fractions to Go.
+        case NUMBER -> "int(" + argument + ".(float64))";
+        default -> argument + ".(" + type(kind) + ")";
+      };
+    }
+
+    private String type(Kind kind) {
+      return switch (kind) {
+        case TEXT -> "string";
+        case NUMBER -> "float64";
+        case TRUTH -> "bool";
+        case LIST -> "[]any";
+        case MAP -> "map[string]any";
+        case ANY -> "any";
+      };
+    }
+  };
+
+  private static final Pattern CAPITALS = Pattern.compile("^([A-Z]+(?=[A-Z][a-z])|[A-Z]+$|[A-Z])");
+
+  /**
+   * Words of any of the languages that cannot be names, and names that a driver has already. It
+   * does no harm if a language does not need one.
+   */
+  private static final Set<String> TAKEN =
+      Set.of(
+          """
+          abstract and any arguments as assert async await bool boolean break byte case catch chan char
+          class const continue debugger def default defer del delete do double elif else enum eval
+          except export extends fallthrough false False final finally float for from func function
+          global go goto if implements import in instanceof int interface is lambda let long map native
+          new None nonlocal not null or package pass private protected public raise range return select
+          self short static strictfp string struct super switch synchronized this throw throws
+          transient True true try type typeof var void volatile while with yield
+          answer constants init Init json main named isOwn observe Observe read step take text unsupported
+          visible toString equals hashCode getClass notify notifyAll wait clone finalize
+          """
+              .split("\\s+"));
+
+  private final String extension;
+  private final String interpreter;
+
+  DriverLanguage(String extension, String interpreter) {
+    this.extension = extension;
+    this.interpreter = interpreter;
+  }
+
+  /** Returns how the names of its files end. */
+  public String extension() {
+    return extension;
+  }
+
+  /** Returns the words before the name of the file that start it. */
+  public List<String> interpreter() {
+    return List.of(interpreter.split(" "));
+  }
+
+  /** Returns what the method of an action is called. */
+  abstract String method(Action action);
+
+  abstract String parameter(String name, Kind kind);
+
+  abstract String argument(int index, Kind kind);
+
+  /** Returns the parameters of an action, as the language declares them. */
+  String parameters(Action action) {
+    return action.parameters().stream()
+        .map(parameter -> parameter(identifier(parameter.name()), parameter.kind()))
+        .collect(Collectors.joining(this == PYTHON ? "" : ", "));
+  }
+
+  /** Returns the arguments of an action, taken from the list {@code args}. */
+  String arguments(Action action) {
+    List<Parameter> parameters = action.parameters();
+    return IntStream.range(0, parameters.size())
+        .mapToObj(index -> argument(index, parameters.get(index).kind()))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Returns a name that the languages take for one: those of TLA+ may begin with a digit. */
+  public static String identifier(String name) {
+    String plain = name.replaceAll("\\W", "_");
+    return Character.isDigit(plain.charAt(0))
+        ? "_" + plain
+        : TAKEN.contains(plain) ? plain + "_" : plain;
+  }
+}

@@ -1,0 +1,144 @@
+package dev.lockstep.scaffold.internal;
+
+import dev.lockstep.scaffold.internal.SpecSummary.Action;
+import dev.lockstep.scaffold.internal.SpecSummary.Variable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The text of a driver, from a resource for each language. In it, {@code {{name}}} stands for a
+ * text. What is between the lines <code>{{each step}}</code> or <code>{{each variable}}</code> and
+ * <code>{{end}}</code> comes once for each, and what is behind <code>{{with async}}</code> or
+ * <code>{{with sync}}</code> only in a driver for calls that wait, or for others.
+ */
+public final class DriverTemplate {
+
+  private static final Pattern EACH =
+      Pattern.compile(
+          "(?ms)^\\{\\{(?:each|with) (step|variable|async|sync)}}\n(.*?)^\\{\\{end}}\n");
+  private static final Pattern NAME = Pattern.compile("\\{\\{(\\w+)}}");
+
+  private final DriverLanguage language;
+  private final SpecSummary spec;
+  private final String name;
+  private final boolean isAsync;
+
+  /**
+   * Creates it.
+   *
+   * @param name the name of the file without its ending
+   * @param isAsync whether it is for calls that wait for others, and for timers
+   */
+  public DriverTemplate(DriverLanguage language, SpecSummary spec, String name, boolean isAsync) {
+    this.language = language;
+    this.spec = spec;
+    this.name = name;
+    this.isAsync = isAsync;
+  }
+
+  /**
+   * Returns the text.
+   *
+   * @param command what starts it, for a comment
+   */
+  public String text(String command) {
+    Map<String, String> whole =
+        Map.of(
+            "module",
+            spec.module(),
+            "command",
+            command,
+            "file",
+            name + language.extension(),
+            "class",
+            name,
+            "constants",
+            spec.constants().isEmpty() ? "" : " The constants are " + spec.constants());
+    List<Map<String, String>> once = List.of(Map.of());
+    Map<String, List<Map<String, String>>> blocks =
+        Map.of(
+            "step",
+            spec.actions().stream().map(this::step).toList(),
+            "variable",
+            spec.variables().stream().map(DriverTemplate::variable).toList(),
+            "async",
+            isAsync ? once : List.of(),
+            "sync",
+            isAsync ? List.of() : once);
+    String text =
+        EACH.matcher(template())
+            .replaceAll(
+                block ->
+                    Matcher.quoteReplacement(
+                        Objects.requireNonNull(blocks.get(block.group(1))).stream()
+                            .map(one -> fill(block.group(2), one))
+                            .collect(Collectors.joining())));
+    return fill(text, whole);
+  }
+
+  private Map<String, String> step(Action action) {
+    List<String> parameters = new ArrayList<>();
+    action.parameters().forEach(parameter -> parameters.add(parameter.name()));
+    String method = language.method(action);
+    return Map.of(
+        "action",
+        action.name(),
+        "name",
+        method,
+        "key",
+        method.equals(action.name()) ? method : '"' + action.name() + '"',
+        "call",
+        parameters.isEmpty()
+            ? action.name() + (action.isWithoutName() ? ", the steps that have no name" : "")
+            : action.name() + "(" + String.join(", ", parameters) + ")",
+        "example",
+        action.example().map(example -> ", for example with " + example).orElse(""),
+        "parameters",
+        language.parameters(action),
+        "arguments",
+        language.arguments(action));
+  }
+
+  private static Map<String, String> variable(Variable variable) {
+    List<String> values = new ArrayList<>();
+    if (!variable.first().isEmpty()) {
+      values.add("at first " + variable.first());
+    }
+    variable.later().ifPresent(later -> values.add("later for example " + later));
+    return Map.of(
+        "name",
+        variable.name(),
+        "example",
+        values.isEmpty() ? "the variable " + variable.name() : String.join(", ", values));
+  }
+
+  private static String fill(String text, Map<String, String> values) {
+    return NAME.matcher(text)
+        .replaceAll(
+            found -> {
+              String value = values.get(found.group(1));
+              // What is not known here belongs to the whole, which is filled in last.
+              return Matcher.quoteReplacement(value == null ? found.group() : value);
+            });
+  }
+
+  private String template() {
+    String resource = "drivers/" + language.name().toLowerCase(Locale.ROOT) + ".txt";
+    try (InputStream file =
+        Objects.requireNonNull(DriverTemplate.class.getResourceAsStream(resource), resource)) {
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

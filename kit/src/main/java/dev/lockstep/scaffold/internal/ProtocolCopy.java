@@ -1,0 +1,202 @@
+package dev.lockstep.scaffold.internal;
+
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.trace.WholeFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The files of a protocol under the names of another one: its spec, and what a clone of Lockstep
+ * has of its code.
+ */
+public final class ProtocolCopy {
+
+  private static final String BINDINGS = "conformance/src/main/java/dev/lockstep/conformance";
+  private static final Path SERVICES =
+      Path.of("conformance/src/main/resources/META-INF/services/dev.lockstep.conformance.Binding");
+
+  /** A line of a comment in a module that is a box of 77 columns. */
+  private static final Pattern BOXED = Pattern.compile("(?m)^[(][*]( .*)[*][)]$");
+
+  private static final Pattern ALIASES = Pattern.compile("(?m)^  \"aliases\": .*\\R");
+
+  private final Protocol from;
+  private final String chapter;
+  private final String name;
+  private final int chapterNumber;
+
+  /** Files to write, and what will be in them. */
+  private final SequencedMap<Path, String> texts = new LinkedHashMap<>();
+
+  /**
+   * Creates it; nothing is read or written yet.
+   *
+   * @param from the protocol that is copied
+   * @param chapter the folder, and the Java package, of the new one's chapter
+   * @param name the new name, with hyphens between words
+   */
+  public ProtocolCopy(Protocol from, String chapter, String name, int chapterNumber) {
+    this.from = from;
+    this.chapter = chapter;
+    this.name = name;
+    this.chapterNumber = chapterNumber;
+  }
+
+  /** Returns the files that belong to the new protocol so far. */
+  public List<Path> files() {
+    return List.copyOf(texts.keySet());
+  }
+
+  /**
+   * Adds the spec and its models.
+   *
+   * @param folder that of the protocol that is copied
+   * @param specs where the folder of the new one's chapter is to be
+   * @param alone without the pages about it, and the runs of its code
+   */
+  public void addSpec(Path folder, Path specs, boolean alone) throws IOException {
+    add(folder, specs.resolve(chapter).resolve(name));
+    // What people call the other one, this one is not.
+    texts.replaceAll(
+        (file, text) ->
+            file.endsWith("models.json") ? ALIASES.matcher(text).replaceFirst("") : text);
+    if (alone) {
+      texts.keySet().removeIf(file -> !file.toString().matches(".*[.](tla|cfg|json)"));
+    }
+    if (!chapter.equals(from.chapter())) {
+      String all = String.join("\n", texts.values());
+      for (Path module : list(folder.resolveSibling(""), 1)) {
+        String file = module.getFileName().toString();
+        Path target = specs.resolve(chapter).resolve(file);
+        if (file.endsWith(".tla")
+            && all.contains(file.substring(0, file.length() - ".tla".length()))
+            && Files.notExists(target)) {
+          texts.put(target, Files.readString(module));
+        }
+      }
+    }
+  }
+
+  /** Says whether the protocol's code in the clone {@code root} is in one package and one class. */
+  public boolean canCopyCode(Path root) {
+    return !Files.notExists(binding(root));
+  }
+
+  private Path binding(Path root) {
+    return root.resolve(BINDINGS).resolve(from.chapter()).resolve(from.spec() + "Code.java");
+  }
+
+  /** Adds what belongs to the code in the clone {@code root}, if {@link #canCopyCode}. */
+  public void addCode(Path root) throws IOException {
+    Path code = binding(root);
+    for (String kind : List.of("main", "test")) {
+      Path java = root.resolve("impl/src").resolve(kind).resolve("java/dev/lockstep");
+      Path core = java.resolve(from.chapter()).resolve(joined(from.name()));
+      if (Files.isDirectory(core)) {
+        add(core, java.resolve(chapter).resolve(joined(name)));
+      }
+    }
+    Path target = root.resolve(BINDINGS).resolve(chapter);
+    add(code, target.resolve(module(name) + "Code.java"));
+    if (Files.notExists(target.resolve("package-info.java"))) {
+      add(code.resolveSibling("package-info.java"), target.resolve("package-info.java"));
+    }
+  }
+
+  /**
+   * Writes all of it.
+   *
+   * @throws FileAlreadyExistsException if one of the files is there; then nothing is written
+   */
+  public void write() throws IOException {
+    for (Path file : texts.keySet()) {
+      if (Files.exists(file)) {
+        throw new FileAlreadyExistsException(file.toString());
+      }
+    }
+    for (Map.Entry<Path, String> text : texts.entrySet()) {
+      Files.createDirectories(text.getKey().toAbsolutePath().getParent());
+      WholeFile.write(text.getKey(), text.getValue());
+    }
+  }
+
+  /** Adds the new protocol to the list of those that have code. */
+  public void register(Path root) throws IOException {
+    Path services = root.resolve(SERVICES);
+    String line = "dev.lockstep.conformance." + chapter + "." + module(name) + "Code\n";
+    WholeFile.write(services, Files.readString(services) + line);
+  }
+
+  private void add(Path source, Path target) throws IOException {
+    for (Path file : list(source, Integer.MAX_VALUE)) {
+      Path place =
+          Files.isDirectory(source) ? target.resolve(source.relativize(file).toString()) : target;
+      String renamed = renamed(place.getFileName().toString());
+      texts.put(
+          place.resolveSibling(renamed),
+          boxed(renamed(Files.readString(file, StandardCharsets.UTF_8))));
+    }
+  }
+
+  private static List<Path> list(Path folder, int depth) throws IOException {
+    try (Stream<Path> files = Files.walk(folder, depth)) {
+      return new ArrayList<>(files.filter(Files::isRegularFile).sorted().toList());
+    }
+  }
+
+  private String renamed(String text) {
+    String plain = from.name().replace('-', ' ');
+    String renamed =
+        text.replace("dev.lockstep." + from.chapter(), "dev.lockstep." + chapter)
+            .replace("conformance." + from.chapter(), "conformance." + chapter)
+            .replace("\"chapter\": \"" + from.chapter() + "\"", "\"chapter\": \"" + chapter + "\"")
+            .replace(
+                "\"chapterNumber\": " + from.chapterNumber(), "\"chapterNumber\": " + chapterNumber)
+            .replace("chapter " + from.chapterNumber(), "chapter " + chapterNumber)
+            .replace(from.spec(), module(name))
+            .replace(from.name(), name)
+            .replace(joined(from.name()), joined(name))
+            .replace(capital(plain), capital(name.replace('-', ' ')))
+            .replace(plain, name.replace('-', ' '));
+    return chapter.equals(from.chapter())
+        ? renamed
+        : renamed.replace("](../", "](../../" + from.chapter() + "/");
+  }
+
+  /** Closes the boxes around comments where they were closed before the names changed. */
+  private static String boxed(String text) {
+    return BOXED
+        .matcher(text)
+        .replaceAll(
+            line -> Matcher.quoteReplacement("(*%-73s*)".formatted(line.group(1).stripTrailing())));
+  }
+
+  /** The name of a module and a class: {@code AtMostOnce}. */
+  static String module(String name) {
+    StringBuilder module = new StringBuilder();
+    for (String word : name.split("-", -1)) {
+      module.append(capital(word));
+    }
+    return module.toString();
+  }
+
+  private static String joined(String name) {
+    return name.replace("-", "");
+  }
+
+  private static String capital(String text) {
+    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+  }
+}

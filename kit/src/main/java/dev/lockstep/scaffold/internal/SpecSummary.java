@@ -1,0 +1,213 @@
+package dev.lockstep.scaffold.internal;
+
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What somebody needs to know of a spec who writes a driver for it: the actions with their
+ * parameters and the variables, each with values from the states near the beginning.
+ *
+ * @param module the name of the spec, without the module that bounds it
+ * @param actions in the order in which the spec comes to them
+ * @param constants their values, as a JSON object; empty if there are none or they are long
+ * @param variables in the order of their declaration
+ */
+public record SpecSummary(
+    String module, String constants, List<Action> actions, List<Variable> variables) {
+
+  /** So many states show every action of most specs, and are there at once. */
+  private static final int STATES = 300;
+
+  /** An example that is longer does not fit beside the code. */
+  private static final int LONGEST = 120;
+
+  /** Copies the lists. */
+  public SpecSummary {
+    actions = List.copyOf(actions);
+    variables = List.copyOf(variables);
+  }
+
+  /** What a parameter is, as far as the examples tell. */
+  public enum Kind {
+    TEXT,
+    NUMBER,
+    TRUTH,
+    LIST,
+    MAP,
+    ANY
+  }
+
+  /** A parameter of an action. */
+  public record Parameter(String name, Kind kind) {}
+
+  /**
+   * An action.
+   *
+   * @param example arguments with which it was taken, as JSON; absent if there are none, it was not
+   *     taken near the beginning, or they are long
+   * @param aliases operators that are defined as this action with certain arguments: their steps
+   *     have its name, not theirs
+   * @param isWithoutName whether it is the next-state relation, which stands for the parts of it
+   *     that have no name
+   */
+  public record Action(
+      String name,
+      List<Parameter> parameters,
+      Optional<String> example,
+      Set<String> aliases,
+      boolean isWithoutName) {
+    /** Copies the parameters and the names. */
+    public Action {
+      parameters = List.copyOf(parameters);
+      aliases = Collections.unmodifiableSet(new TreeSet<>(aliases));
+    }
+  }
+
+  /**
+   * A variable.
+   *
+   * @param first its value in an initial state, as JSON
+   * @param later another value; absent if there is none near the beginning, or all are long
+   */
+  public record Variable(String name, String first, Optional<String> later) {}
+
+  /** Looks at the first states of a model. */
+  public static SpecSummary of(BoundedModel model) throws SpecException {
+    Spec spec = model.spec();
+    Beginning beginning = new Beginning(model);
+    Set<String> names = new LinkedHashSet<>(beginning.calls.keySet());
+    names.addAll(spec.actionLabels());
+    return new SpecSummary(
+        model.unbounded().module(),
+        constants(model),
+        names.stream().map(name -> action(spec, name, beginning)).toList(),
+        spec.variables().stream().map(name -> variable(name, beginning.states)).toList());
+  }
+
+  /** The first states of a model, and the steps between them. */
+  private static final class Beginning {
+
+    final List<SpecState> states;
+    final Map<String, List<ActionCall>> calls = new LinkedHashMap<>();
+    final Map<String, Set<String>> callers = new HashMap<>();
+    final Set<String> withoutName = new HashSet<>();
+
+    Beginning(BoundedModel model) throws SpecException {
+      Spec spec = model.spec();
+      states = new ArrayList<>(spec.initialStates());
+      Set<Long> known = new HashSet<>();
+      states.forEach(state -> known.add(state.fingerprint()));
+      for (int next = 0; next < Math.min(states.size(), STATES); next++) {
+        SpecState state = states.get(next);
+        for (SpecStep step : spec.successors(state, ActionFilter.ALL)) {
+          String name = step.action().name();
+          if (step.calls().size() == 1) {
+            withoutName.add(name);
+          }
+          calls.computeIfAbsent(name, any -> new ArrayList<>()).add(step.action());
+          callers.computeIfAbsent(name, any -> new TreeSet<>()).addAll(callers(step));
+          if (spec.withinConstraints(state, step.target())
+              && known.add(step.target().fingerprint())) {
+            states.add(step.target());
+          }
+        }
+      }
+      callers.forEach((name, outer) -> outer.removeIf(caller -> !model.isAlias(caller, name)));
+    }
+
+    /** What applies the action, but for the next-state relation. */
+    private static List<String> callers(SpecStep step) {
+      int size = step.calls().size();
+      return size > 2 ? List.of(step.calls().get(size - 2).name()) : List.of();
+    }
+  }
+
+  private static String constants(BoundedModel model) {
+    String constants = new LoggedValue.Fields(model.header().constants()).toString();
+    return constants.equals("{}") || !fits(constants) ? "" : constants;
+  }
+
+  private static List<String> parameters(Spec spec, String name, List<ActionCall> taken) {
+    List<String> declared = spec.actions().getOrDefault(name, List.of());
+    int size = taken.isEmpty() ? declared.size() : taken.getFirst().arguments().size();
+    List<String> parameters = new ArrayList<>(declared);
+    for (int index = parameters.size(); index < size; index++) {
+      parameters.add("value" + (index + 1));
+    }
+    return parameters.subList(0, size);
+  }
+
+  private static Action action(Spec spec, String name, Beginning beginning) {
+    List<ActionCall> taken = beginning.calls.getOrDefault(name, List.of());
+    List<String> parameters = parameters(spec, name, taken);
+    List<Parameter> kinds = new ArrayList<>();
+    for (int index = 0; index < parameters.size(); index++) {
+      int position = index;
+      List<Kind> seen =
+          taken.stream().map(call -> kind(call.arguments().get(position))).distinct().toList();
+      kinds.add(
+          new Parameter(parameters.get(index), seen.size() == 1 ? seen.getFirst() : Kind.ANY));
+    }
+    return new Action(
+        name,
+        kinds,
+        taken.stream()
+            .filter(call -> !call.arguments().isEmpty())
+            .map(
+                call ->
+                    String.join(", ", call.arguments().stream().map(SpecSummary::json).toList()))
+            .filter(SpecSummary::fits)
+            .findFirst(),
+        beginning.callers.getOrDefault(name, Set.of()),
+        beginning.withoutName.contains(name));
+  }
+
+  private static Kind kind(TlaValue value) {
+    return switch (LoggedValue.of(value)) {
+      case LoggedValue.Text text -> Kind.TEXT;
+      case LoggedValue.Whole number -> Kind.NUMBER;
+      case LoggedValue.Truth truth -> Kind.TRUTH;
+      case LoggedValue.Items items -> Kind.LIST;
+      case LoggedValue.Fields fields -> Kind.MAP;
+      case LoggedValue.Nothing nothing -> Kind.ANY;
+    };
+  }
+
+  private static Variable variable(String name, List<SpecState> states) {
+    String first = states.isEmpty() ? "" : json(states.getFirst().get(name));
+    // The longest shows most of what a value is made of.
+    Optional<String> later =
+        states.stream()
+            .map(state -> json(state.get(name)))
+            .filter(value -> !value.equals(first) && fits(value))
+            .reduce((one, other) -> other.length() > one.length() ? other : one);
+    return new Variable(name, fits(first) ? first : "", later);
+  }
+
+  private static String json(TlaValue value) {
+    return LoggedValue.of(value).toString();
+  }
+
+  /** Says whether it may stand in a comment; some languages read escapes there, too. */
+  private static boolean fits(String example) {
+    return example.length() <= LONGEST && example.indexOf('\\') < 0;
+  }
+}

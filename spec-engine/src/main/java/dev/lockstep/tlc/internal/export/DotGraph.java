@@ -1,0 +1,173 @@
+package dev.lockstep.tlc.internal.export;
+
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.ModelChecker.TraceStep;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The states of a model and the steps between them, for Graphviz. They are found anew, breadth
+ * first: TLC's own graph has no arguments at its steps, and no end however large the model is.
+ */
+public final class DotGraph {
+
+  /** Longer lines are broken; Graphviz also refuses strings of more than 16,384 bytes. */
+  private static final int WIDTH = 100;
+
+  private record Edge(int from, int to, String action) {}
+
+  private final Spec spec;
+  private final int most;
+  private final List<SpecState> states = new ArrayList<>();
+  private final Map<Long, Integer> numbers = new HashMap<>();
+  private final Set<Edge> edges = new LinkedHashSet<>();
+
+  /** The states that have steps which are not shown. */
+  private final Set<Integer> open = new HashSet<>();
+
+  private final int initial;
+  private boolean hasAllInitial = true;
+
+  /**
+   * Finds the states.
+   *
+   * @param most how many at most
+   */
+  public DotGraph(Spec spec, int most) throws SpecException {
+    this.spec = spec;
+    this.most = most;
+    for (SpecState state : spec.initialStates()) {
+      if (spec.withinConstraints(state) && number(state) < 0) {
+        hasAllInitial = false;
+      }
+    }
+    initial = states.size();
+    for (int from = 0; from < states.size(); from++) {
+      try {
+        leave(from);
+      } catch (SpecException e) {
+        // Beyond a violation, TLC has not looked whether all can be evaluated.
+        open.add(from);
+      }
+    }
+  }
+
+  private void leave(int from) throws SpecException {
+    SpecState state = states.get(from);
+    for (SpecStep step : spec.successors(state)) {
+      if (spec.withinConstraints(state, step.target())) {
+        int to = number(step.target());
+        if (to < 0) {
+          open.add(from);
+        } else {
+          edges.add(new Edge(from, to, step.action().toString()));
+        }
+      }
+    }
+  }
+
+  /** Returns the number of a state, or -1 if it is new and there is no room or no view for it. */
+  private int number(SpecState state) {
+    Optional<Long> fingerprint = fingerprint(state);
+    if (fingerprint.isPresent()
+        && states.size() < most
+        && numbers.putIfAbsent(fingerprint.get(), states.size()) == null) {
+      states.add(state);
+    }
+    return fingerprint.map(numbers::get).orElse(-1);
+  }
+
+  /** It evaluates the view, which can be what the check has failed in. */
+  private static Optional<Long> fingerprint(SpecState state) {
+    try {
+      return Optional.of(state.fingerprint());
+    } catch (RuntimeException | StackOverflowError e) {
+      return Optional.empty();
+    }
+  }
+
+  public int states() {
+    return states.size();
+  }
+
+  public int steps() {
+    return edges.size();
+  }
+
+  /** Says whether it has all states and steps of the model. */
+  public boolean isWhole() {
+    return hasAllInitial && open.isEmpty();
+  }
+
+  /** Returns the text of the file, with the counterexample of {@code result} in red. */
+  public String text(Result result) {
+    List<Integer> run = new ArrayList<>();
+    for (TraceStep step : result.trace()) {
+      run.add(fingerprint(spec.state(step.state())).map(numbers::get).orElse(-1));
+    }
+    result.loopsBackTo().ifPresent(index -> run.add(run.get(index)));
+    Set<List<Integer>> red = new HashSet<>();
+    for (int i = 1; i < run.size(); i++) {
+      red.add(List.of(run.get(i - 1), run.get(i)));
+    }
+    StringBuilder text = new StringBuilder("digraph \"" + escaped(spec.module()) + "\" {\n");
+    text.append("  node [shape=box, fontname=monospace];\n");
+    for (int number = 0; number < states.size(); number++) {
+      SpecState state = states.get(number);
+      List<String> lines =
+          spec.variables().stream().map(name -> name + " = " + state.get(name)).toList();
+      text.append("  s" + number + " [label=" + label(lines))
+          .append(number < initial ? ", peripheries=2" : "")
+          .append(open.contains(number) ? ", style=dashed" : "")
+          .append(run.contains(number) ? ", color=red" : "")
+          .append("];\n");
+    }
+    for (Edge edge : edges) {
+      text.append("  s" + edge.from() + " -> s" + edge.to())
+          .append(" [label=" + label(List.of(edge.action())))
+          .append(red.contains(List.of(edge.from(), edge.to())) ? ", color=red" : "")
+          .append("];\n");
+    }
+    return text.append("}\n").toString();
+  }
+
+  private static String label(List<String> lines) {
+    List<String> pieces = new ArrayList<>();
+    for (String line : lines) {
+      int[] letters = line.codePoints().toArray();
+      for (int at = 0; at < letters.length; at += WIDTH) {
+        pieces.add(escaped(new String(letters, at, Math.min(WIDTH, letters.length - at))));
+      }
+    }
+    return pieces.stream().collect(Collectors.joining("\\l\" + \"", "\"", "\\l\""));
+  }
+
+  /** Graphviz gives a meaning to backslashes and to entities of HTML, also in plain strings. */
+  private static String escaped(String text) {
+    StringBuilder escaped = new StringBuilder();
+    for (int letter : text.codePoints().toArray()) {
+      if (letter == '"' || letter == '\\') {
+        escaped.append('\\').append((char) letter);
+      } else if (letter == '&') {
+        escaped.append("&amp;");
+      } else if (Character.isISOControl(letter)) {
+        escaped.append(String.format(Locale.ROOT, "\\\\u%04x", letter));
+      } else {
+        escaped.appendCodePoint(letter);
+      }
+    }
+    return escaped.toString();
+  }
+}

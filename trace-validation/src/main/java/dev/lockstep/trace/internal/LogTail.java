@@ -1,0 +1,305 @@
+package dev.lockstep.trace.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A log that is still being written, as a stream: at its present end, reading waits for more. It
+ * ends when nothing came for as long as it was told to wait.
+ *
+ * <p>The log may be rotated. The stream then ends with each file, and {@link #nextFile} lets it go
+ * on. A renamed file is read until its successor has something, because its writer may still have
+ * it open. Where lines may be lost, doubled or out of order, reading goes on and {@link #doubt}
+ * says why.
+ */
+public final class LogTail extends InputStream {
+
+  private static final long POLL_MILLIS = 50;
+  private static final byte GZIP = 0x1f;
+
+  /** A file that is gone without a trace can have had successors, unless it was seen just now. */
+  private static final Duration JUST_NOW = Duration.ofSeconds(1);
+
+  private final Path file;
+  private final Duration patience;
+  private final Runnable idle;
+  private final BooleanSupplier enough;
+  private final RotatedFiles rotated;
+  private OpenLogFile current;
+  private final Deque<OpenLogFile> following = new ArrayDeque<>();
+  private Optional<OpenLogFile> previous = Optional.empty();
+  private long lookedNanos = System.nanoTime();
+  private boolean mayHaveMissed;
+  private boolean isPacked;
+  private boolean inLine;
+  private boolean fileEnded;
+  private boolean ended;
+  private int rotations;
+  private Optional<String> doubt = Optional.empty();
+
+  /**
+   * Opens the file.
+   *
+   * @param patience for how long nothing may come before the stream ends; negative for ever
+   * @param idle is called now and then while nothing comes
+   * @param enough says whether to end now, without waiting for more
+   */
+  public LogTail(Path file, Duration patience, Runnable idle, BooleanSupplier enough)
+      throws IOException {
+    this.file = file;
+    this.patience = patience;
+    this.idle = idle;
+    this.enough = enough;
+    this.current = OpenLogFile.open(file);
+    this.rotated = new RotatedFiles(current);
+  }
+
+  /** Returns how often the stream went on with another file. */
+  public int rotations() {
+    return rotations;
+  }
+
+  /** Returns the first reason why what was read may not be what was logged. */
+  public Optional<String> doubt() {
+    return doubt;
+  }
+
+  private void doubt(String reason) {
+    doubt = doubt.or(() -> Optional.of(reason));
+  }
+
+  /** Says whether the stream, which has ended, goes on with another file, and lets it. */
+  public boolean nextFile() {
+    boolean goesOn = fileEnded;
+    fileEnded = false;
+    return goesOn;
+  }
+
+  @Override
+  public int read() throws IOException {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+  }
+
+  @Override
+  public int read(byte[] bytes, int offset, int length) throws IOException {
+    Objects.checkFromIndexSize(offset, length, bytes.length);
+    if (length == 0) {
+      return 0;
+    }
+    long since = System.nanoTime();
+    while (!fileEnded && !ended) {
+      boolean interrupted = enough.getAsBoolean();
+      boolean isLast =
+          interrupted
+              || (!patience.isNegative() && System.nanoTime() - since >= patience.toNanos());
+      // Looked at first, so that all that the old file had by then is read before the new one.
+      Optional<BasicFileAttributes> successor = successor();
+      int count = current.read(bytes, offset, length);
+      checkOrder(count > 0 ? successor : Optional.empty());
+      if (count > 0) {
+        isPacked |= current.mark().position() == count && bytes[offset] == GZIP;
+        // In UTF-16, a line may end with a zero.
+        inLine = !isPacked && "\n\0".indexOf(bytes[offset + count - 1]) < 0;
+        return count;
+      } else if (count == OpenLogFile.TRUNCATED) {
+        afterTruncation();
+      } else if (!following.isEmpty() && inLine && endsWithBrace()) {
+        bytes[offset] = '\n';
+        inLine = false;
+        return 1;
+      } else if (!following.isEmpty()) {
+        takeNext();
+      } else if (successor.filter(next -> isLast || next.size() > 0).isPresent()) {
+        afterReplacement();
+      } else if (isLast) {
+        end(interrupted);
+      } else {
+        pause();
+      }
+    }
+    return -1;
+  }
+
+  /** Returns the file that has taken over the name. */
+  private Optional<BasicFileAttributes> successor() throws IOException {
+    Optional<BasicFileAttributes> named = OpenLogFile.attributes(file);
+    long now = System.nanoTime();
+    boolean wasAway = now - lookedNanos > JUST_NOW.toNanos();
+    lookedNanos = now;
+    mayHaveMissed = named.filter(current::is).isEmpty() && (mayHaveMissed || wasAway);
+    return named.filter(found -> !current.is(found) && following.isEmpty());
+  }
+
+  private void checkOrder(Optional<BasicFileAttributes> successor) throws IOException {
+    boolean late = previous.isPresent() && previous.get().hasMore();
+    if (successor.isPresent() && successor.get().size() > 0) {
+      FileTime begun = successor.get().lastModifiedTime();
+      late |=
+          RotatedFiles.renamed(current)
+              .filter(old -> old.modified().compareTo(begun) > 0)
+              .isPresent();
+    }
+    if (late) {
+      doubt(
+          "the old file was still written to when the new one had lines, so their order is not"
+              + " known");
+    }
+  }
+
+  /** A line of JSON is whole without its end. */
+  private boolean endsWithBrace() {
+    ByteBuffer tail = current.mark().tail();
+    return tail.capacity() > 0 && tail.get(tail.capacity() - 1) == '}';
+  }
+
+  private void afterTruncation() throws IOException {
+    doubt(
+        "the file was truncated, and lines written just before may be lost; rotate it by renaming"
+            + " instead of copytruncate");
+    OpenLogFile.Mark mark = current.mark();
+    current.rewind();
+    for (RotatedFiles.Sibling sibling : rotated.unread(current).reversed()) {
+      OpenLogFile copy = OpenLogFile.open(sibling.path());
+      if (copy.resume(mark)) {
+        following.addFirst(current);
+        current = copy;
+        return;
+      }
+      copy.close();
+    }
+    beginFile();
+  }
+
+  private void afterReplacement() throws IOException {
+    Optional<RotatedFiles.Sibling> old = RotatedFiles.renamed(current);
+    rotated.finish(current);
+    List<OpenLogFile> files = new ArrayList<>();
+    try {
+      OpenLogFile newest = OpenLogFile.open(file);
+      files.add(newest);
+      List<RotatedFiles.Sibling> between = rotated.unread(current);
+      if (areInOrder(old, between)) {
+        for (RotatedFiles.Sibling sibling : between) {
+          files.add(files.size() - 1, open(sibling));
+        }
+      } else {
+        doubt(notRead(between));
+      }
+      if (OpenLogFile.attributes(file).filter(newest::is).isEmpty() && !between.isEmpty()) {
+        throw new NoSuchFileException(file.toString());
+      }
+    } catch (NoSuchFileException e) {
+      // It is being rotated again; the next look sees the outcome.
+      for (OpenLogFile opened : files) {
+        opened.close();
+      }
+      return;
+    }
+    following.addAll(files);
+    if (old.isEmpty()) {
+      afterRemoval();
+    }
+  }
+
+  private static OpenLogFile open(RotatedFiles.Sibling sibling) throws IOException {
+    OpenLogFile log = OpenLogFile.open(sibling.path());
+    if (!log.is(sibling.attributes())) {
+      log.close();
+      throw new NoSuchFileException(sibling.name());
+    }
+    return log;
+  }
+
+  /** Says whether the files are plainly those that came after {@code old}, one after the other. */
+  private static boolean areInOrder(
+      Optional<RotatedFiles.Sibling> old, List<RotatedFiles.Sibling> between) {
+    return between.isEmpty()
+        || (old.isPresent()
+            && between.stream().noneMatch(RotatedFiles.Sibling::isPacked)
+            && between.getFirst().modified().compareTo(old.get().modified()) >= 0
+            && between.stream().map(RotatedFiles.Sibling::modified).distinct().count()
+                == between.size());
+  }
+
+  private static String notRead(List<RotatedFiles.Sibling> files) {
+    return "the log was rotated between two looks at it, and "
+        + files.getFirst().name()
+        + " may have lines that were not read";
+  }
+
+  private void afterRemoval() throws IOException {
+    if (mayHaveMissed && !rotated.hasPacked(current)) {
+      doubt("the file was replaced while it was not looked at, perhaps more than once");
+    }
+    if (current.mark().position() > 0 && following.element().resume(current.mark())) {
+      doubt(
+          "the file was replaced by one that begins with the same lines, which were not read"
+              + " again");
+      current.close();
+      current = following.remove();
+    }
+  }
+
+  private void takeNext() throws IOException {
+    if (inLine) {
+      doubt("a file of the log ends inside a line");
+    }
+    rotated.finish(current);
+    if (previous.isPresent()) {
+      previous.get().close();
+    }
+    previous = Optional.of(current);
+    current = following.remove();
+    beginFile();
+  }
+
+  private void beginFile() {
+    rotations++;
+    fileEnded = true;
+  }
+
+  private void end(boolean interrupted) throws IOException {
+    ended = true;
+    List<RotatedFiles.Sibling> unread = rotated.unread(current);
+    if (!unread.isEmpty()) {
+      doubt(notRead(unread));
+    }
+    if (interrupted && inLine && !endsWithBrace()) {
+      doubt("the last line was not yet written to its end");
+    }
+  }
+
+  private void pause() throws InterruptedIOException {
+    idle.run();
+    try {
+      Thread.sleep(POLL_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while waiting for " + file);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    previous.ifPresent(following::add);
+    following.add(current);
+    for (OpenLogFile log : following) {
+      log.close();
+    }
+  }
+}

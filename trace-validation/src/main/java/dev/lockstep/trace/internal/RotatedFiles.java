@@ -1,0 +1,174 @@
+package dev.lockstep.trace.internal;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * The files that rotation leaves beside a log, such as {@code app.log.1} or {@code app-2026.log}.
+ */
+final class RotatedFiles {
+
+  private static final Pattern PACKED = Pattern.compile("\\.(?:gz|xz|zst|bz2|zip)(?:\\.tmp)?$");
+
+  private static final int MAX_LISTINGS = 100;
+
+  /** A file of the log's directory. */
+  record Sibling(Path path, BasicFileAttributes attributes) {
+
+    String name() {
+      return String.valueOf(path.getFileName());
+    }
+
+    FileTime modified() {
+      return attributes.lastModifiedTime();
+    }
+
+    boolean isPacked() {
+      return PACKED.matcher(name()).find();
+    }
+
+    /** What stays the same when it is renamed; its identity alone may pass to a new file. */
+    private List<Object> stamp() {
+      return List.of(OpenLogFile.identity(attributes), attributes.size(), modified());
+    }
+  }
+
+  private final Set<List<Object>> knownStamps = new HashSet<>();
+  private final Set<String> namesAtStart = new HashSet<>();
+  private final Set<FileTime> knownTimes = new HashSet<>();
+  private final List<OpenLogFile.Mark> finished = new ArrayList<>();
+
+  /** Takes note of the files that are there before {@code log} is read, which are no part of it. */
+  RotatedFiles(OpenLogFile log) throws IOException {
+    for (Sibling sibling : rotated(log)) {
+      knownStamps.add(sibling.stamp());
+      namesAtStart.add(sibling.name());
+      knownTimes.add(sibling.modified());
+    }
+  }
+
+  /** Takes note that {@code log} was read to its end. */
+  void finish(OpenLogFile log) throws IOException {
+    finished.add(log.mark());
+    for (Sibling file : renamed(log).stream().toList()) {
+      knownStamps.add(file.stamp());
+      knownTimes.add(file.modified());
+    }
+  }
+
+  /** Returns what {@code log} is called in its directory, if it is still there. */
+  static Optional<Sibling> renamed(OpenLogFile log) throws IOException {
+    return list(log, name -> true).stream().filter(file -> log.is(file.attributes())).findFirst();
+  }
+
+  /** Returns the files with lines of the log that were not read, the oldest first. */
+  List<Sibling> unread(OpenLogFile log) throws IOException {
+    List<Sibling> all = rotated(log);
+    Set<String> names = all.stream().map(Sibling::name).collect(Collectors.toSet());
+    List<Sibling> unread = new ArrayList<>();
+    for (Sibling file : all) {
+      String plain = PACKED.matcher(file.name()).replaceFirst("");
+      if (knownStamps.contains(file.stamp())) {
+        continue;
+      }
+      // Packing keeps the time of a file, or else its name.
+      boolean wasPacked =
+          file.isPacked()
+              && (knownTimes.contains(file.modified())
+                  || names.contains(plain)
+                  || namesAtStart.contains(plain)
+                  || endsAt(file, finished.reversed()));
+      if (file.attributes().size() > 0 && !log.is(file.attributes()) && !wasPacked) {
+        unread.add(file);
+      }
+    }
+    unread.sort(Comparator.comparing(Sibling::modified));
+    return unread;
+  }
+
+  /** Says whether what was read of {@code log} is still there, compressed. */
+  boolean hasPacked(OpenLogFile log) throws IOException {
+    return rotated(log).stream()
+        .anyMatch(file -> file.isPacked() && endsAt(file, List.of(log.mark())));
+  }
+
+  private boolean endsAt(Sibling packed, List<OpenLogFile.Mark> ends) {
+    for (OpenLogFile.Mark end : ends) {
+      try (InputStream bytes = Files.newInputStream(packed.path());
+          InputStream content = new GZIPInputStream(bytes)) {
+        if (end.isIn(content) && content.read() < 0) {
+          knownStamps.add(packed.stamp());
+          return true;
+        }
+      } catch (IOException e) {
+        // What cannot be compared may be anything.
+        return false;
+      }
+    }
+    return false;
+  }
+
+  private static List<Sibling> rotated(OpenLogFile log) throws IOException {
+    String name = String.valueOf(log.path().getFileName());
+    int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
+    Pattern rotated =
+        Pattern.compile(
+            "(?:%s(?:[._-]\\d.*|\\.old|\\.gz)|%s(?:[._-]\\d{4}.*|\\.\\d+)%s(?:\\.\\w+)?)"
+                .formatted(
+                    Pattern.quote(name),
+                    Pattern.quote(name.substring(0, dot)),
+                    Pattern.quote(name.substring(dot))));
+    // A file that is renamed while the directory is listed may be missed.
+    List<Sibling> files = list(log, rotated.asMatchPredicate());
+    for (int tries = 0; tries < MAX_LISTINGS; tries++) {
+      List<Sibling> before = files;
+      files = list(log, rotated.asMatchPredicate());
+      if (identities(files).equals(identities(before))) {
+        break;
+      }
+    }
+    return files;
+  }
+
+  private static Map<Path, Object> identities(List<Sibling> files) {
+    Map<Path, Object> identities = new HashMap<>();
+    files.forEach(file -> identities.put(file.path(), OpenLogFile.identity(file.attributes())));
+    return identities;
+  }
+
+  private static List<Sibling> list(OpenLogFile log, Predicate<String> wanted) throws IOException {
+    List<Sibling> siblings = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(log.path().resolveSibling("."))) {
+      for (Path file : files) {
+        if (wanted.test(String.valueOf(file.getFileName()))
+            && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+          OpenLogFile.attributes(file).ifPresent(found -> siblings.add(new Sibling(file, found)));
+        }
+      }
+    } catch (AccessDeniedException | NoSuchFileException e) {
+      // A log can be followed without seeing its directory; a rotation then leaves no trace.
+      return List.of();
+    }
+    return siblings;
+  }
+}
