@@ -1,5 +1,10 @@
 package dev.lockstep.site;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +63,20 @@ final class Contents {
     }
     sources.add(file);
     return Optional.of(pageOfSource(file));
+  }
+
+  /** Returns a PNG file as an address that contains it, since the pages may load no pictures. */
+  Optional<String> picture(String file) {
+    Path path = project.root().resolve(file);
+    if (!file.endsWith(".png") || !Files.isRegularFile(path)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          "data:image/png;base64," + Base64.getEncoder().encodeToString(Files.readAllBytes(path)));
+    } catch (IOException e) {
+      throw new UncheckedIOException("the picture " + file + " cannot be read", e);
+    }
   }
 
   /** Returns the page of a scenario's run, if it has one. */

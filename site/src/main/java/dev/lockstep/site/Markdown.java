@@ -19,6 +19,7 @@ import org.commonmark.node.CustomBlock;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
+import org.commonmark.node.Image;
 import org.commonmark.node.IndentedCodeBlock;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
@@ -48,6 +49,11 @@ final class Markdown {
      * @param inTable whether it stands in a table, where names are looked up
      */
     default Optional<String> toName(String code, boolean inTable) {
+      return Optional.empty();
+    }
+
+    /** Returns the address for a picture as the document has it; without one, it is left out. */
+    default Optional<String> toPicture(String destination) {
       return Optional.empty();
     }
 
@@ -165,6 +171,11 @@ final class Markdown {
         link.insertBefore(link.getFirstChild());
       }
       link.unlink();
+    }
+
+    @Override
+    public void visit(Image image) {
+      links.toPicture(image.getDestination()).ifPresentOrElse(image::setDestination, image::unlink);
     }
 
     @Override

@@ -48,6 +48,11 @@ record SiteLinks(String file, String page, Contents contents, Names names)
   }
 
   @Override
+  public Optional<String> toPicture(String destination) {
+    return contents.picture(Address.resolved(file, destination));
+  }
+
+  @Override
   public Optional<String> toRun(String commands) {
     Matcher scenario = SCENARIO.matcher(commands);
     return scenario.matches()
