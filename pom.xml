@@ -748,6 +748,14 @@
           <failOnWarnings>true</failOnWarnings>
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>
+          <!-- What remains are the packages for users: docs/api.md. -->
+          <sourceFileExcludes>
+            <exclude>**/internal/**</exclude>
+            <exclude>dev/lockstep/diagram/**</exclude>
+            <exclude>dev/lockstep/history/picture/**</exclude>
+            <exclude>dev/lockstep/symmetry/**</exclude>
+            <exclude>dev/lockstep/tlc/engine/**</exclude>
+          </sourceFileExcludes>
           <!-- The pages of the other modules have no address yet, and some modules have no pages. -->
           <detectOfflineLinks>false</detectOfflineLinks>
           <bottom><![CDATA[License: <a href="https://www.apache.org/licenses/LICENSE-2.0">Apache-2.0</a>]]></bottom>

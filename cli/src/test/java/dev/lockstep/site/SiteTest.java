@@ -85,6 +85,11 @@ class SiteTest {
   }
 
   @Test
+  void the_page_of_the_readme_contains_its_picture() {
+    assertThat(site.resolve("readme.html")).content().contains("<img src=\"data:image/png;base64,");
+  }
+
+  @Test
   void every_action_in_the_table_of_the_readme_leads_to_its_code() throws IOException {
     String folder = "specs/time/lamport-clock/";
 

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 final class FrontPage {
 
   private static final String MANUAL = "README.md";
+  private static final String PROTOCOLS = "docs/protocols.md";
   private static final String ORDERS = "docs/reading-order.md";
   private static final Pattern HEADING = Pattern.compile("(?m:^)## ");
   private static final Pattern MARKDOWN_LINK = Pattern.compile("\\[([^]]*)]\\([^)]*\\)");
@@ -45,14 +46,14 @@ final class FrontPage {
     }
     html.append("</div>\n");
     html.append("<h2 id=\"protocols\">Protocols</h2>\n");
-    String manual = project.read(MANUAL);
+    String table = project.read(PROTOCOLS);
     String chapter = "";
     List<Protocol> byChapter =
         project.protocols().stream()
             .sorted(Comparator.comparingInt(Protocol::chapterNumber))
             .toList();
     for (Protocol protocol : byChapter) {
-      String name = chapter(manual, protocol);
+      String name = chapter(table, protocol);
       if (!name.equals(chapter)) {
         html.append(chapter.isEmpty() ? "" : "</ul>\n")
             .append("<h3>Chapter ")
@@ -130,10 +131,10 @@ final class FrontPage {
     return end < 0 ? text : text.substring(0, end + 1);
   }
 
-  /** Returns number and name of a chapter as the README has them. */
-  private static String chapter(String manual, Protocol protocol) {
-    String link = "](" + Project.folder(protocol) + "/README.md)";
-    Matcher row = Pattern.compile("(?m:^)\\| (.*?) \\|.*" + Pattern.quote(link)).matcher(manual);
+  /** Returns number and name of a chapter as the table of protocols has them. */
+  private static String chapter(String table, Protocol protocol) {
+    String link = "](../" + Project.folder(protocol) + "/README.md)";
+    Matcher row = Pattern.compile("(?m:^)\\| (.*?) \\|.*" + Pattern.quote(link)).matcher(table);
     return row.find()
         ? MARKDOWN_LINK.matcher(row.group(1)).replaceAll("$1").replaceFirst(" ", ": ")
         : protocol.chapterNumber() + ": " + protocol.chapter();

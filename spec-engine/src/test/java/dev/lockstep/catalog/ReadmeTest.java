@@ -54,9 +54,9 @@ class ReadmeTest {
 
   @ParameterizedTest
   @MethodSource("protocols")
-  void the_readme_leads_to_the_page_and_the_spec_of_every_protocol(Protocol protocol) {
-    String folder = "specs/%s/%s/".formatted(protocol.chapter(), protocol.name());
-    assertThat(Path.of("..", "README.md"))
+  void the_table_of_protocols_leads_to_the_page_and_the_spec_of_each(Protocol protocol) {
+    String folder = "../specs/%s/%s/".formatted(protocol.chapter(), protocol.name());
+    assertThat(Path.of("..", "docs", "protocols.md"))
         .content()
         .contains("](" + folder + "README.md) | [" + protocol.spec() + ".tla](" + folder);
   }
