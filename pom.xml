@@ -116,6 +116,7 @@
     -->
     <tests.left.out>external | browser | long</tests.left.out>
     <tests.left.out.tlc>| newer-tlc</tests.left.out.tlc>
+    <tests.only/>
 
     <!-- Compiler and programs run on the JDK that is found; the profile one-jdk changes that. -->
     <jdk.of.maven>Never</jdk.of.maven>
@@ -139,10 +140,10 @@
     <examples.phase>package</examples.phase>
 
     <!-- What a build tests of each protocol, and how much of it: docs/what-is-checked-when.md. -->
-    <maven.build.timestamp.format>DDDHHmmss</maven.build.timestamp.format>
-    <lockstep.turn>${maven.build.timestamp}</lockstep.turn>
+    <lockstep.level>quick</lockstep.level>
     <lockstep.events>1000</lockstep.events>
     <lockstep.runs>1</lockstep.runs>
+    <seed>1</seed>
 
     <!--
       Of the tests' JVM. TLC keeps fingerprints outside of the heap with sun.misc.Unsafe: JDK 24 and newer warn of that
@@ -154,8 +155,13 @@
     <!-- For JVMs that work for minutes: the optimizing compiler, as the launcher restrains it (docs/decisions/0009-launcher.md). -->
     <jit.restrained>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-DoEscapeAnalysis -XX:TypeProfileLevel=0 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0 -XX:Tier4BackEdgeThreshold=2000000000 -XX:CompileCommand=quiet -XX:CompileCommand=MaxNodeLimit,tla2sany.*::*,300</jit.restrained>
 
-    <!-- The compiler gets this option for sources that have not passed it yet: lint/build.xml. -->
-    <lint.options>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Spec</lint.options>
+    <!--
+      Error Prone and NullAway take twice as long as the compiler, so only the profiles ci and long give it their option.
+      Without them it gets one that changes nothing.
+    -->
+    <lint.option>-implicit:class</lint.option>
+    <lint.phase>none</lint.phase>
+    <lint.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Spec</lint.errorprone>
 
     <!-- Formatting is checked; `mvn -q -N verify -Dformat` applies it (docs/decisions/0004-formatting.md). -->
     <format.java.mode>--dry-run</format.java.mode>
@@ -504,6 +510,14 @@
         <targetPath>META-INF</targetPath>
       </resource>
     </resources>
+    <testResources>
+      <testResource>
+        <directory>${project.basedir}/src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>${project.basedir}/../test-support/src/test/resources</directory>
+      </testResource>
+    </testResources>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -593,13 +607,15 @@
             <!-- System properties given to mvn (-Dlockstep.external=…) reach the tests by themselves. -->
             <argLine>${argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <groups>${tests.only}</groups>
             <excludedGroups>${tests.left.out}${tests.left.out.tlc}</excludedGroups>
             <systemPropertyVariables>
               <!-- No logging binding in tests, and no warning about that. -->
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
-              <lockstep.turn>${lockstep.turn}</lockstep.turn>
+              <lockstep.level>${lockstep.level}</lockstep.level>
               <lockstep.events>${lockstep.events}</lockstep.events>
               <lockstep.runs>${lockstep.runs}</lockstep.runs>
+              <seed>${seed}</seed>
               <lockstep.maven>${maven.home}</lockstep.maven>
             </systemPropertyVariables>
             <properties>
@@ -622,6 +638,31 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <!-- The linters see only what is compiled, and classes of an earlier build would count as up to date. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>compile-everything</id>
+            <phase>${lint.phase}</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.outputDirectory}</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.testOutputDirectory}</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Maven may run on 17: this finds a JDK 21 or newer on the machine and hands it to compiler, tests and Javadoc. -->
         <groupId>org.apache.maven.plugins</groupId>
@@ -669,14 +710,13 @@
         <configuration>
           <release>${java.release}</release>
           <fork>${compiler.forks}</fork>
-          <!-- Whatever the command line says: sources that compile are recorded as having passed. -->
-          <failOnError>true</failOnError>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-Werror</arg>
             <!-- Not path: lockstep-junit has no classes of its own. -->
             <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
+            <arg>${lint.option}</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>
@@ -724,16 +764,16 @@
               <compilerArgs combine.children="append">
                 <!-- What the Javadoc tool would complain about, without a run of it. -->
                 <arg>-Xdoclint:all/protected,-missing</arg>
-                <arg>${lint.main}</arg>
               </compilerArgs>
             </configuration>
           </execution>
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <compilerArgs combine.children="append">
-                <arg>${lint.test}</arg>
-              </compilerArgs>
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${project.basedir}/../test-support/src/test/java</root>
+              </compileSourceRoots>
             </configuration>
           </execution>
         </executions>
@@ -770,9 +810,6 @@
         </executions>
       </plugin>
       <!--
-        Error Prone takes four times as long as the compiler, so Ant finds out in each module whether it has anything new
-        to look at.
-
         Formatting of the whole reactor, once, in the root. Ant collects the files, google-java-format runs on the
         selected JDK (not on Maven's, whose parser may be older than our language level), Ant says what to do.
       -->
@@ -796,39 +833,6 @@
         </dependencies>
         <executions>
           <execution>
-            <id>what-to-lint</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <ant antfile="${maven.multiModuleProjectDirectory}/lint/build.xml" target="before-compiling" useNativeBasedir="true">
-                  <property name="packaging" value="${project.packaging}"/>
-                  <property name="lint.tools" value="${java.release} ${errorprone.version} ${nullaway.version}"/>
-                  <property name="classpath.main" refid="maven.compile.classpath"/>
-                  <property name="classpath.test" refid="maven.test.classpath"/>
-                  <property name="classes.main" value="${project.build.outputDirectory}"/>
-                  <property name="classes.test" value="${project.build.testOutputDirectory}"/>
-                </ant>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>record-lint</id>
-            <phase>process-test-classes</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <ant antfile="${maven.multiModuleProjectDirectory}/lint/build.xml" target="after-compiling" useNativeBasedir="true">
-                  <property name="packaging" value="${project.packaging}"/>
-                </ant>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
             <id>list-java-files</id>
             <inherited>false</inherited>
             <phase>pre-integration-test</phase>
@@ -837,9 +841,6 @@
             </goals>
             <configuration>
               <target>
-                <ant antfile="lint/build.xml" target="before-formatting" useNativeBasedir="true">
-                  <property name="lint.tools" value="${google-java-format.version}"/>
-                </ant>
                 <delete file="${project.build.directory}/java-format.txt"/>
                 <pathconvert property="format.java.files" pathsep="${line.separator}">
                   <fileset dir="${project.basedir}" includes="*/src/*/java/**/*.java"/>
@@ -868,41 +869,7 @@
                 <fail if="format.java.report">These Java files are not formatted:
 ${format.java.report}
 Run `mvn -q -N verify -Dformat`.</fail>
-                <ant antfile="lint/build.xml" target="after-formatting" useNativeBasedir="true"/>
               </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- Hands what Ant has decided to the compiler and the formatter. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>properties-maven-plugin</artifactId>
-        <version>1.2.1</version>
-        <executions>
-          <execution>
-            <id>read-what-to-lint</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>read-project-properties</goal>
-            </goals>
-            <configuration>
-              <files>
-                <file>${project.build.directory}/lint/compiler.properties</file>
-              </files>
-            </configuration>
-          </execution>
-          <execution>
-            <id>read-what-to-format</id>
-            <inherited>false</inherited>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>read-project-properties</goal>
-            </goals>
-            <configuration>
-              <files>
-                <file>${project.build.directory}/lint/formatter.properties</file>
-              </files>
             </configuration>
           </execution>
         </executions>
@@ -919,7 +886,6 @@ Run `mvn -q -N verify -Dformat`.</fail>
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${format.java.skip}</skip>
               <executable>${java.command}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -1084,33 +1050,11 @@ Run `mvn -q -N verify -Dformat`.</fail>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <id>what-to-lint</id>
-                <phase>none</phase>
-              </execution>
-              <execution>
-                <id>record-lint</id>
-                <phase>none</phase>
-              </execution>
-              <execution>
                 <id>list-java-files</id>
                 <phase>none</phase>
               </execution>
               <execution>
                 <id>report-formatting</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>properties-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>read-what-to-lint</id>
-                <phase>none</phase>
-              </execution>
-              <execution>
-                <id>read-what-to-format</id>
                 <phase>none</phase>
               </execution>
             </executions>
@@ -1310,11 +1254,46 @@ Run `mvn -q -N verify -Dformat`.</fail>
       </properties>
     </profile>
     <profile>
-      <id>long</id>
+      <id>ci</id>
+      <modules>
+        <module>benchmarks</module>
+      </modules>
       <properties>
+        <lint.option>${lint.errorprone}</lint.option>
+        <lint.phase>initialize</lint.phase>
+        <lockstep.level>ci</lockstep.level>
+        <surefire.timeout>3600</surefire.timeout>
+      </properties>
+    </profile>
+    <!-- Only the tests with the tag "protocol", which then get only this protocol, and the unit tests of the cores. -->
+    <profile>
+      <id>one-protocol</id>
+      <activation>
+        <property>
+          <name>lockstep.protocol</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.only>protocol</tests.only>
+        <tests.left.out>external | browser</tests.left.out>
+        <lockstep.level>long</lockstep.level>
+        <lockstep.events>3000</lockstep.events>
+        <lockstep.runs>8</lockstep.runs>
+        <tests.timeout>1 d</tests.timeout>
+        <surefire.timeout>0</surefire.timeout>
+      </properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <modules>
+        <module>benchmarks</module>
+      </modules>
+      <properties>
+        <lint.option>${lint.errorprone}</lint.option>
+        <lint.phase>initialize</lint.phase>
         <tests.left.out>external | browser</tests.left.out>
         <javadoc.phase>verify</javadoc.phase>
-        <lockstep.turn>all</lockstep.turn>
+        <lockstep.level>long</lockstep.level>
         <lockstep.events>3000</lockstep.events>
         <lockstep.runs>8</lockstep.runs>
         <tests.jit>${jit.restrained}</tests.jit>

@@ -12,7 +12,11 @@
 
   <artifactId>lockstep-benchmarks</artifactId>
   <name>Lockstep: benchmarks</name>
-  <description>Measurements with JMH; built by the profile "benchmarks" only.</description>
+  <description>Measurements with JMH; built by the profiles "benchmarks", "ci" and "long".</description>
+
+  <properties>
+    <javadoc.phase>none</javadoc.phase>
+  </properties>
 
   <dependencies>
     <dependency>

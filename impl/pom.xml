@@ -16,6 +16,8 @@
 
   <properties>
     <module.name>dev.lockstep.impl</module.name>
+    <!-- These tests are quick, so they also run when a build tests one protocol. -->
+    <tests.only/>
     <!-- How many of Pitest's mutants the tests of this module must kill, in percent. -->
     <pitest.least>74</pitest.least>
   </properties>

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A record of sources that passed the linters never covers other sources. */
+/** The build finds what its linters are there to find. */
 @Tag("long")
 class LintTest {
 
@@ -39,16 +39,13 @@ class LintTest {
   }
 
   @Test
-  void a_new_mistake_is_found_and_leaves_no_record() throws Exception {
-    Path record = clone.resolve("lint/passed/core-main.txt");
-    Files.deleteIfExists(record);
-    compileAndKeep(0);
-    String passed = Files.readString(record);
+  void ci_finds_a_mistake_in_sources_that_were_compiled_without_the_linters() throws Exception {
     Files.writeString(clone.resolve(SOURCES + "Wrong.java"), WRONG);
+    OtherProcess.run(folder, clone, OtherProcess.maven("compile", "-pl", "core"), 0);
 
-    assertThat(compileAndKeep(1)).contains("[NullAway] dereferenced expression");
-    assertThat(compileAndKeep(1)).as("a second time").contains("[NullAway]");
-    assertThat(record).hasContent(passed);
+    List<String> linted = OtherProcess.maven("compile", "-pl", "core", "-Pci");
+    assertThat(OtherProcess.run(folder, clone, linted, 1))
+        .contains("[NullAway] dereferenced expression");
   }
 
   @Test
@@ -57,11 +54,5 @@ class LintTest {
 
     assertThat(OtherProcess.run(folder, clone, OtherProcess.maven("-N", "verify"), 1))
         .contains("These Java files are not formatted", "Wrong.java");
-  }
-
-  private String compileAndKeep(int exitCode) throws Exception {
-    List<String> command =
-        OtherProcess.maven("process-test-classes", "-pl", "core", "-Dlockstep.keep=true");
-    return OtherProcess.run(folder, clone, command, exitCode);
   }
 }

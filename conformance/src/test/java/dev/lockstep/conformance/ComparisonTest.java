@@ -16,9 +16,9 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
 import dev.lockstep.mutants.Mutant;
 import dev.lockstep.mutants.MutantSet;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.turns.ProtocolTest;
-import dev.lockstep.turns.Sizes;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -28,10 +28,8 @@ import java.util.SequencedMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -57,21 +55,11 @@ class ComparisonTest {
     files.close();
   }
 
-  @ProtocolTest
-  void the_code_has_exactly_the_states_and_edges_of_the_spec(String protocol) throws Exception {
-    assertThat(agree(protocol, Sizes::isSmall)).isPositive();
-  }
-
-  @ProtocolTest
-  @Tag("long")
-  void the_code_has_the_states_and_edges_of_large_models(String protocol) throws Exception {
-    agree(protocol, model -> !Sizes.isSmall(model));
-  }
-
-  /** Returns in how many models they do. */
-  private static int agree(String name, Predicate<Model> which) throws Exception {
+  @ProtocolTest(from = Level.QUICK)
+  void the_code_has_exactly_the_states_and_edges_of_the_spec(String name) throws Exception {
     Protocol protocol = Catalog.load().protocol(name);
-    List<Model> models = protocol.models().stream().filter(Model::conform).filter(which).toList();
+    List<Model> models = Level.current().models(protocol).stream().filter(Model::conform).toList();
+    assertThat(models).isNotEmpty();
     try (SpecFiles its = Catalog.load().extract(protocol)) {
       for (Model model : models) {
         try (LoadedModel<?> loaded =
@@ -86,7 +74,6 @@ class ComparisonTest {
         }
       }
     }
-    return models.size();
   }
 
   @Test

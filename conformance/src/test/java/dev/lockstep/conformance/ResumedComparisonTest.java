@@ -10,8 +10,8 @@ import dev.lockstep.commitment.twophasecommit.Message;
 import dev.lockstep.conformance.commitment.twophasecommit.TwoPhaseCommitBinding;
 import dev.lockstep.mutants.Mutant;
 import dev.lockstep.mutants.MutantSet;
+import dev.lockstep.testing.Level;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.turns.Sizes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -179,8 +179,8 @@ class ResumedComparisonTest {
         LoadedModel.load(files, PROTOCOL.model("large"), new TwoPhaseCommitBinding())) {
       Path file = folder.resolve("large");
       ComparisonOptions options = ComparisonOptions.DEFAULT.withThreads(2);
-      Budget half = new Budget(1000L * Sizes.runs(), Duration.ofHours(1));
-      Budget enough = new Budget(2000L * Sizes.runs(), Duration.ofHours(1));
+      Budget half = new Budget(1000L * Level.runs(), Duration.ofHours(1));
+      Budget enough = new Budget(2000L * Level.runs(), Duration.ofHours(1));
       ComparisonOptions first = options.withBudget(half).withCheckpoint(file);
       large.compare(large.cluster(), "as it is", first);
       ComparisonReport resumed =

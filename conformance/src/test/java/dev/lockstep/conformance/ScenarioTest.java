@@ -10,11 +10,12 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.conformance.Replay.Stage;
 import dev.lockstep.mutants.Mutant;
 import dev.lockstep.mutants.MutantSet;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.Scenario;
 import dev.lockstep.trace.TraceException;
-import dev.lockstep.turns.ProtocolTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,18 +44,13 @@ class ScenarioTest {
 
   @TempDir Path folder;
 
-  @ProtocolTest
+  @ProtocolTest(from = Level.LONG)
   void the_way_to_a_divergence_can_be_written_read_and_replayed(String protocol) throws Exception {
     MutantSet<?> set = MutantSet.of(protocol).orElseThrow();
     assertThat(replayed(set, MUTANTS)).isEqualTo(MUTANTS);
-  }
-
-  @ProtocolTest
-  @Tag("long")
-  void the_way_to_every_divergence_can_be_written_read_and_replayed(String protocol)
-      throws Exception {
-    MutantSet<?> set = MutantSet.of(protocol).orElseThrow();
-    assertThat(replayed(set, set.mutants().size())).isGreaterThan(MUTANTS);
+    if (Level.current() == Level.LONG) {
+      assertThat(replayed(set, set.mutants().size())).isGreaterThan(MUTANTS);
+    }
   }
 
   /** Returns how many of the first mutants were told from the code as it is, and replayed. */

@@ -14,8 +14,8 @@ import dev.lockstep.mutants.KillLayer.Finding;
 import dev.lockstep.mutants.KillMatrix.Row;
 import dev.lockstep.simulation.SimulationLayer;
 import dev.lockstep.simulation.TraceLayer;
-import dev.lockstep.turns.ProtocolTest;
-import dev.lockstep.turns.Sizes;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,7 +40,7 @@ class KillMatrixTest {
     return Bindings.all().stream().map(Binding::protocol);
   }
 
-  @ProtocolTest
+  @ProtocolTest(from = Level.LONG)
   void every_mutant_is_killed_and_the_control_survives(String name) throws Exception {
     killed(MutantSet.of(name).orElseThrow());
   }
@@ -156,7 +156,7 @@ class KillMatrixTest {
   /** In the first model, and with the long profile in all. */
   private static <M> KillMatrix byInvariants(MutantSet<M> set) throws Exception {
     Protocol protocol = Catalog.load().protocol(set.binding().protocol());
-    List<Model> models = protocol.compared().stream().limit(Sizes.runs()).toList();
+    List<Model> models = protocol.compared().stream().limit(Level.runs()).toList();
     try (SpecFiles files = Catalog.load().extract(protocol)) {
       return KillMatrix.run(
           set, files, models, List.of(new InvariantsLayer()), DEEP, new Effects(), mutant -> {});

@@ -16,12 +16,12 @@ import dev.lockstep.mutants.KillLayer.Finding;
 import dev.lockstep.mutation.MutationModel;
 import dev.lockstep.mutation.MutationPlan;
 import dev.lockstep.mutation.SpecMutant;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
+import dev.lockstep.testing.ProtocolTest.Having;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.turns.ProtocolTest;
-import dev.lockstep.turns.ProtocolTest.Having;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -33,19 +33,10 @@ class PlacementsTest {
   /** Enough to differ in. */
   private static final Budget BUDGET = new Budget(2_000, Duration.ofMinutes(5));
 
-  /** In the smallest model in which the fault has an effect. */
-  @ProtocolTest(Having.SHARED_FAULTS)
-  void a_fault_in_spec_and_code_is_not_seen_by_the_comparison(String name) throws Exception {
-    areNotSeen(name, new InOneModel());
-  }
-
-  @ProtocolTest(Having.SHARED_FAULTS)
-  @Tag("long")
-  void a_fault_in_spec_and_code_is_not_seen_in_any_model(String name) throws Exception {
-    areNotSeen(name, new ComparisonLayer());
-  }
-
-  private static void areNotSeen(String protocol, KillLayer comparison) throws Exception {
+  /** In every model, or else in the smallest one in which the fault has an effect. */
+  @ProtocolTest(having = Having.SHARED_FAULTS, from = Level.LONG)
+  void a_fault_in_spec_and_code_is_not_seen_by_the_comparison(String protocol) throws Exception {
+    KillLayer comparison = Level.current() == Level.LONG ? new ComparisonLayer() : new InOneModel();
     KillMatrix matrix = both(MutantSet.of(protocol).orElseThrow(), List.of(comparison));
     assertThat(matrix.control().killed()).isFalse();
     assertThat(matrix.rows()).isNotEmpty();

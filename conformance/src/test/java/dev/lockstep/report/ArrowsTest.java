@@ -15,12 +15,12 @@ import dev.lockstep.simulation.Recording;
 import dev.lockstep.simulation.Simulation;
 import dev.lockstep.simulation.Subject;
 import dev.lockstep.simulation.Subjects;
+import dev.lockstep.testing.ProtocolTest;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.trace.TraceEvent;
-import dev.lockstep.turns.ProtocolTest;
 import dev.lockstep.validation.Validation;
 import dev.lockstep.validation.Validator;
 import dev.lockstep.value.TlaValue;
@@ -31,7 +31,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,7 +52,7 @@ final class ArrowsTest {
   @ProtocolTest
   void each_arrow_leads_from_the_step_that_sent_a_message_to_the_one_that_received_it(
       String protocol) throws Exception {
-    long seed = new Random().nextLong(1_000_000);
+    long seed = Long.getLong("seed", 1);
     Catalog catalog = Catalog.load();
     Diagram diagram = catalog.protocol(protocol).diagram().orElseThrow();
     Subject<?> subject = Subjects.of(protocol, 3).orElseThrow();

@@ -7,7 +7,7 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.diagram.SequenceDiagram;
 import dev.lockstep.simulation.Subjects;
-import dev.lockstep.turns.ProtocolTest;
+import dev.lockstep.testing.ProtocolTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -12,9 +12,10 @@ import dev.lockstep.mutants.Mutant;
 import dev.lockstep.mutants.MutantSet;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.simulation.RunResult.Ending;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.Selection;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.turns.Turn;
 import dev.lockstep.validation.Validation;
 import dev.lockstep.validation.Validator;
 import java.util.ArrayList;
@@ -37,7 +38,10 @@ import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 
 /** What holds whatever the seed and the rates are. */
+@Tag("protocol")
 class FaultsPropertiesTest {
+
+  private static final List<String> PROTOCOLS = Selection.current().protocols(Level.LONG);
 
   /** With every message doubled for ever nobody gets anywhere before faults stop. */
   private static final double HIGHEST_DUPLICATION = 0.9;
@@ -52,7 +56,7 @@ class FaultsPropertiesTest {
   @BeforeContainer
   static void load() throws Exception {
     Catalog catalog = Catalog.load();
-    for (String protocol : Turn.protocols()) {
+    for (String protocol : PROTOCOLS) {
       Subject<?> subject = Subjects.of(protocol, 3).orElseThrow();
       SpecFiles files = catalog.extract(catalog.protocol(protocol));
       Spec spec = Spec.load(files.spec(Subjects.constants(subject)));
@@ -129,7 +133,7 @@ class FaultsPropertiesTest {
 
   @Provide
   static Arbitrary<String> protocols() {
-    return Arbitraries.of(Turn.protocols());
+    return Arbitraries.of(PROTOCOLS);
   }
 
   /** That is up to the simulation and not to the protocol, so most runs are short ones. */

@@ -14,7 +14,7 @@ import dev.lockstep.conformance.commitment.twophasecommit.TwoPhaseCommitSubject;
 import dev.lockstep.mutants.Effects;
 import dev.lockstep.mutants.KillLayer;
 import dev.lockstep.mutants.KillMatrix;
-import dev.lockstep.turns.ProtocolTest;
+import dev.lockstep.testing.ProtocolTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.session.Guarantee;
 import dev.lockstep.history.session.VersionOrder;
-import dev.lockstep.turns.ProtocolTest;
+import dev.lockstep.testing.ProtocolTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -7,13 +7,14 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.causality.MergedRuns;
 import dev.lockstep.causality.Order;
 import dev.lockstep.search.SearchOptions;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceReader;
 import dev.lockstep.trace.TraceSource;
-import dev.lockstep.turns.ProtocolTest;
 import dev.lockstep.validation.Validation;
 import dev.lockstep.validation.Validator;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ class SimulatedLogsTest {
 
   @TempDir Path folder;
 
-  @ProtocolTest
+  @ProtocolTest(from = Level.QUICK)
   void every_simulated_log_is_a_behaviour_of_the_plain_spec(String protocol) throws Exception {
     Subject<?> subject = Subjects.of(protocol, 3).orElseThrow();
     Summary<?> summary =

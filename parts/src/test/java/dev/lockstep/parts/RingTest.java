@@ -159,7 +159,7 @@ class RingTest {
 
   @Test
   void keys_are_spread_evenly() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     List<String> names = Stream.generate(() -> "n" + random.nextLong()).limit(10).toList();
     List<String> keys = Stream.generate(() -> "k" + random.nextLong()).limit(100_000).toList();

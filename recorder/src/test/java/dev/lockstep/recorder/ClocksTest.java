@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -82,7 +81,7 @@ class ClocksTest {
       throws IOException, InterruptedException, ExecutionException {
     int threads = 8;
     int events = 2_000;
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     ConcurrentLinkedQueue<Message> network = new ConcurrentLinkedQueue<>();
     CyclicBarrier start = new CyclicBarrier(threads);

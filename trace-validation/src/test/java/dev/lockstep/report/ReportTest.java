@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -90,7 +89,7 @@ final class ReportTest {
 
   @Test
   void the_edits_of_all_rows_lead_from_the_first_state_to_the_last() throws Exception {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     RunSpecs specs = Relay.specs(directory);
     Relay relay = Relay.run(300, seed);
     JsonNode run = run(specs, relay.lines().toArray(String[]::new));

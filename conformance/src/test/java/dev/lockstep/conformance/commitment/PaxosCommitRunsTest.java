@@ -6,7 +6,7 @@ import dev.lockstep.simulation.Faults;
 import dev.lockstep.simulation.RunResult;
 import dev.lockstep.simulation.Simulation;
 import dev.lockstep.simulation.Subjects;
-import dev.lockstep.turns.ProtocolTest;
+import dev.lockstep.testing.ProtocolTest;
 
 class PaxosCommitRunsTest {
 

@@ -12,7 +12,7 @@ import dev.lockstep.simulation.Simulation;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
 import dev.lockstep.simulation.Subjects;
-import dev.lockstep.turns.ProtocolTest;
+import dev.lockstep.testing.ProtocolTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

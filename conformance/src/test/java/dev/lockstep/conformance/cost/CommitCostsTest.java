@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.conformance.cost.Rounds.Cost;
 import dev.lockstep.core.NodeId;
-import dev.lockstep.turns.ProtocolTest;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,14 +53,14 @@ class CommitCostsTest {
   }
 
   @ProtocolTest(
-      of = {TWO_PHASE, THREE_PHASE, PAXOS},
-      reads = "..")
+      from = Level.QUICK,
+      of = {TWO_PHASE, THREE_PHASE, PAXOS})
   void the_tables_say_what_a_transaction_costs(String protocol) throws IOException {
     Page.says(CHAPTER, protocol, seed -> new Measurement(protocol, seed).cells());
   }
 
   /** In the paper, a participant begins: that takes a round more, and it needs no Prepare. */
-  @ProtocolTest(of = TWO_PHASE, reads = "..")
+  @ProtocolTest(from = Level.QUICK, of = TWO_PHASE)
   void gray_and_lamport_count_one_round_more_and_one_message_less(String protocol) {
     assertThat(Page.of(CHAPTER))
         .content(UTF_8)
@@ -74,7 +75,7 @@ class CommitCostsTest {
   }
 
   /** Their leader also shares a machine with an acceptor, whose Phase2b is then no message. */
-  @ProtocolTest(of = PAXOS, reads = "..")
+  @ProtocolTest(from = Level.QUICK, of = PAXOS)
   void gray_and_lamport_count_one_round_more_and_two_messages_less(String protocol) {
     assertThat(Page.of(CHAPTER))
         .content(UTF_8)

@@ -3,7 +3,8 @@ package dev.lockstep.conformance.cost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.core.NodeId;
-import dev.lockstep.turns.ProtocolTest;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,8 +14,8 @@ import java.util.Map;
 class ConsensusCostsTest {
 
   @ProtocolTest(
-      of = {"paxos", "raft", "multi-paxos", "viewstamped-replication"},
-      reads = "..")
+      from = Level.QUICK,
+      of = {"paxos", "raft", "multi-paxos", "viewstamped-replication"})
   void the_tables_say_what_a_command_costs(String protocol) throws IOException {
     Page.says("consensus", protocol, seed -> cells(protocol, seed));
   }

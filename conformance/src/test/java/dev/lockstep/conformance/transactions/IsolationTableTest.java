@@ -12,7 +12,7 @@ import dev.lockstep.simulation.Faults;
 import dev.lockstep.simulation.Simulation;
 import dev.lockstep.simulation.Subject;
 import dev.lockstep.simulation.Subjects;
-import dev.lockstep.turns.ProtocolTest;
+import dev.lockstep.testing.ProtocolTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

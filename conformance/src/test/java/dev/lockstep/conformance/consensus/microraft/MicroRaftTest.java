@@ -2,10 +2,10 @@ package dev.lockstep.conformance.consensus.microraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.testing.Level;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.TraceEvent;
-import dev.lockstep.turns.Sizes;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.Validation;
 import io.microraft.RaftRole;
@@ -32,7 +32,7 @@ class MicroRaftTest {
   private static final int RUNS = 8;
 
   /** To validate a log takes longer than to write it. */
-  private static final int VALIDATED = Math.min(RUNS, Sizes.runs());
+  private static final int VALIDATED = Math.min(RUNS, Level.runs());
 
   private static final Path LOGS = Path.of("target", "microraft");
 

@@ -18,8 +18,8 @@ import dev.lockstep.simulation.Simulation;
 import dev.lockstep.simulation.Subject;
 import dev.lockstep.simulation.Subjects;
 import dev.lockstep.simulation.Violation;
-import dev.lockstep.turns.ProtocolTest;
-import dev.lockstep.turns.Sizes;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,8 +110,8 @@ class ExtensionPairsTest {
   private static void bothKeepWhatTheyPromise(String one, String other) {
     Set<String> wanted = new TreeSet<>();
     Stream.of(one, other).map(PURPOSE::get).forEach(wanted::add);
-    for (int run = 0; run < Sizes.runs() || (!wanted.isEmpty() && run < MOST_RUNS); run++) {
-      for (int size : run < Sizes.runs() ? List.of(3, 5) : List.of(3)) {
+    for (int run = 0; run < Level.runs() || (!wanted.isEmpty() && run < MOST_RUNS); run++) {
+      for (int size : run < Level.runs() ? List.of(3, 5) : List.of(3)) {
         RunResult<Message> result =
             new Simulation<>(pair(one, other, size), Faults.DEFAULT, 2 * STEPS)
                 .lasting(STEPS)

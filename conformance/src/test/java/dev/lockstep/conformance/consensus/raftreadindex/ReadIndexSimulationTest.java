@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.conformance.consensus.raft.SimulatedReads;
 import dev.lockstep.consensus.raft.ReadIndex;
-import dev.lockstep.turns.ProtocolTest;
+import dev.lockstep.testing.ProtocolTest;
 import java.util.stream.Collectors;
 
 /** What clients read of a simulated cluster, with the code as it is and with faults. */

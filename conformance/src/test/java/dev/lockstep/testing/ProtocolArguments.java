@@ -1,0 +1,34 @@
+package dev.lockstep.testing;
+
+import dev.lockstep.conformance.Bindings;
+import dev.lockstep.mutants.MutantSet;
+import dev.lockstep.testing.ProtocolTest.Having;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.ArgumentsProvider;
+import org.junit.jupiter.params.support.ParameterDeclarations;
+
+/** Gives a {@link ProtocolTest} its protocols. */
+final class ProtocolArguments implements ArgumentsProvider {
+
+  @Override
+  public Stream<Arguments> provideArguments(
+      ParameterDeclarations parameters, ExtensionContext context) {
+    ProtocolTest test = context.getRequiredTestMethod().getAnnotation(ProtocolTest.class);
+    return Selection.current().protocols(test.from(), test.of()).stream()
+        .filter(name -> has(name, test.having()))
+        .map(Arguments::of);
+  }
+
+  private static boolean has(String protocol, Having having) {
+    return switch (having) {
+      case SPEC -> true;
+      case CODE -> Bindings.of(protocol).isPresent();
+      case SHARED_FAULTS ->
+          MutantSet.of(protocol).stream()
+              .flatMap(set -> set.mutants().stream())
+              .anyMatch(mutant -> mutant.twin().isPresent());
+    };
+  }
+}

@@ -1,0 +1,44 @@
+package dev.lockstep.testing;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Protocol;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Which protocols a build tests. It depends on the command alone.
+ *
+ * @param only the protocol of {@code -Dlockstep.protocol}
+ */
+public record Selection(Level level, Optional<String> only) {
+
+  /** A test of every protocol also tests a tool, so it always runs for this one. */
+  static final String EXAMPLE = "two-phase-commit";
+
+  /** Returns the selection of this build. */
+  public static Selection current() {
+    return new Selection(
+        Level.current(),
+        Optional.ofNullable(System.getProperty("lockstep.protocol"))
+            .map(name -> Catalog.load().protocol(name).name()));
+  }
+
+  /**
+   * Returns the protocols for a test.
+   *
+   * @param from the lowest level at which the test runs for all of them
+   * @param named those that it is about; none if it is about every protocol
+   */
+  public List<String> protocols(Level from, String... named) {
+    Catalog catalog = Catalog.load();
+    List<Protocol> all =
+        named.length == 0
+            ? catalog.protocols()
+            : List.of(named).stream().map(catalog::protocol).toList();
+    return all.stream()
+        .map(Protocol::name)
+        .filter(name -> level.compareTo(from) >= 0 || name.equals(EXAMPLE))
+        .filter(name -> only.map(name::equals).orElse(true))
+        .toList();
+  }
+}

@@ -1,0 +1,52 @@
+package dev.lockstep.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.Protocol;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SelectionTest {
+
+  private static final List<Protocol> PROTOCOLS = Catalog.load().protocols();
+
+  private static Selection of(Level level) {
+    return new Selection(level, Optional.empty());
+  }
+
+  @Test
+  void from_its_level_on_a_test_gets_every_protocol() {
+    assertThat(of(Level.QUICK).protocols(Level.QUICK)).hasSameSizeAs(PROTOCOLS);
+    assertThat(of(Level.CI).protocols(Level.CI)).hasSameSizeAs(PROTOCOLS);
+    assertThat(of(Level.LONG).protocols(Level.CI)).hasSameSizeAs(PROTOCOLS);
+    assertThat(of(Level.CI).protocols(Level.CI, "raft", "paxos")).containsExactly("raft", "paxos");
+  }
+
+  @Test
+  void below_its_level_a_test_gets_only_the_example() {
+    assertThat(of(Level.CI).protocols(Level.LONG)).containsExactly(Selection.EXAMPLE);
+    assertThat(of(Level.QUICK).protocols(Level.CI, "raft")).isEmpty();
+  }
+
+  @Test
+  void one_protocol_can_be_tested_alone() {
+    Selection raft = new Selection(Level.LONG, Optional.of("raft"));
+    assertThat(raft.protocols(Level.LONG)).containsExactly("raft");
+    assertThat(raft.protocols(Level.QUICK, "paxos")).isEmpty();
+  }
+
+  @Test
+  void each_level_has_the_models_of_the_one_below_and_the_last_has_all() {
+    assertThat(PROTOCOLS)
+        .allSatisfy(
+            protocol -> {
+              List<Model> quick = Level.QUICK.models(protocol);
+              assertThat(quick).singleElement().matches(Model::conform);
+              assertThat(Level.CI.models(protocol)).containsAll(quick);
+              assertThat(Level.LONG.models(protocol)).isEqualTo(protocol.models());
+            });
+  }
+}
