@@ -13,7 +13,9 @@ public interface Call<T> {
    *
    * @throws StepFailedException if somebody has rejected it
    * @throws StepTimedOutException if its deadline came first
-   * @throws ValueException if what it was resolved with is no {@code T}
+   * @throws ValueException if what it was resolved with is no {@code T}. If another version of
+   *     {@code T} might fit, as with an unknown field, only a program that catches this class by
+   *     name gets it; otherwise the execution is halted and left to other workers
    */
   T await();
 }

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.SequencedCollection;
 import java.util.Set;
@@ -49,9 +49,10 @@ final class CanonicalJson {
     if (node.isArray()) {
       node.forEach(element -> parts.add(of(element, path + ELEMENT, sets)));
     }
-    for (Map.Entry<String, JsonNode> field : node.properties()) {
-      String name = quoted(field.getKey());
-      parts.add(name + ":" + of(field.getValue(), path + name, sets));
+    for (Iterator<String> fields = node.fieldNames(); fields.hasNext(); ) {
+      String field = fields.next();
+      String name = quoted(field);
+      parts.add(name + ":" + of(node.path(field), path + name, sets));
     }
     if (node.isObject() || sets.contains(path)) {
       Collections.sort(parts);

@@ -205,8 +205,8 @@ public final class Durable implements AutoCloseable {
    * @throws UnknownExecutionException if there is no such execution
    * @throws UnknownStepException if it has ended without a call of that name
    * @throws NotACallException if the step is one that the program does itself, or a sleep
-   * @throws ValueException if the value cannot be written as JSON, or if a call for its class or a
-   *     supertype would get an object of a related class instead
+   * @throws ValueException if the value cannot be written as JSON, or if a call for its class would
+   *     get an object of a related class instead
    */
   public Outcome resolve(String id, String step, @Nullable Object value) {
     String where = "execution \"%s\", step \"%s\"".formatted(id, step);
@@ -225,7 +225,8 @@ public final class Durable implements AutoCloseable {
    * @throws NotACallException if the step is one that the program does itself, or a sleep
    */
   public Outcome reject(String id, String step, String reason) {
-    return settle(id, step, PromiseState.REJECTED, Failure.because(reason).name());
+    return settle(
+        id, step, PromiseState.REJECTED, new Failure(null, reason).stored(settings.values));
   }
 
   private Outcome settle(String id, String step, PromiseState state, String value) {
@@ -237,7 +238,9 @@ public final class Durable implements AutoCloseable {
         transaction -> {
           int i = call(transaction.get(), step, transaction.time());
           if (i == 0) {
-            return transaction.keepEarly(step, state, value);
+            Outcome kept = transaction.keepEarly(step, state, value);
+            String shown = kept.value() == null ? null : Blanks.removed(kept.value());
+            return new Outcome(kept.state(), shown, kept.at(), kept.isNew());
           }
           PromiseId e = new PromiseId(id);
           boolean isNew =
@@ -473,6 +476,8 @@ public final class Durable implements AutoCloseable {
       return null;
     }
     String stored = promise.value().name();
-    return promise.state() == PromiseState.REJECTED ? Failure.shown(stored) : stored;
+    return promise.state() == PromiseState.REJECTED
+        ? Failure.shown(stored)
+        : Blanks.removed(stored);
   }
 }

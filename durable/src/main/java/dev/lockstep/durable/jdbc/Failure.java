@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc;
 
+import com.fasterxml.jackson.annotation.JsonRootName;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,10 +16,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why something was rejected, as it is recorded. The mapper of the user has no part in that.
+ * Why something was rejected, as it is recorded.
  *
  * @param type the name of the class of the exception; null if somebody said it in words
  * @param stack where it was thrown, the innermost frame first
@@ -37,13 +40,20 @@ record Failure(@Nullable String type, String message, List<String> stack, @Nulla
     Json.allowLongTexts(MAPPER);
   }
 
+  private static final Pattern MESSAGE_FIELD =
+      Pattern.compile("(?i)\"([^\"]*message[^\"]*)\"\\s*:");
+
+  /** What earlier versions of the library write and read, with the mapper of the user. */
+  @JsonRootName("Failure")
+  record Earlier(@Nullable String type, String message) {}
+
   Failure(@Nullable String type, String message) {
     this(type, message, List.of(), null);
   }
 
-  /** Returns what is recorded if somebody says why in words. */
+  /** Returns what is recorded if the library itself says why. */
   static Value because(String why) {
-    return new Value(new Failure(null, why).stored());
+    return new Value(Json.storable(new Failure(null, why).json()));
   }
 
   static Failure of(Throwable problem) {
@@ -76,26 +86,55 @@ record Failure(@Nullable String type, String message, List<String> stack, @Nulla
 
   /**
    * Returns the text for the tables. Processes with an earlier version of the library, which may
-   * share the tables, fail an execution over any field but "type" and "message". Of a field that is
-   * there twice they take the last, so a first "message" has the whole failure.
+   * share the tables, read it with the mapper of the user, and fail an execution over any field but
+   * the type and the message. Of a field that is there twice they take the last, so a first message
+   * has the whole failure. If the mapper does not take that, the whole is in {@link Blanks}.
    */
-  String stored() {
-    if (!hasDetails()) {
-      return Json.storable(json());
+  String stored(Json values) {
+    Earlier earlier = new Earlier(type, message);
+    String whole = Json.storable(json());
+    try {
+      String plain = values.plain(earlier);
+      String text = hasDetails() ? withFirstMessage(plain, whole) : plain;
+      if (!equals(read(text)) || !earlier.equals(values.readOrNull(text, Earlier.class))) {
+        text = Blanks.added(plain, whole);
+      }
+      // A mapper may name the class.
+      return Json.storable(
+          text.replace('"' + Earlier.class.getName() + '"', '"' + Failure.class.getName() + '"'));
+    } catch (IOException | RuntimeException e) {
+      // Then no earlier version can record a failure with this mapper either.
+      return whole;
     }
-    return Json.storable(
-        "{\"message\":%s,\"message\":%s,\"type\":%s}"
-            .formatted(new TextNode(json()), new TextNode(message), tree().get("type")));
+  }
+
+  private String withFirstMessage(String plain, String first) throws IOException {
+    Matcher field = MESSAGE_FIELD.matcher(plain);
+    JsonNode tree = MAPPER.readTree(plain);
+    if (!field.find() || !(tree.findParent(field.group(1)) instanceof ObjectNode fields)) {
+      return plain;
+    }
+    // Jackson makes a record as soon as it has all components, so the type has to come last.
+    ObjectNode all = fields.deepCopy();
+    fields.removeAll().put(field.group(1), message).setAll(all);
+    String name = new TextNode(field.group(1)) + ":";
+    String text = tree.toString();
+    int at = text.indexOf(name);
+    return text.substring(0, at) + name + new TextNode(first) + "," + text.substring(at);
   }
 
   /**
-   * Reads what is stored, and never fails. Earlier versions wrote it with the mapper of the user,
-   * which may have spelled the fields otherwise, or wrapped them.
+   * Reads what is stored, and never fails. The mapper that wrote it may have spelled the fields
+   * otherwise, or wrapped them, and need not be that of this process.
    */
   static Failure read(String stored) {
+    String note = Blanks.note(stored);
     String type = null;
     String message = null;
     try (JsonParser parser = MAPPER.createParser(stored)) {
+      if (note != null) {
+        return fromTree(MAPPER.readTree(note));
+      }
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
         String field = token == JsonToken.VALUE_STRING ? parser.currentName() : null;
         field = field == null ? "" : field.toLowerCase(Locale.ROOT);
@@ -117,7 +156,7 @@ record Failure(@Nullable String type, String message, List<String> stack, @Nulla
   /** Returns what is stored as JSON for users, which has each field once. */
   static String shown(String stored) {
     Failure failure = read(stored);
-    return failure.hasDetails() ? failure.json() : stored;
+    return failure.hasDetails() ? failure.json() : Blanks.removed(stored);
   }
 
   private boolean hasDetails() {

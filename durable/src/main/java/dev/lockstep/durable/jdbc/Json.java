@@ -1,11 +1,14 @@
 package dev.lockstep.durable.jdbc;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.ser.DefaultSerializerProvider;
 import com.fasterxml.jackson.databind.util.ClassUtil;
@@ -13,6 +16,8 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.Type;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -25,58 +30,67 @@ final class Json {
   /** Writes values whose declared type nobody knows here. */
   private final ObjectMapper untyped;
 
+  private final Census census;
+
   Json(ObjectMapper mapper) {
     this.mapper = mapper.copy().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     allowLongTexts(this.mapper);
     this.untyped = SubtypeNames.addedTo(this.mapper.copy());
+    this.census = new Census(this.mapper);
   }
 
   /** Lifts Jackson's default limits on texts, which it has for reading but not for writing. */
   static void allowLongTexts(ObjectMapper mapper) {
-    StreamReadConstraints limits = mapper.getFactory().streamReadConstraints();
-    StreamReadConstraints.Builder lifted = limits.rebuild();
-    if (limits.getMaxStringLength() == StreamReadConstraints.DEFAULT_MAX_STRING_LEN) {
-      lifted.maxStringLength(Integer.MAX_VALUE);
+    try {
+      JsonFactory factory = mapper.getFactory();
+      StreamReadConstraints limits = factory.streamReadConstraints();
+      if (limits.getMaxStringLength() == StreamReadConstraints.DEFAULT_MAX_STRING_LEN) {
+        limits = limits.rebuild().maxStringLength(Integer.MAX_VALUE).build();
+        factory.setStreamReadConstraints(limits);
+      }
+      if (limits.getMaxNameLength() == StreamReadConstraints.DEFAULT_MAX_NAME_LEN) {
+        factory.setStreamReadConstraints(limits.rebuild().maxNameLength(Integer.MAX_VALUE).build());
+      }
+    } catch (LinkageError earlier) {
+      // Jackson limits strings since 2.15, and names since 2.16.
     }
-    if (limits.getMaxNameLength() == StreamReadConstraints.DEFAULT_MAX_NAME_LEN) {
-      lifted.maxNameLength(Integer.MAX_VALUE);
-    }
-    mapper.getFactory().setStreamReadConstraints(lifted.build());
   }
 
   /**
-   * Returns the text of a value whose type only its reader knows.
+   * Returns the text of a value whose type only its reader knows. If a reader that declares a
+   * supertype would get a relative, the text has a note of that for {@link #checkRead}.
    *
    * @param what it is, for the message
    * @throws ValueException if it cannot be written, or would come back as something else to a
-   *     reader that declares its class or a supertype
+   *     reader that declares its class
    */
   String write(String what, @Nullable Object value) {
     String text = text(what, value, Object.class);
     Set<Class<?>> tried = new HashSet<>();
-    for (Object part : Census.undeclared(mapper, value, text.length())) {
-      String own = text(what, part, Object.class);
-      Class<?> type = part.getClass();
-      refuseChange(what, part, readOrNull(own, type), own, type);
-      if (tried.add(type)) {
-        for (Class<?> supertype : Census.supertypes(type)) {
-          Object back = readOrNull(own, supertype);
-          // A mapper that skips unknown fields reads anything as its base class.
-          if (back != null
-              && (back.getClass() != supertype || own.equals(text(what, back, Object.class)))) {
-            refuseChange(what, part, back, own, supertype);
-          }
+    StringBuilder note = new StringBuilder();
+    for (Object part : census.undeclared(value)) {
+      String own = textOrNull(part);
+      if (own == null) {
+        // What is around it leaves a property out, or has a serializer for it.
+        continue;
+      }
+      Class<?> type = Census.Kind.of(part).type();
+      refuse(what, census.change(part, readOrNull(own, type)), own, type);
+      for (Class<?> wider : tried.add(type) ? Census.supertypes(type) : List.<Class<?>>of()) {
+        Census.Change change = mistaken(part, readOrNull(own, wider));
+        if (change != null) {
+          note.append(change.lost()).append(' ').append(change.gained()).append(' ');
         }
       }
     }
-    return text;
+    return note.isEmpty() ? text : Blanks.added(text, note.toString());
   }
 
-  private @Nullable Object readOrNull(String text, Type type) {
+  /** Reads a value; returns null if that fails. */
+  @Nullable Object readOrNull(String text, Type type) {
     try {
       return read("", text, type);
     } catch (ValueException unreadable) {
-      // A reader of that type hears of it.
       return null;
     }
   }
@@ -90,31 +104,66 @@ final class Json {
    */
   String write(String what, @Nullable Object value, Type type) {
     String text = text(what, value, type);
-    refuseChange(what, value, read(what, text, type), text, type);
+    refuse(what, census.change(value, read(what, text, type)), text, type);
     return text;
   }
 
   /**
-   * Checks a text that is read as another type than it was written as.
+   * Checks a text that may be read as another type than it was written as.
    *
    * @param back what was read of it as {@code type}
    * @throws ValueException if an object in it has come back as a relative
    */
   void checkRead(String what, String text, Type written, Type type, @Nullable Object back) {
     if (!written.equals(type)) {
-      refuseChange(what, readOrNull(text, written), back, text, type);
+      refuse(what, mistaken(readOrNull(text, written), back), text, type);
+    }
+    String note = Blanks.note(text);
+    if (note != null) {
+      Set<String> kinds = census.kinds(back);
+      String[] pairs = note.split(" ", -1);
+      for (int i = 0; i + 1 < pairs.length; i += 2) {
+        if (!kinds.contains(pairs[i]) && kinds.contains(pairs[i + 1])) {
+          throw changed(what, pairs[i], pairs[i + 1], text, type);
+        }
+      }
     }
   }
 
-  private void refuseChange(
-      String what, @Nullable Object value, @Nullable Object back, String text, Type type) {
-    String change = Census.change(mapper, value, back, text.length());
+  /**
+   * Returns what a reader with a type of its own takes for a relative. One that has its mapper skip
+   * the other fields of a subclass has asked for the superclass.
+   */
+  private Census.@Nullable Change mistaken(@Nullable Object value, @Nullable Object back) {
+    Census.Change change = census.change(value, back);
+    boolean isPart =
+        change != null
+            && change.isToSuperclass()
+            && !Objects.equals(textOrNull(value), textOrNull(back));
+    return isPart ? null : change;
+  }
+
+  private static void refuse(String what, Census.@Nullable Change change, String text, Type type) {
     if (change != null) {
-      throw new ValueException(
-          ("%s: %s, since the JSON %s does not tell them apart as %s. Give their supertype"
-                  + " @JsonTypeInfo(use = Id.NAME) and @JsonSubTypes, or declare the exact type")
-              .formatted(what, change, shortened(text), type.getTypeName()),
-          null);
+      throw changed(what, change.lost().toString(), change.gained().toString(), text, type);
+    }
+  }
+
+  private static ValueException changed(
+      String what, String lost, String gained, String text, Type type) {
+    return new ValueException(
+        ("%s: %s would come back as %s, since the JSON %s does not tell them apart as %s. Give"
+                + " their supertype @JsonTypeInfo(use = Id.NAME) and @JsonSubTypes, or declare the"
+                + " exact type")
+            .formatted(what, lost, gained, shortened(text), type.getTypeName()),
+        null);
+  }
+
+  private @Nullable String textOrNull(@Nullable Object value) {
+    try {
+      return text("", value, Object.class);
+    } catch (ValueException unwritable) {
+      return null;
     }
   }
 
@@ -213,6 +262,22 @@ final class Json {
     }
   }
 
+  /**
+   * Says whether a text could not be read because all of it is of another sort, such as a word for
+   * a number. No field, constant or subtype that a type gets or loses explains that.
+   */
+  static boolean isOfAnotherSort(ValueException unreadable) {
+    return unreadable.getCause() instanceof MismatchedInputException why
+        && why.getPath().isEmpty()
+        && !(why instanceof InvalidTypeIdException)
+        && (why.getTargetType() == null || !why.getTargetType().isEnum());
+  }
+
+  /** Returns what the mapper makes of a value, unchecked. */
+  String plain(Object value) throws JsonProcessingException {
+    return mapper.writeValueAsString(value);
+  }
+
   private static String why(Throwable problem) {
     return problem instanceof JsonProcessingException said
         ? said.getOriginalMessage()
@@ -249,6 +314,7 @@ final class Json {
   }
 
   static String shortened(String text) {
-    return text.length() <= 120 ? text : text.substring(0, 120) + "…";
+    String shown = Blanks.removed(text);
+    return shown.length() <= 120 ? shown : shown.substring(0, 120) + "…";
   }
 }

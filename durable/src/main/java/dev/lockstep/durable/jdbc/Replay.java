@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +50,15 @@ final class Replay implements Context {
 
   /** The numbers of the calls that the program has begun, by their names. */
   private final Map<String, Integer> calls = new HashMap<>();
+
+  /** The calls whose answers cannot be read, and for which the program gets to hear of that. */
+  private final Set<Integer> told = new HashSet<>();
+
+  /** What {@code await} has thrown over such an answer, until the program goes on. */
+  private @Nullable DurableException thrown;
+
+  /** Why the execution is halted if the program does not deal with that. */
+  private @Nullable MismatchException unread;
 
   private final int version;
   private Run run;
@@ -258,8 +268,14 @@ final class Replay implements Context {
     abandoned = attempt;
     isInStep = false;
     isCatchingUp = true;
+    rewind();
+  }
+
+  private void rewind() {
     position = 0;
     calls.clear();
+    thrown = null;
+    unread = null;
   }
 
   /** Says whether the run was handed over from the thread that asks. */
@@ -290,7 +306,12 @@ final class Replay implements Context {
       inStep.unlock();
     }
     try {
-      ends(result());
+      Result result = result();
+      while (result == null) {
+        rewind();
+        result = result();
+      }
+      ends(result);
     } catch (ExecutionLostError lost) {
       // That is how runs end.
     } catch (RuntimeException | Error problem) {
@@ -337,10 +358,12 @@ final class Replay implements Context {
   /** What came of something: a value, or a failure, as JSON. */
   private record Result(PromiseState state, String value) {}
 
-  private Result result() {
+  /** Runs the program; returns null if it has to begin again, see {@link #answerTo}. */
+  private @Nullable Result result() {
     Registered<?, ?> program = worker.settings().program(row.program());
     try {
-      Object input = value(0, "the input", row.input(), program.inputType(), program.inputType());
+      Object input =
+          value(0, () -> read("the input", row.input(), program.inputType(), program.inputType()));
       Object returned = program.run(this, input);
       String where = "execution \"%s\", the result".formatted(row.id());
       Result result =
@@ -356,12 +379,21 @@ final class Replay implements Context {
     } catch (VirtualMachineError ends) {
       throw ends;
     } catch (Throwable failure) {
+      MismatchException problem = unread;
+      if (problem != null && failure.equals(thrown) && !isLeftBehind()) {
+        unread = null;
+        check();
+        if (told.add(problem.step())) {
+          return null;
+        }
+        throw halted(problem);
+      }
       check();
       return failed(failure);
     }
   }
 
-  private static Result failed(Throwable problem) {
+  private Result failed(Throwable problem) {
     Failure failure = Failure.of(problem);
     if (problem instanceof ClassCastException && failure.message().contains("LinkedHashMap")) {
       failure =
@@ -369,7 +401,7 @@ final class Replay implements Context {
               ". What was read as a List or a Map without parameters has maps in it; give new"
                   + " TypeReference<List<Item>>() {} instead of List.class");
     }
-    return new Result(PromiseState.REJECTED, failure.stored());
+    return new Result(PromiseState.REJECTED, failure.stored(json));
   }
 
   /** The last step says what came of the program; then it waits for all that is open. */
@@ -423,7 +455,7 @@ final class Replay implements Context {
       ended(name, result.state(), start);
       boolean unused = done(i, step, result, /* isLast= */ false);
     }
-    return outcome(i, step, type, type);
+    return value(i, () -> outcome(i, step, type, type));
   }
 
   private void ended(String step, PromiseState state, long start) {
@@ -482,8 +514,29 @@ final class Replay implements Context {
     return () -> {
       check();
       await(i);
-      return outcome(i, step, written, type);
+      return answerTo(i, step, written, type);
     };
+  }
+
+  /**
+   * Reads an answer. One that cannot be read may be wrong, or meant for a later version of the
+   * program, and then must not make this one undo its work or fail. So the {@link ValueException}
+   * is only for a program that catches it by name. To find that out, it first gets another
+   * exception. If it catches that, the execution is halted. If not, it begins again and gets the
+   * {@code ValueException}, and the execution is halted if it does not catch this either.
+   */
+  @SuppressWarnings("TypeParameterUnusedInFormals")
+  private <T> T answerTo(int i, StepName name, Type written, Type type) {
+    try {
+      return outcome(i, name, written, type);
+    } catch (ValueException unreadable) {
+      if (Json.isOfAnotherSort(unreadable)) {
+        throw unreadable;
+      }
+      unread = new MismatchException(row.id(), i, unreadable);
+      thrown = told.contains(i) ? unreadable : unread;
+      throw thrown;
+    }
   }
 
   @Override
@@ -524,6 +577,10 @@ final class Replay implements Context {
                   + " steps one after the other")
               .formatted(row.id()));
     }
+    if (unread != null && !told.contains(unread.step())) {
+      throw halted(unread);
+    }
+    unread = null;
   }
 
   // The journal.
@@ -572,32 +629,41 @@ final class Replay implements Context {
     if (promise.state() != PromiseState.RESOLVED) {
       throw new StepFailedException(row.id(), i, name, Failure.read(promise.value().name()));
     }
-    return value(i, "step %d (%s)".formatted(i, name), promise.value().name(), written, type);
+    return read("step %d (%s)".formatted(i, name), promise.value().name(), written, type);
   }
 
-  /**
-   * Reads what is stored. If this worker cannot, another version of the program may: so the program
-   * does not hear of it, and the execution is left to others.
-   *
-   * @param i the number of the step; 0 for the input
-   */
   // Null is what came of a step that says so in its own type.
   @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})
-  private <T> T value(int i, String what, String text, Type written, Type type) {
+  private <T> T read(String what, String text, Type written, Type type) {
     try {
       String where = "execution \"%s\", %s".formatted(row.id(), what);
       T value = json.read(where, text, type);
       json.checkRead(where, text, written, type, value);
       return value;
-    } catch (ValueException unreadable) {
-      MismatchException problem = new MismatchException(row.id(), i, unreadable);
-      worker.settings().report(problem);
-      unfailing(() -> worker.requests().leave(row, unwritten, problem));
-      crashes();
-      throw new ExecutionLostError(row.id());
     } catch (VirtualMachineError e) {
       throw brokenOff(e);
     }
+  }
+
+  /**
+   * Reads what some version of the program has read before. If this one cannot, it does not hear of
+   * that, and the execution is left to others.
+   *
+   * @param i the number of the step; 0 for the input
+   */
+  private <T> T value(int i, Supplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (ValueException unreadable) {
+      throw halted(new MismatchException(row.id(), i, unreadable));
+    }
+  }
+
+  private ExecutionLostError halted(MismatchException problem) {
+    worker.settings().report(problem);
+    unfailing(() -> worker.requests().leave(row, unwritten, problem));
+    crashes();
+    return new ExecutionLostError(row.id());
   }
 
   /** Does what the library needs: the program must not take a failure for that of its step. */
@@ -904,7 +970,7 @@ final class Replay implements Context {
       }
       ended(name, run.steps().get(i - 1).promise().state(), start);
     }
-    return outcome(i, step, type, type);
+    return value(i, () -> outcome(i, step, type, type));
   }
 
   /** A step in the transaction that records it. */

@@ -45,7 +45,9 @@ final class SubtypeNames extends JsonSerializer<Object>
     public JsonSerializer<?> modifySerializer(
         SerializationConfig config, BeanDescription bean, JsonSerializer<?> plain) {
       boolean isSubtype =
-          config.getAnnotationIntrospector().findPolymorphicTypeInfo(config, bean.getClassInfo())
+          config
+                  .getAnnotationIntrospector()
+                  .findTypeResolver(config, bean.getClassInfo(), bean.getType())
               != null;
       return isSubtype ? new SubtypeNames(plain) : plain;
     }

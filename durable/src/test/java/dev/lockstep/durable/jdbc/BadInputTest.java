@@ -168,10 +168,9 @@ class BadInputTest {
     Handle<Integer> wrong = durable.run("wrong", "wrong", new Item("x"), LONG);
     Fixture.until(() -> isSuspended(durable, "wrong"));
     durable.resolve("wrong", "ask", "many");
-    Fixture.until(() -> wrong.status().taskState() == TaskState.HALTED);
     refused(
-        StillRunningException.class,
-        () -> wrong.get(Duration.ZERO),
+        ExecutionFailedException.class,
+        () -> wrong.get(PATIENCE),
         "step 1 (call \"ask\"): \"many\" cannot be read as java.lang.Integer");
   }
 

@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -94,27 +95,53 @@ class JsonTest {
     public int number = 7;
   }
 
+  private static @Nullable Object answered(Json json, Object answer, Type type) {
+    String text = json.write("an answer", answer);
+    Object back = json.read("it", text, type);
+    json.checkRead("it", text, type, type, back);
+    return back;
+  }
+
+  private static void isRefused(ThrowingCallable use) {
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(use)
+        .withMessageContaining("would come back as");
+  }
+
   @Test
-  void so_is_an_answer_that_a_reader_of_its_class_or_a_supertype_would_mistake() {
+  void so_is_an_answer_that_a_reader_of_its_class_would_mistake() {
+    isRefused(() -> json.write("an answer", List.of(new Ballot(new No("Bob")))));
+  }
+
+  @Test
+  void an_answer_of_a_subclass_is_refused_only_to_a_reader_that_mistakes_it() {
     No no = new No("Bob");
-    for (Object answer :
-        List.of(
-            no, new Locked(), Map.of("a", List.of(no)), new Ballot(no), new Box<>(no, List.of()))) {
-      assertThatExceptionOfType(ValueException.class)
-          .isThrownBy(() -> json.write("an answer", answer))
-          .withMessageContaining("would come back as");
-    }
+    List<Open> doors = List.of(new Open(), new Locked());
+    Type box = new TypeReference<Box<Vote>>() {}.getType();
+
+    isRefused(() -> answered(json, no, Vote.class));
+    isRefused(() -> answered(json, new Box<>(no, List.of()), box));
+    isRefused(() -> answered(json, doors, Open[].class));
+    assertThat(answered(json, new Locked(), Locked.class)).isInstanceOf(Locked.class);
+    assertThat(answered(json, no, Map.class)).isEqualTo(Map.of("who", "Bob"));
+  }
+
+  @Test
+  void a_reader_that_skips_unknown_fields_may_ask_for_a_superclass() {
+    Json lenient =
+        new Json(new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
+    String result = lenient.write("a result", new Numbered(), Numbered.class);
+
+    assertThat(answered(lenient, new Numbered(), Open.class)).isExactlyInstanceOf(Open.class);
+    lenient.checkRead("it", result, Numbered.class, Open.class, new Open());
+    isRefused(() -> answered(lenient, new Locked(), Open.class));
   }
 
   @Test
   void other_answers_are_taken() {
-    Json lenient =
-        new Json(new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
-
     assertThat(json.write("an answer", new Ballot(new Yes("Ann")))).contains("Ann");
     assertThat(json.write("an answer", new Vault(new Locked()))).contains("front");
     assertThat(json.write("an answer", new Numbered())).contains("7");
-    assertThat(lenient.write("an answer", new Numbered())).contains("7");
     assertThat(json.write("an answer", null)).isEqualTo("null");
   }
 

@@ -5,6 +5,7 @@ import static dev.lockstep.durable.jdbc.Fixture.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import dev.lockstep.durable.TaskState;
@@ -90,6 +91,88 @@ class ValuesTest {
     SpecRuns.assertIsRun(directory.resolve("e.ndjson"));
   }
 
+  enum Color {
+    RED
+  }
+
+  private static String askTwice(Context context, String input) {
+    String heard = "";
+    for (Class<?> type : List.of(Integer.class, OldOrder.class, Color.class)) {
+      try {
+        heard += context.call(type.getSimpleName(), LONG, type).await();
+      } catch (ValueException wrong) {
+        heard += context.call(type.getSimpleName() + " again", LONG, type).await();
+      }
+    }
+    return heard;
+  }
+
+  @Test
+  void a_program_that_catches_a_value_exception_by_name_hears_of_any_answer_that_does_not_fit()
+      throws InterruptedException {
+    Durable durable = fixture.start(fixture.running(ValuesTest::askTwice));
+    Handle<String> handle = durable.run("e", "p", "", LONG);
+    durable.resolve("e", "Integer", "twelve");
+    durable.resolve("e", "OldOrder", ORDER);
+    durable.resolve("e", "Color", "PURPLE");
+    durable.resolve("e", "Integer again", 12);
+    durable.resolve("e", "OldOrder again", new OldOrder("pen"));
+    durable.resolve("e", "Color again", Color.RED);
+
+    assertThat(handle.get(PATIENCE)).isEqualTo("12OldOrder[item=pen]RED");
+    assertThat(fixture.problems).isEmpty();
+  }
+
+  private static String choose(Context context, String how) {
+    try {
+      return context.call("color", LONG, Color.class).await().name();
+    } catch (RuntimeException e) {
+      switch (how) {
+        case "undoes" -> context.run("undo", String.class, () -> "undone");
+        case "wraps" -> throw new IllegalStateException(e);
+        default -> {}
+      }
+      throw e;
+    }
+  }
+
+  @Test
+  void no_other_program_goes_on_or_fails_over_a_new_constant() throws InterruptedException {
+    Durable durable = fixture.start(fixture.running(ValuesTest::choose));
+    for (String how : List.of("undoes", "wraps", "passes")) {
+      Handle<String> handle = durable.run(how, "p", how, LONG);
+      durable.resolve(how, "color", "PURPLE");
+      Fixture.until(() -> handle.status().taskState() == TaskState.HALTED);
+
+      assertThat(handle.status().steps()).hasSize(1);
+      assertThat(handle.status().problem()).contains("PURPLE");
+    }
+  }
+
+  @Test
+  void an_answer_of_a_subclass_reaches_a_call_for_it_and_halts_one_for_its_superclass()
+      throws InterruptedException {
+    Durable durable =
+        fixture.start(
+            fixture
+                .running((c, i) -> c.call("door", LONG, Locked.class).await().door)
+                .program(
+                    "wide",
+                    String.class,
+                    String.class,
+                    (c, i) -> c.call("door", LONG, Open.class).await().door));
+    Handle<String> exact = durable.run("e", "p", "", LONG);
+    Handle<String> wide = durable.run("f", "wide", "", LONG);
+    String json = "{\"door\":\"front\"}";
+
+    assertThat(durable.resolve("e", "door", new Locked()).value()).isEqualTo(json);
+    assertThat(durable.resolve("f", "door", new Locked()).value()).isEqualTo(json);
+    assertThat(exact.get(PATIENCE)).isEqualTo("front");
+    assertThat(exact.status().steps().getFirst().value()).isEqualTo(json);
+    Fixture.until(() -> wide.status().taskState() == TaskState.HALTED);
+    assertThat(wide.status().problem()).contains("$Locked would come back as");
+  }
+
   @Test
   void a_result_that_would_come_back_as_another_fails_and_is_not_committed() {
     fixture.execute("CREATE TABLE door (n INT PRIMARY KEY)");
@@ -169,6 +252,26 @@ class ValuesTest {
 
     assertThat(withoutChild.<String>handle("e").get(PATIENCE))
         .isEqualTo("execution \"e/c\" was canceled");
+  }
+
+  @Test
+  void causes_are_kept_with_a_mapper_that_takes_no_field_twice(@TempDir Path directory)
+      throws IOException {
+    ObjectMapper strict = new ObjectMapper().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+    Durable durable =
+        fixture.start(
+            fixture
+                .running((context, input) -> context.run("fetch", String.class, ValuesTest::fetch))
+                .json(strict)
+                .recording());
+
+    assertThatExceptionOfType(ExecutionFailedException.class)
+        .isThrownBy(() -> durable.run("e", "p", "", LONG).get(PATIENCE))
+        .withStackTraceContaining("Caused by: java.io.IOException: certificate expired");
+    assertThat(durable.status("e").steps().getFirst().value()).contains("expired").endsWith("}");
+    durable.close();
+    durable.writeLog("e", directory.resolve("e.ndjson"));
+    SpecRuns.assertIsRun(directory.resolve("e.ndjson"));
   }
 
   private static String fetch() {

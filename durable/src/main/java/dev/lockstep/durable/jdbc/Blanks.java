@@ -1,0 +1,53 @@
+package dev.lockstep.durable.jdbc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A note behind a JSON text, spelled in white space. That is all that every mapper skips, so the
+ * earlier versions of the library that share the tables read the text as if there were no note.
+ */
+final class Blanks {
+
+  /** Each stands for two bits of the note's UTF-8, the highest first. */
+  private static final String DIGITS = " \t\n\r";
+
+  private static final String START = "\t\r\t\r";
+
+  private Blanks() {}
+
+  /** Returns a text with a note. */
+  static String added(String json, String note) {
+    StringBuilder text = new StringBuilder(json).append(START);
+    for (byte b : note.getBytes(UTF_8)) {
+      for (int shift = 6; shift >= 0; shift -= 2) {
+        text.append(DIGITS.charAt((b >> shift) & 3));
+      }
+    }
+    return text.toString();
+  }
+
+  /** Returns the note of a text; null if it has none. */
+  static @Nullable String note(String text) {
+    int at = removed(text).length() + START.length();
+    if (at > text.length()) {
+      return null;
+    }
+    byte[] note = new byte[(text.length() - at) / 4];
+    for (int i = 0; i < 4 * note.length; i++) {
+      note[i / 4] = (byte) ((note[i / 4] << 2) | DIGITS.indexOf(text.charAt(at + i)));
+    }
+    return new String(note, UTF_8);
+  }
+
+  /** Returns a text without its note. */
+  static String removed(String text) {
+    int end = text.length();
+    while (end > 0 && DIGITS.indexOf(text.charAt(end - 1)) >= 0) {
+      end--;
+    }
+    int start = text.indexOf(START, end);
+    return start < 0 ? text : text.substring(0, start);
+  }
+}

@@ -1,0 +1,235 @@
+package dev.lockstep.durable.jdbc;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.CacheProvider;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import com.fasterxml.jackson.databind.ser.ContextualSerializer;
+import com.fasterxml.jackson.databind.ser.DefaultSerializerProvider;
+import com.fasterxml.jackson.databind.ser.ResolvableSerializer;
+import com.fasterxml.jackson.databind.ser.SerializerFactory;
+import com.fasterxml.jackson.databind.util.NameTransformer;
+import java.io.IOException;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells which objects of the user a mapper writes of a value, and where. It writes the value once
+ * more with a copy of the mapper, so it has no part in the text that is stored.
+ */
+final class Observer {
+
+  /** Hears of each object as often as it is written. */
+  interface Listener {
+
+    /**
+     * Hears of one.
+     *
+     * @param path the names of the fields around it, the innermost first
+     * @param isDeclared whether it is inside an object whose class has no type parameters
+     */
+    void written(Object part, List<String> path, boolean isDeclared);
+  }
+
+  /** Which of their classes stands for a value is up to these libraries, and means nothing. */
+  private static final List<String> LIBRARIES =
+      List.of("java.", "javax.", "jdk.", "sun.", "com.fasterxml.", "com.google.common.");
+
+  private final ObjectMapper mapper;
+
+  Observer(ObjectMapper original) {
+    mapper = original.copy().disable(SerializationFeature.WRAP_ROOT_VALUE);
+    mapper.setSerializerProvider(
+        new Provider(
+            mapper.getSerializerProvider(),
+            mapper.getSerializationConfig(),
+            mapper.getSerializerFactory()));
+  }
+
+  static boolean isOfLibrary(Class<?> type) {
+    return LIBRARIES.stream().anyMatch(type.getName()::startsWith);
+  }
+
+  /** Tells of the objects in a value, as far as it can be written. */
+  void observe(@Nullable Object value, Listener listener) {
+    if (value == null || value instanceof String) {
+      return;
+    }
+    try (JsonGenerator out = new Output(mapper.createGenerator(Writer.nullWriter()), listener)) {
+      mapper.writeValue(out, value);
+    } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
+      // That is no fault of the value: a getter of what was read back may need an ignored field.
+    }
+  }
+
+  /** Carries the listener to the serializers, which all threads share. */
+  private static final class Output extends JsonGeneratorDelegate {
+
+    private final Listener listener;
+    private boolean isDeclared;
+
+    Output(JsonGenerator out, Listener listener) {
+      super(out, /* delegateCopyMethods= */ false);
+      this.listener = listener;
+    }
+
+    void tell(Object part, boolean isKey) {
+      List<String> path = new ArrayList<>();
+      JsonStreamContext in = getOutputContext();
+      // The name that is current for a key is that of the entry before it.
+      for (in = isKey ? in.getParent() : in; in != null; in = in.getParent()) {
+        if (in.hasCurrentName()) {
+          path.add(in.getCurrentName());
+        }
+      }
+      listener.written(part, path, isDeclared);
+      isDeclared |= part.getClass().getTypeParameters().length == 0;
+    }
+  }
+
+  /** Wraps serializers. A {@code BeanSerializerModifier} misses those that annotations name. */
+  private static final class Provider extends DefaultSerializerProvider {
+
+    private static final long serialVersionUID = 1L;
+
+    Provider(SerializerProvider source, SerializationConfig config, SerializerFactory factory) {
+      super(source, config, factory);
+    }
+
+    @Override
+    public Provider createInstance(SerializationConfig config, SerializerFactory factory) {
+      return new Provider(this, config, factory);
+    }
+
+    @Override
+    public Provider withCaches(CacheProvider caches) {
+      return this;
+    }
+
+    @Override
+    protected @Nullable JsonSerializer<Object> _createUntypedSerializer(JavaType type)
+        throws JsonMappingException {
+      JsonSerializer<Object> plain = super._createUntypedSerializer(type);
+      boolean isOfUser =
+          plain != null
+              && !type.isContainerType()
+              && !type.isReferenceType()
+              && !isOfLibrary(type.getRawClass())
+              && !plain.getClass().getName().startsWith("com.fasterxml.jackson.datatype.");
+      return isOfUser ? Telling.around(plain, /* isKey= */ false) : plain;
+    }
+
+    @Override
+    public @Nullable JsonSerializer<Object> serializerInstance(Annotated at, Object definition)
+        throws JsonMappingException {
+      JsonSerializer<Object> plain = super.serializerInstance(at, definition);
+      return plain == null ? null : Telling.around(plain, /* isKey= */ false);
+    }
+
+    @Override
+    public JsonSerializer<Object> findKeySerializer(JavaType type, @Nullable BeanProperty property)
+        throws JsonMappingException {
+      return Telling.around(super.findKeySerializer(type, property), /* isKey= */ true);
+    }
+  }
+
+  /** Tells of a value, and leaves all else to its serializer. */
+  private static final class Telling extends JsonSerializer<Object>
+      implements ContextualSerializer, ResolvableSerializer {
+
+    private interface Writing {
+      void run() throws IOException;
+    }
+
+    private final JsonSerializer<Object> plain;
+    private final boolean isKey;
+
+    private Telling(JsonSerializer<Object> plain, boolean isKey) {
+      this.plain = plain;
+      this.isKey = isKey;
+    }
+
+    @SuppressWarnings("unchecked") // Jackson gives it only the values that it is the serializer of.
+    static Telling around(JsonSerializer<?> plain, boolean isKey) {
+      return new Telling(
+          plain instanceof Telling other ? other.plain : (JsonSerializer<Object>) plain, isKey);
+    }
+
+    @Override
+    public void serialize(Object value, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      tell(value, out, () -> plain.serialize(value, out, provider));
+    }
+
+    @Override
+    public void serializeWithType(
+        Object value, JsonGenerator out, SerializerProvider provider, TypeSerializer names)
+        throws IOException {
+      tell(value, out, () -> plain.serializeWithType(value, out, provider, names));
+    }
+
+    private void tell(Object value, JsonGenerator out, Writing writing) throws IOException {
+      if (out instanceof Output output && isOfUser(value)) {
+        boolean wasDeclared = output.isDeclared;
+        output.tell(value, isKey);
+        writing.run();
+        output.isDeclared = wasDeclared;
+      } else {
+        writing.run();
+      }
+    }
+
+    private static boolean isOfUser(@Nullable Object value) {
+      return value != null
+          && !(value instanceof Collection || value instanceof Map || value.getClass().isArray())
+          && !isOfLibrary(value.getClass());
+    }
+
+    @Override
+    public JsonSerializer<?> createContextual(
+        SerializerProvider provider, @Nullable BeanProperty property) throws JsonMappingException {
+      return around(provider.handleSecondaryContextualization(plain, property), isKey);
+    }
+
+    @Override
+    public void resolve(SerializerProvider provider) throws JsonMappingException {
+      if (plain instanceof ResolvableSerializer resolvable) {
+        resolvable.resolve(provider);
+      }
+    }
+
+    @Override
+    public JsonSerializer<Object> unwrappingSerializer(NameTransformer names) {
+      return around(plain.unwrappingSerializer(names), isKey);
+    }
+
+    @Override
+    public boolean isUnwrappingSerializer() {
+      return plain.isUnwrappingSerializer();
+    }
+
+    @Override
+    public boolean usesObjectId() {
+      return plain.usesObjectId();
+    }
+
+    @Override
+    public boolean isEmpty(SerializerProvider provider, Object value) {
+      return plain.isEmpty(provider, value);
+    }
+  }
+}

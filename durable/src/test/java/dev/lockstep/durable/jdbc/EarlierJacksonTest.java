@@ -1,0 +1,55 @@
+package dev.lockstep.durable.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+
+/** Values and failures need none of the classes that came after Jackson 2.14. */
+class EarlierJacksonTest {
+
+  private static final List<String> LATER = List.of("StreamReadConstraints", "CacheProvider");
+
+  /** Public, since it is made through another class loader. */
+  public static final class Use implements Callable<String> {
+
+    record Item(String name) {}
+
+    @Override
+    public String call() {
+      Json json = new Json(new ObjectMapper());
+      String item = json.write("it", new Item("pen"), Item.class);
+      return Failure.read(Failure.of(new Exception(item)).stored(json)).message()
+          + json.isSame("{ \"name\": \"pen\" }", item, null, Item.class);
+    }
+  }
+
+  private static URL placeOf(Class<?> type) {
+    return type.getProtectionDomain().getCodeSource().getLocation();
+  }
+
+  @Test
+  void the_library_works_where_it_cannot_load_them() throws Exception {
+    URL[] ours = {placeOf(Json.class), placeOf(Use.class)};
+    ClassLoader others =
+        new ClassLoader(getClass().getClassLoader()) {
+          @Override
+          protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (name.startsWith(Json.class.getPackageName())
+                || LATER.stream().anyMatch(name::contains)) {
+              throw new ClassNotFoundException(name);
+            }
+            return super.loadClass(name, resolve);
+          }
+        };
+    try (URLClassLoader loader = new URLClassLoader(ours, others)) {
+      Object use = loader.loadClass(Use.class.getName()).getConstructor().newInstance();
+
+      assertThat(((Callable<?>) use).call()).isEqualTo("{\"name\":\"pen\"}true");
+    }
+  }
+}
