@@ -3,6 +3,7 @@ package dev.lockstep.durable.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -34,11 +35,17 @@ final class Connections {
 
   /** Finds out how the database is set up, and sets right what has to be. */
   Setup examine() throws SQLException {
+    Setup found;
     try (Loan loan = borrow()) {
-      Setup found = Setup.of(database, loan.connection(), loan.wasManual());
-      setup = found;
-      return found;
+      found = Setup.of(loan.connection());
     }
+    setup = found;
+    if (found.dialect() == Dialect.POSTGRESQL) {
+      List<String> warnings = new ArrayList<>();
+      found = found.in(Schemas.find(this, database, warnings), warnings);
+      setup = found;
+    }
+    return found;
   }
 
   /** Draws the conclusion from a failure: a proxy may be one that is not seen at the start. */

@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc;
 
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -170,6 +171,11 @@ enum Dialect {
         && (UNDONE.contains(state)
             || (state.startsWith("40") && !state.equals("40003"))
             || isOfProxy(e));
+  }
+
+  /** Says whether a lock or an answer did not come in time. */
+  static boolean mayBeBlocked(SQLException e) {
+    return "55P03".equals(e.getSQLState()) || e.getCause() instanceof SocketTimeoutException;
   }
 
   /** Says whether a statement that the driver has named came to another session of the server. */

@@ -335,7 +335,8 @@ public final class DurableBuilder {
    *
    * @throws ValueException if a program with a schedule cannot read a time as its input
    * @throws BadNameException if the name of such a program is too long
-   * @throws SchemaException if the tables are of another version, or must not be made
+   * @throws SchemaException if the tables are of another version, or must not be made; or if an
+   *     earlier version has left executions in another schema that may be those of this pool
    * @throws DatabaseException if the database cannot be reached, or is a file of H2 that writes
    *     late and whose user may not change that
    */

@@ -11,9 +11,13 @@ import java.util.function.Consumer;
 
 /**
  * Prolongs the leases of what a worker runs, in a thread of its own that waits for no lock of the
- * database: whoever has that of one execution must not end the leases of others.
+ * database: whoever has that of one execution must not end the leases of others. The same thread
+ * ends connections that have gone silent.
  */
 final class Leases {
+
+  /** As long as PostgreSQL lets a transaction of this library stand still between statements. */
+  private static final long LEAST_SILENCE_MILLIS = 5000;
 
   private final Store store;
   private final DurableBuilder settings;
@@ -53,7 +57,8 @@ final class Leases {
       long left = next - System.nanoTime();
       closing.rest(Duration.ofNanos(locked.isEmpty() ? left : Math.min(left, interval / 20)));
       Set<Replay> runs = new HashSet<>(running.values());
-      if (next - System.nanoTime() <= 0) {
+      boolean isDue = next - System.nanoTime() <= 0;
+      if (isDue) {
         next = System.nanoTime() + interval;
       } else {
         runs.retainAll(locked);
@@ -63,6 +68,10 @@ final class Leases {
         store.abortStuck();
         if (!runs.isEmpty() && closing.count() == 0) {
           locked = prolong(runs);
+        }
+        if (isDue && closing.count() == 0) {
+          // With the time until the next look, that makes one lease.
+          store.freeLocks(Math.max(LEAST_SILENCE_MILLIS, settings.lease.toMillis() * 2 / 3));
         }
       } catch (DurableException e) {
         settings.report(e);

@@ -19,6 +19,9 @@ final class Loan implements AutoCloseable {
 
   private static final int UNCHANGED = -1;
 
+  /** So many characters of arguments fit into the buffer of a socket. */
+  private static final int BUFFERED = 1024;
+
   /** What the database says when it is asked to commit. */
   static final class CommitException extends SQLException {
 
@@ -50,6 +53,8 @@ final class Loan implements AutoCloseable {
 
   private volatile Phase phase = Phase.LIMITED;
   private volatile long askedAt = System.nanoTime();
+  private volatile boolean limitsReads;
+  private volatile boolean mayBlockInWriting;
   private volatile @Nullable String execution;
   private volatile boolean isAborted;
   private volatile boolean wasUndone;
@@ -83,6 +88,8 @@ final class Loan implements AutoCloseable {
         connection.setNetworkTimeout(Runnable::run, limitMillis);
         timeoutMillis = was;
       }
+      // H2 takes the limit, and ignores it.
+      limitsReads = setup.dialect() == Dialect.POSTGRESQL && connection.getNetworkTimeout() > 0;
     } catch (SQLFeatureNotSupportedException e) {
       // Then it is aborted when it is stuck.
     }
@@ -118,9 +125,25 @@ final class Loan implements AutoCloseable {
     isInTransaction = true;
   }
 
+  boolean isInTransaction() {
+    return isInTransaction;
+  }
+
   /** Commits, if a transaction was begun. What was written or read survives a crash from now on. */
   void commit() throws SQLException {
-    asks();
+    // H2 closes a file of any kind if an interrupt ends a wait of the thread that writes it.
+    boolean isInterrupted = setup.needsCheckpoints() && Thread.interrupted();
+    try {
+      commitAndWrite();
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private void commitAndWrite() throws SQLException {
+    asks(0);
     if (isInTransaction) {
       try {
         if (setup.isProxied()) {
@@ -138,6 +161,10 @@ final class Loan implements AutoCloseable {
       // and forgets its WRITE_DELAY when it opens the file again.
       execute("CHECKPOINT");
     }
+    H2File file = setup.file();
+    if (file != null) {
+      file.compactIfDue(connection);
+    }
   }
 
   private void execute(String sql) throws SQLException {
@@ -148,9 +175,10 @@ final class Loan implements AutoCloseable {
 
   // Silence.
 
-  /** Notes that a statement begins. */
-  void asks() {
+  /** Notes that a statement begins, with arguments of some characters. */
+  void asks(long length) {
     askedAt = System.nanoTime();
+    mayBlockInWriting = length > BUFFERED;
   }
 
   /** Notes which execution is changed. */
@@ -183,7 +211,7 @@ final class Loan implements AutoCloseable {
     } catch (Exception e) {
       throw wasUndone ? Dialect.idle(e) : e;
     } finally {
-      asks();
+      asks(0);
       enter(Phase.LIMITED);
       try {
         waitAtMost(limitMillis);
@@ -212,9 +240,13 @@ final class Loan implements AutoCloseable {
     return phase == Phase.ACTING;
   }
 
-  /** Says whether the limit is past by far. It holds for reading only, and not with all drivers. */
+  /**
+   * Says whether the limit is past by far where the driver does not see to it. A long answer may
+   * take any time as long as some of it keeps coming, which only the driver knows.
+   */
   boolean isStuck() {
     return phase == Phase.LIMITED
+        && (mayBlockInWriting || !limitsReads)
         && (System.nanoTime() - askedAt) / 1_000_000 > limitMillis * 4L / 3;
   }
 
@@ -274,7 +306,7 @@ final class Loan implements AutoCloseable {
   }
 
   private void restore() throws SQLException {
-    asks();
+    asks(0);
     if (isInTransaction) {
       if (setup.isProxied()) {
         execute("ROLLBACK");

@@ -1,6 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -9,7 +8,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  *     application may give a connection another one, which may be that of another tenant
  * @param driver null if it is not PostgreSQL's
  * @param isProxied whether each transaction may get another connection of the server
+ * @param limitsWrites whether the server can give up a connection that takes nothing any more
  * @param needsCheckpoints whether a commit may be in memory only
+ * @param file null if it is not a file of H2 that this process can compact
  * @param survivesInterrupts whether a thread may be interrupted that uses the database
  * @param warnings what is unsafe, and cannot be set right from here
  */
@@ -28,7 +28,9 @@ record Setup(
     @Nullable String schema,
     @Nullable PostgresDriver driver,
     boolean isProxied,
+    boolean limitsWrites,
     boolean needsCheckpoints,
+    @Nullable H2File file,
     boolean survivesInterrupts,
     List<String> warnings) {
 
@@ -43,63 +45,68 @@ record Setup(
 
   /** Returns what is assumed of a database until it is examined. */
   static Setup assumed(Dialect dialect) {
-    return new Setup(dialect, null, null, false, false, true, List.of());
+    return new Setup(dialect, null, null, false, false, false, null, true, List.of());
   }
 
   /**
    * Examines a database, and sets right what has to be.
    *
    * @param connection on which each statement is a transaction
-   * @param isManual whether the pool gives connections that are not so
    * @throws DatabaseException if a crash of this process would lose what is committed
    */
-  static Setup of(DataSource pool, Connection connection, boolean isManual) throws SQLException {
-    return Dialect.of(connection) == Dialect.POSTGRESQL
-        ? ofPostgres(connection, isManual ? schemaOf(pool) : null)
-        : ofH2(connection);
+  static Setup of(Connection connection) throws SQLException {
+    return Dialect.of(connection) == Dialect.POSTGRESQL ? ofPostgres(connection) : ofH2(connection);
   }
 
   /** Returns the same for a database that has turned out to be behind a proxy. */
   Setup proxied() {
-    return new Setup(dialect, schema, driver, true, needsCheckpoints, survivesInterrupts, warnings);
+    return with(schema, /* proxied= */ true, warnings);
   }
 
-  private static Setup ofPostgres(Connection connection, @Nullable String schema)
-      throws SQLException {
+  /** Returns the same with the schema of the tables, and the warnings about that. */
+  Setup in(@Nullable String found, List<String> doubts) {
+    return with(found, isProxied, List.copyOf(doubts));
+  }
+
+  private Setup with(@Nullable String found, boolean proxied, List<String> said) {
+    return new Setup(
+        dialect,
+        found,
+        driver,
+        proxied,
+        limitsWrites,
+        needsCheckpoints,
+        file,
+        survivesInterrupts,
+        said);
+  }
+
+  private static Setup ofPostgres(Connection connection) throws SQLException {
     PostgresDriver driver = PostgresDriver.of(connection);
+    // Elsewhere than on Linux, the server logs each attempt to set tcp_user_timeout.
     String sql =
-        "SELECT pg_backend_pid(), COALESCE(quote_ident(?), (SELECT relnamespace::regnamespace::text"
-            + " FROM pg_class WHERE oid = to_regclass('durable_schema')),"
-            + " quote_ident(current_schema()))";
+        "SELECT pg_backend_pid(), version() LIKE '%linux%' AND"
+            + " current_setting('server_version_num')::integer >= 120000";
     int threshold = driver == null ? 0 : driver.prepareAfter(connection, 0);
-    try (PreparedStatement select = connection.prepareStatement(sql)) {
-      select.setString(1, schema);
-      try (ResultSet row = select.executeQuery()) {
-        row.next();
-        // A proxy that shares connections makes up the number that it tells its clients.
-        boolean isProxied = driver != null && driver.backend(connection) != row.getInt(1);
-        return new Setup(
-            Dialect.POSTGRESQL, row.getString(2), driver, isProxied, false, true, List.of());
-      }
+    try (PreparedStatement select = connection.prepareStatement(sql);
+        ResultSet row = select.executeQuery()) {
+      row.next();
+      // A proxy that shares connections makes up the number that it tells its clients.
+      boolean isProxied = driver != null && driver.backend(connection) != row.getInt(1);
+      return new Setup(
+          Dialect.POSTGRESQL,
+          null,
+          driver,
+          isProxied,
+          row.getBoolean(2),
+          false,
+          null,
+          true,
+          List.of());
     } finally {
       if (driver != null && !connection.isClosed()) {
         int unused = driver.prepareAfter(connection, threshold);
       }
-    }
-  }
-
-  /**
-   * Returns the schema that HikariCP was told. Without auto-commit it does not commit that setting,
-   * so the first rollback on a connection undoes it, also one of the application.
-   */
-  private static @Nullable String schemaOf(DataSource pool) {
-    try {
-      Method schema = pool.getClass().getMethod("getSchema");
-      return schema.getDeclaringClass().getName().equals("com.zaxxer.hikari.HikariConfig")
-          ? (String) schema.invoke(pool)
-          : null;
-    } catch (ReflectiveOperationException anotherPool) {
-      return null;
     }
   }
 
@@ -125,8 +132,17 @@ record Setup(
                 + " canceled or this process closes. Let the URL begin with jdbc:h2:async:, which"
                 + " opens the same file");
       }
+      H2File own = needsCheckpoints && !isRemote ? H2File.of(connection) : null;
       return new Setup(
-          Dialect.H2, null, null, false, needsCheckpoints, survives, List.copyOf(warnings));
+          Dialect.H2,
+          null,
+          null,
+          false,
+          false,
+          needsCheckpoints,
+          own,
+          survives,
+          List.copyOf(warnings));
     }
   }
 

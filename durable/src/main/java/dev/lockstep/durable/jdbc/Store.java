@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -37,6 +38,7 @@ final class Store {
   private final Journals journals = new Journals();
   private final Alarm work = new Alarm();
   private final Endings endings = new Endings();
+  private final AtomicBoolean wasBlocked = new AtomicBoolean();
   private volatile Consumer<Change> listener = change -> {};
 
   /**
@@ -158,6 +160,9 @@ final class Store {
     loans.stream().filter(Loan::isStuck).map(Loan::execution).forEach(wanted::remove);
     List<String> held =
         wanted.isEmpty() ? List.of() : alter(tables -> tables.prolong(worker, wanted, lease));
+    if (held.size() < wanted.size()) {
+      wasBlocked.set(true);
+    }
     // An action may take any time, so its connection has no limit. But its execution is locked
     // until its transaction ends: if it was not, no answer will come on that connection.
     Set<String> unlocked = new HashSet<>(held);
@@ -168,6 +173,16 @@ final class Store {
   /** Gives up the connections that are stuck where their own limit does not hold. */
   void abortStuck() {
     connections.loans().forEach(Loan::abortIfStuck);
+  }
+
+  /**
+   * Frees the locks of connections that went silent in the middle of a message some time ago, if
+   * this process may have met one since the last call.
+   */
+  void freeLocks(long silenceMillis) {
+    if (wasBlocked.getAndSet(false) && connections.setup().dialect() == Dialect.POSTGRESQL) {
+      int unused = ask(tables -> tables.endSilentSessions(silenceMillis));
+    }
   }
 
   /** Changes what the core does not know, within the same limits as any other change. */
@@ -202,12 +217,15 @@ final class Store {
   private <T> T change(
       String id, Journal journal, @Nullable Row known, boolean waits, Work<Transaction, T> change) {
     return committed(
-        tables ->
-            begin(
-                tables,
-                id,
-                journals.load(
-                    tables, id, journal, known, hasInput -> tables.lock(id, waits, hasInput))),
+        tables -> {
+          Tables.Head head =
+              journals.load(
+                  tables, id, journal, known, hasInput -> tables.lock(id, waits, hasInput));
+          if (!waits && head.row() == null) {
+            wasBlocked.set(true);
+          }
+          return begin(tables, id, head);
+        },
         transaction -> {
           T done = change.on(transaction);
           transaction.flush();
@@ -311,6 +329,9 @@ final class Store {
         return result;
       } catch (SQLException e) {
         connections.failed(e);
+        if (Dialect.mayBeBlocked(e)) {
+          wasBlocked.set(true);
+        }
         if (!Dialect.isUndone(e)) {
           journals.forgetAll();
         }

@@ -136,8 +136,9 @@ final class Tables {
   void create() throws SQLException {
     loan.unlimited();
     execute(dialect.beforeUpgrade());
-    if (loan.setup().schema() != null) {
-      execute(List.of("SET LOCAL search_path = " + loan.setup().schema()));
+    String schema = loan.setup().schema();
+    if (schema != null) {
+      execute(List.of("SET LOCAL search_path = " + schema));
     }
     List<String> statements = statements("schema.sql");
     execute(statements.subList(0, 1));
@@ -149,6 +150,9 @@ final class Tables {
       execute(statements(upgradeFrom(from)));
     }
     execute(statements.subList(1, statements.size()));
+    if (version == 0 && schema != null) {
+      execute(List.of(Schemas.commenting(schema, Schemas.MADE_IN_PLACE)));
+    }
     update("UPDATE durable_schema SET version = " + SCHEMA_VERSION);
     update(
         "INSERT INTO durable_schema SELECT "
@@ -212,7 +216,32 @@ final class Tables {
     String lock = waits ? " FOR UPDATE" : " FOR UPDATE SKIP LOCKED";
     loan.changes(id);
     String columns = (hasInput ? EXECUTION : WITHOUT_INPUT) + ", " + now + dialect.durably();
-    return head(id, dialect.locking("SELECT " + columns + FROM + lock));
+    // The limit on standing still does not hold while the server writes a long answer.
+    String limit = loan.setup().limitsWrites() ? "SET LOCAL tcp_user_timeout = 5000; " : "";
+    return head(id, dialect.locking(limit + "SELECT " + columns + FROM + lock));
+  }
+
+  /**
+   * Ends the sessions of PostgreSQL that have locks in these tables, and have waited for the rest
+   * of a message for some time: no timeout of the server does that. It leaves those of other users
+   * alone, and a {@code COPY}, which is many messages.
+   *
+   * @return how many
+   */
+  int endSilentSessions(long millis) throws SQLException {
+    return texts(
+            "SELECT pg_terminate_backend(a.pid) FROM pg_stat_activity a WHERE a.datname ="
+                + " current_database() AND a.usename = session_user AND a.state = 'active' AND"
+                + " a.wait_event = 'ClientRead' AND a.state_change < clock_timestamp() - ? *"
+                + " INTERVAL '1 millisecond' AND a.query !~* '\\mcopy\\M.*\\mstdin\\M' AND a.pid"
+                + " IN (SELECT pid FROM pg_locks WHERE mode IN ('RowShareLock',"
+                + " 'RowExclusiveLock') AND relation IN (to_regclass(?), to_regclass(?),"
+                + " to_regclass(?)))",
+            millis,
+            qualified(" durable_execution").strip(),
+            qualified(" durable_queue").strip(),
+            qualified(" durable_schedule").strip())
+        .size();
   }
 
   /**
@@ -872,16 +901,26 @@ final class Tables {
   }
 
   PreparedStatement prepare(String sql, @Nullable Object... arguments) throws SQLException {
-    loan.asks();
-    PreparedStatement statement = connection.prepareStatement(qualified(sql));
-    for (int i = 0; i < arguments.length; i++) {
-      Object argument = arguments[i];
+    Upload.Sql sent = new Upload.Sql(sql, Arrays.asList(arguments));
+    if (dialect == Dialect.POSTGRESQL && sent.arguments().stream().anyMatch(Upload::isLong)) {
+      if (!loan.isInTransaction()) {
+        loan.begin(Connection.TRANSACTION_READ_COMMITTED);
+        beginChange();
+      }
+      sent = new Upload(loan).shortened(sent);
+    }
+    PreparedStatement statement = connection.prepareStatement(qualified(sent.text()));
+    long length = 0;
+    for (int i = 0; i < sent.arguments().size(); i++) {
+      Object argument = sent.arguments().get(i);
+      length += argument instanceof String text ? text.length() : 0;
       if (argument == null) {
         statement.setString(i + 1, null);
       } else {
         statement.setObject(i + 1, argument);
       }
     }
+    loan.asks(length);
     return statement;
   }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -193,6 +194,33 @@ class H2FileTest {
                   .toString()
                   .contains("jdbc:h2:async:"))
           .isEqualTo(prefix.isEmpty());
+    } finally {
+      pool.dispose();
+    }
+  }
+
+  @Test
+  void a_file_does_not_keep_a_chunk_for_each_commit() throws Exception {
+    JdbcConnectionPool pool = JdbcConnectionPool.create(url("async:"), "", "");
+    DurableProgram<Integer, Integer> program =
+        (context, steps) -> {
+          for (int i = 0; i < steps; i++) {
+            context.run("s" + i, String.class, () -> "");
+          }
+          return steps;
+        };
+    try (Durable durable =
+            Durable.on(pool).program("p", Integer.class, Integer.class, program).start();
+        Connection connection = pool.getConnection()) {
+      for (int i = 0; i < 300; i++) {
+        assertThat(durable.<Integer>run("e" + i, "p", 5, LONG).get(MUCH_PATIENCE)).isEqualTo(5);
+      }
+      String setting =
+          "SELECT SETTING_VALUE FROM INFORMATION_SCHEMA.SETTINGS WHERE SETTING_NAME = ";
+      long written = Long.parseLong(Fixture.text(connection, setting + "'info.FILE_WRITE_BYTES'"));
+
+      assertThat(Files.size(directory.resolve("orders.mv.db"))).isLessThan(written / 3);
+      assertThat(Fixture.text(connection, setting + "'RETENTION_TIME'")).isEqualTo("45000");
     } finally {
       pool.dispose();
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.lockstep.durable.jdbc.Store.Journal;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connections on which nothing comes any more, not even their end. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -41,12 +44,12 @@ class SilenceTest {
     wire.close();
   }
 
+  private DurableBuilder wired() {
+    return fixture.on(fixture.hikari(wire.url(fixture), config -> {})).lease(Duration.ofSeconds(3));
+  }
+
   private Durable start(DurableProgram<String, String> program) {
-    return fixture.start(
-        fixture
-            .on(fixture.hikari(wire.url(fixture), config -> {}))
-            .lease(Duration.ofSeconds(3))
-            .program("p", String.class, String.class, program));
+    return fixture.start(wired().program("p", String.class, String.class, program));
   }
 
   private String result(DurableProgram<String, String> program) throws InterruptedException {
@@ -63,9 +66,8 @@ class SilenceTest {
   }
 
   @Test
-  void a_caller_who_is_stuck_in_writing_is_told() {
+  void a_caller_who_is_cut_off_in_a_long_input_is_told() {
     Durable durable = start((context, input) -> "");
-    // More than the buffers of a socket hold, and a limit for reading does not end a write.
     String input = "receipt" + "x".repeat(15_000_000);
     wire.silenceAt("receipt");
 
@@ -90,6 +92,72 @@ class SilenceTest {
         .isEqualTo("receipt");
     assertThat(wire.hasGoneSilent()).isTrue();
     assertThat(fixture.text("SELECT COUNT(*) FROM booked")).isEqualTo("1");
+  }
+
+  /** Returns a process that is not on the wire, and has an execution that waits for an answer. */
+  private Durable waiting(String input) throws InterruptedException {
+    Durable healthy =
+        fixture.start(
+            fixture
+                .running((context, unused) -> context.call("ship", LONG, String.class).await())
+                .lease(Duration.ofSeconds(3)));
+    healthy.run("e", "p", input, LONG);
+    Fixture.until(
+        () -> fixture.text("SELECT task_state FROM durable_execution").equals("SUSPENDED"));
+    return healthy;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 1_000_000})
+  void a_link_that_is_cut_within_a_message_keeps_no_lock(int length) throws InterruptedException {
+    Durable healthy = waiting("");
+    wire.cutAt("receipt", /* isUp= */ true);
+    try (Durable cutOff = wired().concurrency(0).start()) {
+      assertThatExceptionOfType(DatabaseException.class)
+          .isThrownBy(() -> cutOff.resolve("e", "ship", "x".repeat(length) + "receipt"));
+    }
+    healthy.resolve("e", "ship", "again");
+
+    assertThat(healthy.<String>handle("e").get(MUCH_PATIENCE)).isEqualTo("again");
+  }
+
+  @Test
+  void nor_does_one_that_is_cut_within_a_statement_of_an_action() throws InterruptedException {
+    wire.cutAt("receipt", /* isUp= */ true);
+    InTransaction<String> action = connection -> Fixture.text(connection, "SELECT 'receipt'");
+
+    assertThat(result((context, input) -> context.transact("book", String.class, action)))
+        .isEqualTo("receipt");
+    assertThat(wire.hasGoneSilent()).isTrue();
+  }
+
+  @Test
+  void nor_does_one_that_is_cut_within_a_long_answer() throws Exception {
+    // More than the buffers of both sockets hold.
+    Durable healthy = waiting("receipt" + "x".repeat(15_000_000));
+    wire.cutAt("receipt", /* isUp= */ false);
+    try (Durable cutOff = wired().concurrency(0).start()) {
+      assumeTrue(cutOff.store().connections().setup().limitsWrites());
+      assertThatExceptionOfType(DatabaseException.class)
+          .isThrownBy(() -> cutOff.store().change("e", Journal.VALUES, null, change -> true));
+    }
+
+    assertThat(healthy.resolve("e", "ship", "again").isNew()).isTrue();
+  }
+
+  @Test
+  void a_slow_link_is_no_silence() throws InterruptedException {
+    // Each way takes longer than the limit on silence. Some pieces end within a pair of surrogates.
+    String value = "xx\uD83D\uDE00?".repeat(100_000);
+    Durable durable =
+        start((context, input) -> "" + context.run("fetch", String.class, () -> value).length());
+    wire.slowDown(100_000);
+
+    assertThat(durable.<String>run("e", "p", "", LONG).get(MUCH_PATIENCE)).isEqualTo("500000");
+    assertThat(durable.status("e").steps()).hasSize(2);
+    assertThat(fixture.text("SELECT promise_value FROM durable_step WHERE step = 1"))
+        .isEqualTo('"' + value + '"');
+    assertThat(fixture.problems).isEmpty();
   }
 
   /** Its driver can neither limit a wait nor abort a connection. */

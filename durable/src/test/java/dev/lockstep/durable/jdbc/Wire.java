@@ -22,7 +22,10 @@ final class Wire implements AutoCloseable {
   private final int target;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final AtomicReference<@Nullable String> lastWord = new AtomicReference<>();
+  private final AtomicReference<@Nullable String> cutWord = new AtomicReference<>();
   private final AtomicLong bytes = new AtomicLong();
+  private volatile boolean cutsUp;
+  private volatile int bytesPerSecond;
 
   /** Leads to the PostgreSQL of the tests. */
   Wire() throws IOException {
@@ -48,8 +51,19 @@ final class Wire implements AutoCloseable {
     lastWord.set(word);
   }
 
+  /** Lets nothing more pass after the beginning of a word. Neither side sees an end. */
+  void cutAt(String word, boolean isUp) {
+    cutsUp = isUp;
+    cutWord.set(word);
+  }
+
+  /** Limits each direction of each connection. */
+  void slowDown(int toBytesPerSecond) {
+    bytesPerSecond = toBytesPerSecond;
+  }
+
   boolean hasGoneSilent() {
-    return lastWord.get() == null;
+    return lastWord.get() == null && cutWord.get() == null;
   }
 
   /** Returns how many bytes have gone either way since the last call. */
@@ -83,13 +97,22 @@ final class Wire implements AutoCloseable {
             && lastWord.compareAndSet(word, null)) {
           break;
         }
+        String cut = isUp == cutsUp ? cutWord.get() : null;
+        int at = cut == null ? -1 : new String(some, 0, n, ISO_8859_1).indexOf(cut);
+        if (at >= 0 && cutWord.compareAndSet(cut, null)) {
+          to.getOutputStream().write(some, 0, at + 1);
+          return;
+        }
+        if (bytesPerSecond > 0) {
+          Thread.sleep(n * 1000L / bytesPerSecond);
+        }
         bytes.addAndGet(n);
         to.getOutputStream().write(some, 0, n);
       }
       if (isUp) {
         to.close();
       }
-    } catch (IOException closed) {
+    } catch (IOException | InterruptedException closed) {
       // The client hears nothing of that.
     }
   }

@@ -1,0 +1,226 @@
+package dev.lockstep.durable.jdbc;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the schema of the tables on PostgreSQL.
+ *
+ * <p>A pool without auto-commit may not commit the schema that it gives a connection. Then the
+ * first rollback, also one of the application, leaves the connection with the default schema, which
+ * all tenants share. Earlier versions of this library made their tables there. The comment on their
+ * {@code durable_schema} says whose they are, once somebody has decided that.
+ */
+final class Schemas {
+
+  /** The comment on tables that were made in the schema that their pool was told. */
+  static final String MADE_IN_PLACE = "Durable executions of this schema.";
+
+  private static final List<String> TABLES =
+      List.of("execution", "step", "early", "event", "queue", "schedule", "schema");
+
+  private static final String TABLES_SCHEMA =
+      "(SELECT relnamespace::regnamespace::text FROM pg_class WHERE oid ="
+          + " to_regclass('durable_schema'))";
+
+  private static final Pattern SETS_SCHEMA =
+      Pattern.compile("search_path|set\\s+(session\\s+)?schema", Pattern.CASE_INSENSITIVE);
+
+  /** A busy pool may give a connection to somebody else that it has just set up again. */
+  private static final int LOOKS = 8;
+
+  /** The settings of HikariCP; none for another pool, or behind a wrapper that hides it. */
+  private record Told(@Nullable String schema, String initSql) {
+
+    static Told of(DataSource pool) {
+      ClassLoader context = Thread.currentThread().getContextClassLoader();
+      for (ClassLoader loader : Arrays.asList(pool.getClass().getClassLoader(), context)) {
+        try {
+          Class<?> type = Class.forName("com.zaxxer.hikari.HikariDataSource", false, loader);
+          Object hikari = type.isInstance(pool) ? pool : pool.unwrap(type);
+          if (hikari instanceof Connection stray) {
+            // A minimal proxy gives one whatever it is asked.
+            stray.close();
+            break;
+          }
+          return new Told(
+              (String) type.getMethod("getSchema").invoke(hikari),
+              Objects.toString(type.getMethod("getConnectionInitSql").invoke(hikari), ""));
+        } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
+          // The next one may have it.
+        }
+      }
+      return new Told(null, "");
+    }
+  }
+
+  private Schemas() {}
+
+  /**
+   * Returns the schema as SQL; null if connections have none.
+   *
+   * @param warnings gets what is doubtful
+   * @throws SchemaException if executions are elsewhere that may be those of this pool
+   */
+  static @Nullable String find(Connections connections, DataSource pool, List<String> warnings)
+      throws SQLException {
+    try (Loan loan = connections.borrow()) {
+      if (!loan.wasManual()) {
+        return current(loan.connection());
+      }
+    }
+    Told told = Told.of(pool);
+    for (int look = 1; ; look++) {
+      try (Loan loan = connections.borrow()) {
+        Connection connection = loan.connection();
+        // Whatever is set from here on is rolled back.
+        loan.begin(Connection.TRANSACTION_READ_COMMITTED);
+        if (setUp(connection, told) || hasOwnPath(connection) || look == LOOKS) {
+          String own = current(connection);
+          return own == null ? null : ownOrEarlier(connection, own, warnings);
+        }
+        // A pool that sees this sets its own schema again, however it is wrapped.
+        connection.setSchema(connection.getSchema());
+      }
+    }
+  }
+
+  private static @Nullable String current(Connection connection) throws SQLException {
+    return text(
+        connection, "SELECT COALESCE(" + TABLES_SCHEMA + ", quote_ident(current_schema()))");
+  }
+
+  private static boolean hasOwnPath(Connection connection) throws SQLException {
+    return has(connection, "pg_settings WHERE name = 'search_path' AND setting <> reset_val");
+  }
+
+  /** Gives a connection the schema that the pool was told, and says whether there is one. */
+  private static boolean setUp(Connection connection, Told told) throws SQLException {
+    String schema = told.schema();
+    if (schema != null) {
+      String unused =
+          text(connection, "SELECT set_config('search_path', quote_ident(?), TRUE)", schema);
+    }
+    boolean isTold = schema != null;
+    // The rest of it may be something that cannot be done twice.
+    for (String sql : told.initSql().split(";", -1)) {
+      if (SETS_SCHEMA.matcher(sql).find()) {
+        isTold |= tries(connection, sql);
+      }
+    }
+    return isTold;
+  }
+
+  private static boolean tries(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SAVEPOINT before_init");
+      try {
+        statement.execute(sql);
+        return true;
+      } catch (SQLException noWholeStatement) {
+        statement.execute("ROLLBACK TO before_init");
+        return false;
+      }
+    }
+  }
+
+  /** Decides between the schema of the pool and the one that a rollback leaves. */
+  private static String ownOrEarlier(Connection connection, String own, List<String> warnings)
+      throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET LOCAL search_path TO DEFAULT");
+    }
+    String earlier = text(connection, "SELECT " + TABLES_SCHEMA);
+    if (earlier == null || earlier.equals(own)) {
+      return own;
+    }
+    String comment = comment(connection, earlier);
+    if (comment.contains(usedBy(own))) {
+      return earlier;
+    }
+    if (comment.contains(MADE_IN_PLACE)
+        || comment.contains(notUsedBy(own))
+        || comment(connection, own).contains(MADE_IN_PLACE)
+        || !hasExecutions(connection, earlier)) {
+      return own;
+    }
+    String question = question(own, earlier, comment);
+    if (!hasExecutions(connection, own)) {
+      throw new SchemaException(question, null);
+    }
+    warnings.add("this process uses the executions in " + own + ", but " + question);
+    return own;
+  }
+
+  private static String usedBy(String schema) {
+    return "Used by " + schema + ".";
+  }
+
+  private static String notUsedBy(String schema) {
+    return "Not used by " + schema + ".";
+  }
+
+  private static String question(String own, String earlier, String comment) {
+    return ("the pool has the schema %1$s (its setting schema or connectionInitSql) and"
+            + " autoCommit=false. With these settings, an earlier version of this library made its"
+            + " tables in %2$s, and there are executions in %2$s. Say whose they are, and start"
+            + " again.\nIf they are this application's, go on with them where they are:\n  %3$s\n"
+            + "If they are another one's, have tables in %1$s:\n  %4$s\n"
+            + "Or stop all processes, and move them:\n  %5$s")
+        .formatted(
+            own,
+            earlier,
+            commenting(earlier, comment + " " + usedBy(own)),
+            commenting(earlier, comment + " " + notUsedBy(own)),
+            TABLES.stream()
+                .map(
+                    table ->
+                        "ALTER TABLE IF EXISTS %s.durable_%s SET SCHEMA %s;"
+                            .formatted(earlier, table, own))
+                .collect(Collectors.joining(" ")));
+  }
+
+  /** Returns the statement that sets the comment on the tables of a schema. */
+  static String commenting(String schema, String comment) {
+    return "COMMENT ON TABLE %s.durable_schema IS '%s';"
+        .formatted(schema, comment.strip().replace("'", "''"));
+  }
+
+  private static String comment(Connection connection, String schema) throws SQLException {
+    String sql = "SELECT obj_description(to_regclass(?), 'pg_class')";
+    return Objects.requireNonNullElse(text(connection, sql, schema + ".durable_schema"), "");
+  }
+
+  /** Those that this user may not read are not its own. */
+  private static boolean hasExecutions(Connection connection, String schema) throws SQLException {
+    String table = schema + ".durable_execution";
+    String sql = "SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')";
+    return text(connection, sql, table) != null && has(connection, table);
+  }
+
+  private static boolean has(Connection connection, String rows) throws SQLException {
+    return text(connection, "SELECT 1 FROM " + rows + " LIMIT 1") != null;
+  }
+
+  private static @Nullable String text(Connection connection, String sql, String... arguments)
+      throws SQLException {
+    try (PreparedStatement select = connection.prepareStatement(sql)) {
+      for (int i = 0; i < arguments.length; i++) {
+        select.setString(i + 1, arguments[i]);
+      }
+      try (ResultSet row = select.executeQuery()) {
+        return row.next() ? row.getString(1) : null;
+      }
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package dev.lockstep.durable.jdbc;
+
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the long texts of one statement to PostgreSQL ahead of it, in pieces that are each
+ * answered. While one long message is under way, neither side can tell a slow link from a dead one.
+ * The pieces are kept in settings that end with the transaction. For one thread.
+ */
+final class Upload {
+
+  /** In characters. */
+  private static final int LONGEST_WHOLE = 32 * 1024;
+
+  private static final int SHORTEST_PIECE = LONGEST_WHOLE / 2;
+  private static final int LONGEST_PIECE = 256 * 1024;
+
+  /** How long a piece should take: well within the shortest limit on silence. */
+  private static final long PIECE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  private final Loan loan;
+  private int pieces;
+  private int pieceLength = SHORTEST_PIECE;
+
+  /** A statement, and a value for each of its question marks. */
+  record Sql(String text, List<@Nullable Object> arguments) {}
+
+  Upload(Loan loan) {
+    this.loan = loan;
+  }
+
+  static boolean isLong(@Nullable Object argument) {
+    return argument instanceof String text && text.length() > LONGEST_WHOLE;
+  }
+
+  /** Sends the long arguments within a transaction, and returns a statement that needs no more. */
+  Sql shortened(Sql whole) throws SQLException {
+    String[] between = whole.text().split("\\?", -1);
+    StringBuilder text = new StringBuilder(between[0]);
+    List<@Nullable Object> arguments = new ArrayList<>();
+    for (int i = 0; i < whole.arguments().size(); i++) {
+      Object argument = whole.arguments().get(i);
+      if (argument instanceof String value && isLong(value)) {
+        text.append(
+            "(SELECT string_agg(current_setting('lockstep.piece_' || n), '' ORDER BY n) FROM"
+                + " generate_series(?, ?) n)");
+        arguments.add(pieces + 1);
+        send(value);
+        arguments.add(pieces);
+      } else {
+        text.append('?');
+        arguments.add(argument);
+      }
+      text.append(between[i + 1]);
+    }
+    return new Sql(text.toString(), arguments);
+  }
+
+  private void send(String value) throws SQLException {
+    try (PreparedStatement set =
+        loan.connection().prepareStatement("SELECT set_config(?, ?, TRUE) IS NULL")) {
+      int from = 0;
+      while (from < value.length()) {
+        int to = from + Math.min(pieceLength, value.length() - from);
+        if (to < value.length() && Character.isLowSurrogate(value.charAt(to))) {
+          to++;
+        }
+        pieces++;
+        set.setString(1, "lockstep.piece_" + pieces);
+        set.setString(2, value.substring(from, to));
+        long begin = System.nanoTime();
+        loan.asks(to - from);
+        set.execute();
+        long fitting = (to - from) * PIECE_NANOS / Math.max(1, System.nanoTime() - begin);
+        pieceLength = Math.clamp(fitting, SHORTEST_PIECE, Math.min(2 * pieceLength, LONGEST_PIECE));
+        from = to;
+      }
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.Fixture.LONG;
+import static dev.lockstep.durable.jdbc.Fixture.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tenants whose pools do not commit their schemas. That of the fixture is the default one. */
+class SchemasTest {
+
+  private final Fixture fixture = new Fixture(Database.POSTGRESQL);
+  private final String shared = fixture.text("SELECT current_schema()");
+  private final String shop = "shop_" + shared;
+  private final AtomicInteger charges = new AtomicInteger();
+
+  @BeforeAll
+  static void needsPostgres() {
+    assumeTrue(Postgres.server().isPresent());
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  /** Returns a pool on each connection of which the application has rolled something back. */
+  private DataSource pool(String schema, String setting) throws SQLException {
+    fixture.execute("CREATE SCHEMA IF NOT EXISTS " + schema);
+    DataSource pool =
+        fixture.hikari(
+            fixture.url,
+            config -> {
+              config.setAutoCommit(false);
+              config.setMaximumPoolSize(2);
+              if (setting.equals("schema")) {
+                config.setSchema(schema);
+              } else {
+                config.setConnectionInitSql("SET TIME ZONE 'UTC'; SET search_path = " + schema);
+              }
+            });
+    try (Connection one = pool.getConnection();
+        Connection other = pool.getConnection()) {
+      one.rollback();
+      other.rollback();
+    }
+    return pool;
+  }
+
+  private void order(DataSource pool) throws InterruptedException {
+    try (Durable durable =
+        fixture
+            .on(pool)
+            .withoutListening()
+            .program(
+                "p",
+                String.class,
+                Integer.class,
+                (context, input) -> context.run("charge", Integer.class, charges::incrementAndGet))
+            .start()) {
+      Integer unused = durable.<Integer>run("e", "p", "", LONG).get(PATIENCE);
+    }
+  }
+
+  /** Leaves an execution in the default schema, in tables without a comment. */
+  private void orderAsEarlierVersion() throws InterruptedException {
+    order(fixture.pool);
+    fixture.execute("COMMENT ON TABLE durable_schema IS NULL");
+  }
+
+  /** Returns the statements that the refusal of a pool offers. */
+  private List<String> offers(DataSource pool, String schema) {
+    Throwable refusal =
+        assertThatExceptionOfType(SchemaException.class)
+            .isThrownBy(() -> order(pool))
+            .withMessageContainingAll("schema " + schema, "in " + shared, "autoCommit=false")
+            .actual();
+    return refusal.toString().lines().filter(line -> line.endsWith(";")).toList();
+  }
+
+  private String executionsIn(String schema) {
+    return fixture.text("SELECT COUNT(*) FROM " + schema + ".durable_execution");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"schema, true", "schema, false", "connectionInitSql, true"})
+  void a_wrapped_pool_has_tables_of_its_own(String setting, boolean unwraps) throws Exception {
+    order(fixture.pool);
+    DataSource pool = pool(shop, setting);
+    DataSource delegating =
+        (DataSource)
+            Proxy.newProxyInstance(
+                SchemasTest.class.getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (proxy, method, arguments) -> method.invoke(pool, arguments));
+    order(unwraps ? delegating : Fixture.source(pool::getConnection));
+
+    assertThat(charges).hasValue(2);
+    assertThat(executionsIn(shop)).isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"schema, 0, 1", "schema, 1, 2", "schema, 2, 1", "connectionInitSql, 0, 1"})
+  void each_statement_of_the_refusal_decides_whose_the_executions_are(
+      String setting, int offer, int charged) throws Exception {
+    orderAsEarlierVersion();
+    DataSource pool = pool(shop, setting);
+    fixture.execute(offers(pool, shop).get(offer));
+    order(pool);
+    order(pool);
+
+    assertThat(charges).hasValue(charged);
+  }
+
+  @Test
+  void each_tenant_decides_for_itself() throws Exception {
+    orderAsEarlierVersion();
+    DataSource first = pool(shop, "schema");
+    DataSource second = pool(shop + "2", "schema");
+    fixture.execute(offers(first, shop).get(0));
+    fixture.execute(offers(second, shop + "2").get(1));
+
+    order(first);
+    assertThat(charges).hasValue(1);
+    order(second);
+    assertThat(charges).hasValue(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void nothing_is_refused_if_the_pool_has_executions_or_the_default_schema_has_none(boolean has)
+      throws Exception {
+    DataSource pool = pool(shop, "schema");
+    if (has) {
+      order(pool);
+      fixture.execute("COMMENT ON TABLE " + shop + ".durable_schema IS NULL");
+    }
+    orderAsEarlierVersion();
+    if (!has) {
+      fixture.execute("TRUNCATE durable_execution CASCADE");
+    }
+    order(pool);
+
+    assertThat(charges).hasValue(2);
+    assertThat(executionsIn(shop)).isEqualTo("1");
+  }
+}

@@ -1,0 +1,81 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.Fixture.PATIENCE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What the second released library wrote with these programs, in tables of version 4. */
+class Version4Test {
+
+  private static final Duration CENTURY = Duration.ofDays(36_500);
+
+  /** Since 1970. */
+  private static final Duration WRITTEN_AT = Duration.ofSeconds(1_798_445_000);
+
+  record Receipt(String item, int cents) {}
+
+  /** Returns the programs, whose steps give results with a word in them. */
+  static DurableBuilder programs(DurableBuilder builder, String word) {
+    return builder
+        .program(
+            "pack",
+            String.class,
+            String.class,
+            (c, item) -> c.call("ship", CENTURY, String.class).await())
+        .program("order", String.class, String.class, (c, item) -> order(c, item, word))
+        .program("echo", String.class, String.class, (c, item) -> item + " " + word)
+        .queue("packing", 1, "pack");
+  }
+
+  private static String order(Context context, String item, String word) {
+    String said =
+        context.run("charge", Receipt.class, () -> new Receipt(item + " " + word, 5)).item();
+    try {
+      context.run(
+          "mail",
+          String.class,
+          () -> {
+            throw new IOException("bounced " + word);
+          });
+    } catch (StepFailedException e) {
+      said += ", " + e.type() + " " + e.reason();
+    }
+    context.sleep("nap", Duration.ofMillis(1));
+    said += ", " + context.startChild("pack", "pack", item, CENTURY, String.class).await();
+    return said + ", " + context.call("review", CENTURY, String.class).await();
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.lockstep.durable.jdbc.Database#present")
+  void results_failures_children_and_early_answers_are_all_there(Database database)
+      throws IOException, InterruptedException {
+    try (Fixture fixture = new Fixture(database);
+        InputStream script = Version4Test.class.getResourceAsStream("version-4.sql")) {
+      fixture.execute(new String(Objects.requireNonNull(script).readAllBytes(), UTF_8));
+      Fixture.HandClock clock = fixture.new HandClock();
+      clock.move(WRITTEN_AT);
+      Durable durable = fixture.start(programs(clock.of(fixture.builder()), "now"));
+      durable.resolve("waits/pack", "ship", "parcel 2");
+
+      assertThat(durable.<String>handle("ended").get(PATIENCE))
+          .isEqualTo("cup then, java.io.IOException bounced then, parcel 1, good");
+      assertThat(durable.<String>handle("waits").get(PATIENCE))
+          .isEqualTo("book then, java.io.IOException bounced then, parcel 2, early");
+      assertThat(durable.<String>handle("new").get(PATIENCE)).isEqualTo("pen now");
+      assertThatExceptionOfType(ExecutionFailedException.class)
+          .isThrownBy(() -> durable.handle("failed").get(PATIENCE))
+          .withMessageContaining("sold out");
+      assertThatExceptionOfType(ExecutionCanceledException.class)
+          .isThrownBy(() -> durable.handle("canceled").get(PATIENCE));
+      assertThat(fixture.problems).isEmpty();
+    }
+  }
+}
