@@ -13,19 +13,16 @@ import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.SequencedCollection;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a collection again, from the copies of its items: with the same class, comparator, order
  * and mutability, or not at all. So it knows no wrappers and views, which hide what is behind them.
+ * Hash tables promise no order, and their copies may have another one.
  */
 @SuppressWarnings("JdkObsolete") // copies have the classes of their originals
 final class CollectionCopy {
@@ -60,9 +57,6 @@ final class CollectionCopy {
               Map.of().getClass(),
               Map.of(1, 1).getClass()));
 
-  /** A hash table is tried with room for so many items, however few it has. */
-  private static final int ROOM = 4096;
-
   private CollectionCopy() {}
 
   static boolean knows(Class<?> type) {
@@ -82,10 +76,7 @@ final class CollectionCopy {
           case List<?> list -> list(list, items);
           case TreeSet<?> set -> fill(new TreeSet<>(order(set.comparator())), items);
           case LinkedHashSet<?> set -> new LinkedHashSet<>(items);
-          case HashSet<?> set ->
-              CollectionCopy.<Set<?>>hashed(
-                      set, items, room -> fill(HashSet.newHashSet(room), items), keys -> keys)
-                  .orElse(set);
+          case HashSet<?> set -> new HashSet<>(items);
           default ->
               SINGLETON_SET.isInstance(original)
                   ? Collections.singleton(items.getFirst())
@@ -105,13 +96,7 @@ final class CollectionCopy {
         switch (original) {
           case TreeMap<?, ?> map -> fill(new TreeMap<>(order(map.comparator())), keys, items);
           case LinkedHashMap<?, ?> map -> fill(emptyLike(map), keys, items);
-          case HashMap<?, ?> map ->
-              CollectionCopy.<Map<?, ?>>hashed(
-                      map.keySet(),
-                      keys,
-                      room -> fill(HashMap.newHashMap(room), keys, items),
-                      Map::keySet)
-                  .orElse(map);
+          case HashMap<?, ?> map -> fill(HashMap.newHashMap(keys.size()), keys, items);
           default ->
               SINGLETON_MAP.isInstance(original)
                   ? Collections.singletonMap(keys.getFirst(), items.getFirst())
@@ -145,33 +130,9 @@ final class CollectionCopy {
     }
   }
 
-  /**
-   * The order of a hash table depends on its capacity, which it does not tell. So several are
-   * tried, unless the order is by chance anyway: that of keys whose hash is their identity.
-   */
-  private static <T> Optional<T> hashed(
-      Set<?> original,
-      List<@Nullable Object> keys,
-      IntFunction<T> withRoom,
-      Function<T, Set<?>> keysOf) {
-    long most = Math.min(1 << 28, Math.max(ROOM, 16L * keys.size()));
-    for (int room = Math.max(1, keys.size()); room <= most; room *= 2) {
-      T copy = withRoom.apply(room);
-      if (hasOrder(keysOf.apply(copy), keys) || !hasSameHashes(original, keys)) {
-        return Optional.of(copy);
-      }
-    }
-    return Optional.empty();
-  }
-
   private static boolean hasOrder(Collection<?> copy, List<@Nullable Object> items) {
     Iterator<?> next = copy.iterator();
     return items.stream().allMatch(item -> next.hasNext() && Values.isIdentical(item, next.next()));
-  }
-
-  private static boolean hasSameHashes(Set<?> original, List<@Nullable Object> keys) {
-    Iterator<?> next = original.iterator();
-    return keys.stream().allMatch(key -> Objects.hashCode(key) == Objects.hashCode(next.next()));
   }
 
   /** Only a clone knows whether the order is that of insertion or that of access. */

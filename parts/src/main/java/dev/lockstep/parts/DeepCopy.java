@@ -51,6 +51,9 @@ final class DeepCopy {
   /** So that what a value has twice is copied once, and a cycle comes to an end. */
   private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(2);
 
+  /** The wrappers, views and concurrent collections that were met. They are shared. */
+  private final List<Collection<?>> shared = new ArrayList<>(0);
+
   private int depth;
   private boolean hasCycle;
 
@@ -93,7 +96,23 @@ final class DeepCopy {
   /** Returns the copy of any value. After one that contains itself, all are shared. */
   Object whole(Object value) {
     Object copy = isNeeded(value) ? copy(value) : value;
-    return hasCycle ? value : copy;
+    return hasCycle || (copy != value && sharesWhatWasCopied()) ? value : copy;
+  }
+
+  /** A copy that is not equal to its original would not be found in a collection that is shared. */
+  private boolean sharesWhatWasCopied() {
+    try {
+      return shared.stream().flatMap(Collection::stream).anyMatch(this::hasUnequalCopy);
+    } catch (RuntimeException | StackOverflowError e) {
+      return true;
+    } finally {
+      shared.clear();
+    }
+  }
+
+  private boolean hasUnequalCopy(@Nullable Object item) {
+    Object copy = copies.get(item);
+    return copy != null && !copy.equals(item);
   }
 
   private Object copy(Object value) {
@@ -154,7 +173,20 @@ final class DeepCopy {
   }
 
   private @Nullable Object part(@Nullable Object part) {
-    return part != null && depth < MAX_DEPTH && isNeeded(part) ? copy(part) : part;
+    if (part != null && isNeeded(part)) {
+      return depth < MAX_DEPTH ? copy(part) : part;
+    }
+    // A collection of another library may load its items when it is looked into.
+    if (part instanceof Map<?, ?> map && isOfPlatform(map)) {
+      shared.add(map.keySet());
+    } else if (part instanceof Collection<?> items && isOfPlatform(items)) {
+      shared.add(items);
+    }
+    return part;
+  }
+
+  private static boolean isOfPlatform(Object value) {
+    return value.getClass().getName().startsWith("java.util.");
   }
 
   /** Replaces each part by its copy, and says whether any of them is another object. */

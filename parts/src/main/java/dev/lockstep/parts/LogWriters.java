@@ -83,8 +83,13 @@ final class LogWriters {
   }
 
   private static boolean isUntouched(Path file) throws IOException {
-    return Files.notExists(file)
-        || Files.getLastModifiedTime(file).toInstant().plus(TIME_GRAIN).isBefore(searchedAt);
+    if (Files.notExists(file)) {
+      return true;
+    }
+    // A time in the future is from before the clock was set back.
+    Instant touched = Files.getLastModifiedTime(file).toInstant();
+    return touched.plus(TIME_GRAIN).isBefore(searchedAt)
+        || touched.minus(TIME_GRAIN).isAfter(Instant.now());
   }
 
   private static Map<FileIdentity, Long> search() {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -174,6 +175,12 @@ public final class RaftServer {
   private final Map<NodeId, Replication> followers = new TreeMap<>();
 
   private long ledTerm;
+
+  /**
+   * By index, the values of open requests of which the log has a copy. Whoever waits for one may
+   * know it only by its identity.
+   */
+  private final NavigableMap<Long, Object> requested = new TreeMap<>();
 
   private RaftServer(
       NodeId i,
@@ -347,7 +354,11 @@ public final class RaftServer {
     }
     images.tryOut(value);
     Position position = new Position(before.currentTerm(), before.log().lastIndex() + 1);
-    shell.give(new Input.Request(Values.copy(value)));
+    Object copy = Values.copy(value);
+    if (!Values.isIdentical(copy, value)) {
+      requested.put(position.index(), value);
+    }
+    shell.give(new Input.Request(copy));
     workOff(0);
     return Optional.of(position);
   }
@@ -433,8 +444,15 @@ public final class RaftServer {
       Entry entry = state.log().at(images.index() + 1);
       images.apply(entry.value());
       outside.applied(
-          new Position(entry.term(), images.index()), Values.copy(entry.value()), images.present());
+          new Position(entry.term(), images.index()), toReport(entry.value()), images.present());
     }
+  }
+
+  /** Returns the object that was requested here, unless it has changed, or else a copy. */
+  private Object toReport(Object applied) {
+    Object own = requested.get(images.index());
+    requested.headMap(images.index(), true).clear();
+    return own != null && Values.same(own, applied) ? own : Values.copy(applied);
   }
 
   private void compact() {

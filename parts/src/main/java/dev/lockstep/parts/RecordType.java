@@ -2,10 +2,9 @@ package dev.lockstep.parts;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
+import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the records of a class apart, and makes new ones. A record of a module that is not open to
- * this one, or whose accessor throws, seems to have no components.
+ * this one seems to have no components. It reads fields, since an accessor may mask its own.
  */
 final class RecordType {
 
@@ -26,21 +25,22 @@ final class RecordType {
       };
 
   private final Constructor<?> constructor;
-  private final List<Method> accessors;
+  private final List<Field> fields;
 
   private RecordType(Class<?> type) {
-    List<Method> all =
-        Arrays.stream(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
+    List<Field> all = new ArrayList<>();
     try {
+      for (RecordComponent component : type.getRecordComponents()) {
+        all.add(type.getDeclaredField(component.getName()));
+      }
       constructor =
-          type.getDeclaredConstructor(
-              all.stream().map(Method::getReturnType).toArray(Class<?>[]::new));
-    } catch (NoSuchMethodException e) {
-      throw new LinkageError(type + " has no canonical constructor", e);
+          type.getDeclaredConstructor(all.stream().map(Field::getType).toArray(Class<?>[]::new));
+    } catch (NoSuchFieldException | NoSuchMethodException e) {
+      throw new LinkageError(type + " lacks a field or the canonical constructor", e);
     }
     boolean isOpen =
         constructor.trySetAccessible() && all.stream().allMatch(AccessibleObject::trySetAccessible);
-    accessors = isOpen ? all : List.of();
+    fields = isOpen ? all : List.of();
   }
 
   static RecordType of(Record record) {
@@ -48,12 +48,12 @@ final class RecordType {
   }
 
   List<@Nullable Object> components(Record record) {
-    List<@Nullable Object> components = new ArrayList<>(accessors.size());
+    List<@Nullable Object> components = new ArrayList<>(fields.size());
     try {
-      for (Method accessor : accessors) {
-        components.add(accessor.invoke(record));
+      for (Field field : fields) {
+        components.add(field.get(record));
       }
-    } catch (ReflectiveOperationException e) {
+    } catch (IllegalAccessException e) {
       components.clear();
     }
     return components;

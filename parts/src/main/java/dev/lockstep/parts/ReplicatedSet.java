@@ -2,9 +2,11 @@ package dev.lockstep.parts;
 
 import dev.lockstep.core.NodeId;
 import dev.lockstep.replication.crdt.Items;
+import java.io.Serializable;
 import java.util.AbstractSet;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.Spliterator;
@@ -56,10 +58,12 @@ public final class ReplicatedSet<E> {
   }
 
   /** The items of a table, which are put in order only if somebody iterates over them. */
-  private static final class View<E> extends AbstractSet<E> {
+  private static final class View<E> extends AbstractSet<E> implements Serializable {
 
-    private final ItemTable<E> table;
-    private volatile @Nullable List<E> inOrder;
+    private static final long serialVersionUID = 1;
+
+    private final transient ItemTable<E> table;
+    private transient volatile @Nullable List<E> inOrder;
 
     View(ItemTable<E> table) {
       this.table = table;
@@ -88,6 +92,10 @@ public final class ReplicatedSet<E> {
     @Override
     public Spliterator<E> spliterator() {
       return Spliterators.spliterator(this, Spliterator.DISTINCT | Spliterator.ORDERED);
+    }
+
+    private Object writeReplace() {
+      return new LinkedHashSet<>(this);
     }
   }
 

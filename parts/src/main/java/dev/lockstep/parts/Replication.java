@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * has it confirms it, and one that lacks it refuses. So a batch is repeated only after a refusal,
  * and never because a link is slow or a follower stands still.
  *
- * <p>The server does not know how many bytes a value has. So the time that a batch takes limits the
- * size of the next one, and heartbeats do not wait behind it until the follower loses patience.
+ * <p>The server does not know how fast a link is. So the time that a batch takes limits the bytes
+ * of the next one, as {@link ValueSize} estimates them, and heartbeats do not wait behind it until
+ * the follower loses patience.
  *
  * <p>Times are in nanoseconds. Not safe for use by several threads.
  */
@@ -39,7 +40,12 @@ final class Replication {
     }
   }
 
-  private record Batch(Place from, int count, long sentAt, int repeats) {
+  private record Batch(Place from, int count, long bytes, long sentAt, int repeats) {
+
+    /** Returns the window for a batch of half its size. */
+    long half() {
+      return count < 4 ? 0 : bytes / 2;
+    }
 
     /** Returns the index of its last entry; 0 if it has pieces. */
     long lastIndex() {
@@ -63,8 +69,8 @@ final class Replication {
   private boolean isLost;
   private long heartbeatAt;
 
-  /** How many entries or pieces the next batch may have. */
-  private int window = 1;
+  /** How many bytes the next batch may have. It has one entry or piece at least. */
+  private long window;
 
   /** How long an answer takes whatever the size of the batch. */
   private long fastest = Long.MAX_VALUE;
@@ -72,7 +78,7 @@ final class Replication {
   /** By how much the times of the latest batches have varied, whatever their sizes. */
   private long jitter;
 
-  private int lastCount;
+  private long lastBytes;
   private long lastTook;
 
   /** Whether the last batch took too long. Once may be chance. */
@@ -151,20 +157,33 @@ final class Replication {
 
   private Input batch(Log log, Place from, long now) {
     int repeats = underWay == null ? 0 : underWay.repeats() + 1;
-    if (repeats > LOSSES) {
-      window = Math.max(1, window / 2);
+    if (underWay != null && repeats > LOSSES) {
+      window = underWay.half();
       repeatAfter = 2 * Math.min(repeatAfter, patience);
     }
     if (from.isInImage() && from.offset() == 0) {
       // A piece may be much larger than an entry.
-      window = 1;
+      window = 0;
     }
     long rest =
         from.isInImage()
             ? log.snapshot().image().size() - from.offset()
             : log.lastIndex() - from.next() + 1;
-    int count = (int) Math.min(window, rest);
-    underWay = new Batch(from, count, now, repeats);
+    int count = 0;
+    long bytes = 0;
+    while (count < Math.min(largest, rest)) {
+      long size =
+          ValueSize.of(
+              from.isInImage()
+                  ? log.snapshot().image().get(from.offset() + count)
+                  : log.at(from.next() + count).value());
+      if (count > 0 && bytes + size > window) {
+        break;
+      }
+      count++;
+      bytes += size;
+    }
+    underWay = new Batch(from, count, bytes, now, repeats);
     return from.isInImage()
         ? new Input.SendChunk(j, from.offset(), count)
         : new Input.Replicate(j, from.next() - 1, count);
@@ -188,21 +207,21 @@ final class Replication {
     // It doubles at most: one answer may have been late for a pause, or for a loss.
     repeatAfter = Math.max(heartbeat, 2 * Math.min(took, Math.min(repeatAfter, patience)));
     // No batch is smaller than one, so its time is that of the link, which may have become slower.
-    fastest = window == 1 ? took : Math.min(fastest, took);
+    fastest = window == 0 ? took : Math.min(fastest, took);
     // What a batch gains on one that was no larger is due to the link, and not to the size.
-    long gained = answered.count() >= lastCount ? lastTook - took : 0;
+    long gained = answered.bytes() >= lastBytes ? lastTook - took : 0;
     jitter = Math.min(patience, Math.max(gained, jitter - jitter / 16));
-    lastCount = answered.count();
+    lastBytes = answered.bytes();
     lastTook = took;
 
     long delay = took - fastest;
     boolean wasSlow = isSlow;
     isSlow = delay > patience / 4 + jitter;
     if (isSlow && (wasSlow || delay > patience)) {
-      window = Math.max(1, answered.count() / 2);
+      window = answered.half();
       isSlow = false;
-    } else if (delay <= patience / 4 + jitter / 2 && answered.count() == window) {
-      window = (int) Math.min(2L * window, largest);
+    } else if (delay <= patience / 4 + jitter / 2) {
+      window = Math.max(window, 2 * answered.bytes());
     }
   }
 }

@@ -122,8 +122,11 @@ final class Values {
   private static List<@Nullable Object> comparedParts(Object value) {
     boolean comparesParts =
         value instanceof Record
-            ? COMPARES_COMPONENTS.get(value.getClass())
-            : DeepCopy.isNeeded(value);
+            ? DeepCopy.isNeeded(value) && COMPARES_COMPONENTS.get(value.getClass())
+            : DeepCopy.isNeeded(value)
+                || value instanceof List
+                || value instanceof Set
+                || value instanceof Map;
     return comparesParts ? parts(value) : List.of();
   }
 
@@ -148,28 +151,41 @@ final class Values {
   /** Returns something immutable that is equal to the content of each value that is the same. */
   static Object content(Object value) {
     try {
-      return content(value, 0);
+      return content(value, new ArrayList<>(0));
     } catch (RuntimeException | StackOverflowError e) {
-      // Its equals or hashCode has failed. Whether they are needed is up to the caller.
+      // It contains itself, or its equals or hashCode has failed. The caller may need neither.
       return value;
     }
   }
 
-  private static Object content(Object value, int depth) {
-    if (depth == DeepCopy.MAX_DEPTH) {
+  /** {@code around} has the values that this one is a part of. */
+  private static Object content(Object value, List<Object> around) {
+    if (around.size() == DeepCopy.MAX_DEPTH) {
+      return value;
+    }
+    if (value instanceof String || value instanceof Long || value instanceof Integer) {
+      // The usual keys, for which the tests of types below would take longer than a lookup.
       return value;
     }
     Object copy = copy(value);
-    if (isIdentical(copy, value) || (copy.equals(value) && copy.hashCode() == value.hashCode())) {
+    // Whether a value can be copied must not matter: an equal one may be of another class.
+    if (!hasArray(value, around.size())
+        && (isIdentical(copy, value)
+            || (copy.equals(value) && copy.hashCode() == value.hashCode()))) {
       return copy;
     }
     if (copy instanceof byte[] bytes) {
       return new Content(byte[].class, ByteBuffer.wrap(bytes));
     }
+    if (around.stream().anyMatch(outer -> isIdentical(outer, value))) {
+      throw new IllegalArgumentException("a value contains itself");
+    }
+    around.add(value);
     List<Optional<Object>> parts = new ArrayList<>();
     for (Object part : parts(value)) {
-      parts.add(part == null ? Optional.empty() : Optional.of(content(part, depth + 1)));
+      parts.add(part == null ? Optional.empty() : Optional.of(content(part, around)));
     }
+    around.removeLast();
     return switch (copy) {
       case Map<?, ?> map -> {
         Map<Object, Object> byKey = new HashMap<>();
@@ -182,6 +198,17 @@ final class Values {
       case List<?> list -> new Content(List.class, parts);
       default -> new Content(copy.getClass(), parts);
     };
+  }
+
+  /** Says whether the {@code equals} of a value compares an array by its identity. */
+  private static boolean hasArray(@Nullable Object value, int depth) {
+    if (depth == DeepCopy.MAX_DEPTH) {
+      // Perhaps. This also ends the search in a value that contains itself.
+      return true;
+    }
+    return value != null
+        && (value.getClass().isArray()
+            || comparedParts(value).stream().anyMatch(part -> hasArray(part, depth + 1)));
   }
 
   /** Returns what a value consists of: for a map each key, followed by its value. */

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.core.NodeId;
 import dev.lockstep.parts.MultiVersionStore.Level;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -19,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,23 +32,28 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A copy behaves as its original does, or is not made. */
 class FaithfulCopiesTest {
 
-  /** Counts how often it is looked into. */
-  private record Counting(AtomicInteger looks) {
+  private record Item(Object id) {}
+
+  private record Order(Item gift, Map<Item, Integer> price) {}
+
+  private record Card(String number, List<String> tags) {
     @Override
-    @SuppressWarnings("UnusedMethod") // it is called by reflection
-    public AtomicInteger looks() {
-      looks.incrementAndGet();
-      return looks;
+    public String number() {
+      return "****";
+    }
+  }
+
+  private record Path(List<Object> parts) {
+    Path {
+      parts = Collections.unmodifiableList(new ArrayList<>(parts));
     }
   }
 
   static Stream<Object> collections() {
-    Map<Integer, Integer> roomy = HashMap.newHashMap(500);
-    List.of(1, 16, 35, 700).forEach(n -> roomy.put(n, n));
     List<Integer> mutable = new ArrayList<>(List.of(1));
     return Stream.of(
-        roomy,
-        new HashSet<>(Set.of(3, 17, 32)),
+        new HashMap<>(Map.of(1, 2)),
+        new HashSet<>(Set.of(3, 17)),
         Arrays.asList(1, 2),
         List.of(mutable),
         Stream.of(mutable).toList(),
@@ -128,13 +137,13 @@ class FaithfulCopiesTest {
 
   @Test
   void only_a_bounded_part_of_an_image_is_watched() {
-    AtomicInteger looks = new AtomicInteger();
     List<Object> image = new ArrayList<>();
     for (int n = 0; n < 200; n++) {
-      image.add(new ArrayList<>(Stream.generate(() -> new Counting(looks)).limit(1_000).toList()));
+      image.add(new ArrayList<>(Collections.nCopies(1_000, n)));
     }
     WatchedImage watched = new WatchedImage(image);
-    assertThat(looks).hasValueLessThan(20_000);
+    assertThat(watched.pieces().get(10)).isNotSameAs(image.get(10));
+    assertThat(watched.pieces().get(20)).isSameAs(image.get(20));
     assertThat(watched.changedPiece()).isEmpty();
 
     ((List<?>) watched.pieces().get(1)).removeLast();
@@ -143,16 +152,63 @@ class FaithfulCopiesTest {
 
   @Test
   void a_read_does_not_look_into_a_value_that_has_needed_no_copy() {
-    AtomicInteger looks = new AtomicInteger();
-    Counting value = new Counting(looks);
-    var versioned = VersionedStore.<Counting>of(new NodeId("a")).put("key", value);
-    try (var transaction = new MultiVersionStore<String, Counting>(Level.SERIALIZABLE).begin()) {
+    List<Integer> value = List.copyOf(Collections.nCopies(100_000, 1));
+    var versioned = VersionedStore.<List<Integer>>of(new NodeId("a")).put("key", value);
+    try (var transaction =
+        new MultiVersionStore<String, List<Integer>>(Level.SERIALIZABLE).begin()) {
       transaction.put("key", value);
-      looks.set(0);
+      IntConsumer read =
+          n ->
+              assertThat(transaction.get("key").orElseThrow())
+                  .isSameAs(versioned.get("key").orElseThrow());
+      read.accept(0); // loads the classes
 
-      assertThat(transaction.get("key")).containsSame(value);
-      assertThat(versioned.get("key")).containsSame(value);
-      assertThat(looks).hasValue(0);
+      assertThat(GrowthTest.allocated(0, read)).isLessThan(value.size());
+    }
+  }
+
+  @Test
+  void a_hash_map_is_copied_whatever_its_size_and_history() {
+    Map<Integer, Integer> map = new HashMap<>();
+    for (int n = 0; n < 200; n++) {
+      map.merge(n * 7919, 1, Integer::sum);
+      assertThat(Values.copy(map)).isNotSameAs(map).isEqualTo(map);
+    }
+  }
+
+  @Test
+  void a_record_keeps_what_its_accessor_hides() {
+    Card card = new Card("1234", new ArrayList<>());
+    assertThat(Values.copy(card)).isNotSameAs(card).isEqualTo(card);
+    assertThat(card.number()).isEqualTo("****");
+  }
+
+  @Test
+  void a_part_is_still_found_in_a_map_that_is_shared() {
+    Item gift = new Item(new byte[] {1});
+    Order copy =
+        Values.copy(new Order(gift, Collections.unmodifiableMap(new HashMap<>(Map.of(gift, 42)))));
+    assertThat(copy.price()).containsEntry(copy.gift(), 42);
+  }
+
+  @Test
+  void what_cannot_be_copied_is_compared_by_content_all_the_same() {
+    byte[] id = {1};
+    assertThat(Values.key(List.of("t", id, "column").subList(0, 2)))
+        .isEqualTo(Values.key(List.of("t", id)));
+    assertThat(Values.key(new Path(List.of(id))))
+        .isEqualTo(Values.key(new Path(List.of(id.clone()))))
+        .isNotEqualTo(Values.key(new Path(List.of(new byte[] {2}))));
+  }
+
+  @Test
+  void the_items_of_a_set_can_be_serialized() throws Exception {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+      out.writeObject(ReplicatedSet.of(new NodeId("a")).add("milk").items());
+    }
+    try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+      assertThat(in.readObject()).isEqualTo(Set.of("milk"));
     }
   }
 }

@@ -28,7 +28,7 @@ class GrowthTest {
     assertThat((double) allocated(10 * size, work) / small).isLessThan(20);
   }
 
-  private static long allocated(int size, IntConsumer work) {
+  static long allocated(int size, IntConsumer work) {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
     work.accept(size);

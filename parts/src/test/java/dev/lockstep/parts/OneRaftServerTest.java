@@ -36,6 +36,7 @@ class OneRaftServerTest {
 
   private final List<Message> sent = new ArrayList<>();
   private final List<List<Object>> images = new ArrayList<>();
+  private final List<Object> values = new ArrayList<>();
   private long millis;
 
   private RaftServer start(List<NodeId> servers, StateMachine machine) {
@@ -52,6 +53,7 @@ class OneRaftServerTest {
           @Override
           public void applied(RaftServer.Position position, Object value, List<Object> image) {
             images.add(image);
+            values.add(value);
           }
         };
     return RaftServer.first(
@@ -320,5 +322,18 @@ class OneRaftServerTest {
     assertThatThrownBy(() -> start(List.of(ME, Raft.NOBODY), StateMachine.remembering(1)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("Nobody, which stands for no vote");
+  }
+
+  @Test
+  void who_requests_an_array_is_told_of_that_very_array() {
+    RaftServer server = start(List.of(ME), (image, value) -> image);
+    while (!server.leads()) {
+      millis += 10;
+      server.tick();
+    }
+    byte[] value = {1};
+
+    server.request(value);
+    assertThat(values.getLast()).isSameAs(value);
   }
 }

@@ -31,6 +31,7 @@ final class OrderedCluster {
 
   Predicate<Message> lost = message -> false;
   long microsToSend;
+  long microsForByte;
   long microsToApply;
   LongSupplier millisOfDelay = () -> 0;
 
@@ -119,8 +120,15 @@ final class OrderedCluster {
       if (!lost.test(message)) {
         long ready = clock() + millisOfDelay.getAsLong() * 1_000_000;
         to.linkFreeAt = Math.max(to.linkFreeAt, ready) + entries * microsToSend * 1_000;
+        to.linkFreeAt += bytes(message) * microsForByte * 1_000;
         to.inbox.add(new Flight(to.linkFreeAt + MILLI, message));
       }
+    }
+
+    private static long bytes(Message message) {
+      return message instanceof Message.AppendEntries m
+          ? m.entries().stream().mapToLong(e -> e.value() instanceof byte[] b ? b.length : 0).sum()
+          : 0;
     }
 
     @Override

@@ -39,6 +39,19 @@ class RaftServerUnderLoadTest {
     assertThat(follower.entriesTo - before).isEqualTo(600);
   }
 
+  /** A full batch of the large ones takes twice the patience. */
+  @Test
+  void large_values_after_small_ones_go_in_smaller_batches() {
+    cluster.microsForByte = 1;
+
+    cluster.request(300, 0);
+    for (int n = 0; n < 200; n++) {
+      leader.server().request(new byte[10_000]);
+    }
+    cluster.pass(3_000);
+    assertAllHaveWithoutAnElection(500);
+  }
+
   @Test
   void delays_that_have_nothing_to_do_with_size_leave_the_batches_large() {
     long seed = 1;

@@ -56,14 +56,6 @@ class ValuesTest {
     }
   }
 
-  private record Secret(Object item) {
-    @Override
-    @SuppressWarnings("UnusedMethod") // called by reflection
-    public Object item() {
-      throw new UnsupportedOperationException();
-    }
-  }
-
   /** Its {@code equals} leaves out a component. */
   private record Name(String text, Object remark) {
 
@@ -167,8 +159,7 @@ class ValuesTest {
         (Runnable) () -> {},
         new Box(cycle),
         new Prefixed("a", bytes(1)),
-        new Picky(Picky.ONLY),
-        new Secret(bytes(1)));
+        new Picky(Picky.ONLY));
   }
 
   @ParameterizedTest(name = "{index}")

@@ -1,0 +1,65 @@
+package dev.lockstep.parts;
+
+import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates how many bytes a value takes on a link, in bounded time. Only the application knows its
+ * encoding, so this tells large values from small ones and no more. An object that is no text,
+ * array, buffer, record or collection counts as small.
+ */
+final class ValueSize {
+
+  /** What any object counts, apart from its contents. */
+  private static final int OVERHEAD = 16;
+
+  /** So many items of a collection stand for all. */
+  private static final int SAMPLE = 16;
+
+  /** How many more parts may be looked at. A value may contain itself. */
+  private int budget = 256;
+
+  private ValueSize() {}
+
+  /** Returns a positive number of bytes. */
+  static long of(Object value) {
+    try {
+      return (long) Math.min(new ValueSize().size(value), Integer.MAX_VALUE);
+    } catch (RuntimeException cannotBeRead) {
+      return OVERHEAD;
+    }
+  }
+
+  private double size(@Nullable Object value) {
+    return OVERHEAD + (value == null || budget-- <= 0 ? 0 : contents(value));
+  }
+
+  private double contents(Object value) {
+    return switch (value) {
+      case CharSequence text -> text.length();
+      case ByteBuffer buffer -> buffer.remaining();
+      case byte[] bytes -> bytes.length;
+      case Object[] items -> items(Arrays.asList(items));
+      case Record record -> items(RecordType.of(record).components(record));
+      case Optional<?> optional -> size(optional.orElse(null));
+      case Collection<?> items -> items(items);
+      case Map<?, ?> map -> items(map.keySet()) + items(map.values());
+      default -> value.getClass().isArray() ? (double) Long.BYTES * Array.getLength(value) : 0;
+    };
+  }
+
+  private double items(Collection<?> items) {
+    double sum = 0;
+    int seen = 0;
+    for (Iterator<?> next = items.iterator(); seen < SAMPLE && next.hasNext(); seen++) {
+      sum += size(next.next());
+    }
+    return seen == 0 ? 0 : sum / seen * items.size();
+  }
+}
