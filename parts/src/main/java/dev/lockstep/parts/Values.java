@@ -6,8 +6,10 @@ import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -169,7 +171,7 @@ final class Values {
     }
     Object copy = copy(value);
     // Whether a value can be copied must not matter: an equal one may be of another class.
-    if (!hasArray(value, around.size())
+    if (!hasArray(value)
         && (isIdentical(copy, value)
             || (copy.equals(value) && copy.hashCode() == value.hashCode()))) {
       return copy;
@@ -201,14 +203,25 @@ final class Values {
   }
 
   /** Says whether the {@code equals} of a value compares an array by its identity. */
-  private static boolean hasArray(@Nullable Object value, int depth) {
-    if (depth == DeepCopy.MAX_DEPTH) {
-      // Perhaps. This also ends the search in a value that contains itself.
+  private static boolean hasArray(Object value) {
+    if (value.getClass().isArray()) {
       return true;
     }
-    return value != null
-        && (value.getClass().isArray()
-            || comparedParts(value).stream().anyMatch(part -> hasArray(part, depth + 1)));
+    // Without recursion: a value may be a long chain, or contain itself.
+    List<@Nullable Object> open = comparedParts(value);
+    Set<Object> seen =
+        open.isEmpty() ? Set.of() : Collections.newSetFromMap(new IdentityHashMap<>(4));
+    while (!open.isEmpty()) {
+      Object part = open.removeLast();
+      if (part != null && part.getClass().isArray()) {
+        return true;
+      }
+      List<@Nullable Object> inner = part == null ? List.of() : comparedParts(part);
+      if (!inner.isEmpty() && seen.add(part)) {
+        open.addAll(inner);
+      }
+    }
+    return false;
   }
 
   /** Returns what a value consists of: for a map each key, followed by its value. */
