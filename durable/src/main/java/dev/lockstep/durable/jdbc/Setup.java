@@ -34,9 +34,12 @@ record Setup(
     boolean survivesInterrupts,
     List<String> warnings) {
 
-  /** The file systems of H2 whose files an interrupt does not close. */
+  /**
+   * The file systems of H2 whose files an interrupt does not close. It closes those of {@code
+   * async} and {@code retry} more seldom than others: if it meets a commit that waits for a lock.
+   */
   private static final Pattern UNINTERRUPTIBLE =
-      Pattern.compile("(^|:)(async|retry|memFS|memLZF|nioMemFS|nioMemLZF):");
+      Pattern.compile("(^|:)(memFS|memLZF|nioMemFS|nioMemLZF):");
 
   /** No firewall and no failover is between a process and a server of the same machine. */
   private static final Pattern LOOPBACK = Pattern.compile("//(localhost|127\\.0\\.0\\.1)[:/]");
@@ -129,8 +132,8 @@ record Setup(
             "an interrupt would close the H2 file "
                 + file
                 + ", so steps are not interrupted when their time is over, their execution is"
-                + " canceled or this process closes. Let the URL begin with jdbc:h2:async:, which"
-                + " opens the same file");
+                + " canceled or this process closes. That also holds for jdbc:h2:async:. Give"
+                + " what steps wait for a timeout of its own, or use a server (jdbc:h2:tcp:)");
       }
       H2File own = needsCheckpoints && !isRemote ? H2File.of(connection) : null;
       return new Setup(

@@ -503,7 +503,7 @@ final class Worker {
                     where,
                     mayInterrupt()
                         ? "ignores its interrupt"
-                        : "is not interrupted since the URL lacks jdbc:h2:async:",
+                        : "is not interrupted since that would close the file of H2",
                     queue == null ? "" : " in queue \"" + queue + "\"")));
   }
 

@@ -173,7 +173,7 @@ class H2FileTest {
       begun.acquire();
       durable.cancel("e");
       goesOn.set(false);
-      assertThat(interrupted.take()).isEqualTo(!prefix.isEmpty());
+      assertThat(interrupted.take()).isFalse();
 
       goesOn.set(true);
       Handle<String> late = durable.run("f", "brief", "", LONG);
@@ -181,19 +181,12 @@ class H2FileTest {
           .isThrownBy(() -> late.get(MUCH_PATIENCE))
           .withMessageContaining("it took longer");
       goesOn.set(false);
-      boolean unused = interrupted.take();
+      assertThat(interrupted.take()).isFalse();
 
       assertThat(durable.<String>run("g", "echo", "open", LONG).get(MUCH_PATIENCE))
           .isEqualTo("open");
-      assertThat(
-              durable
-                  .store()
-                  .connections()
-                  .setup()
-                  .warnings()
-                  .toString()
-                  .contains("jdbc:h2:async:"))
-          .isEqualTo(prefix.isEmpty());
+      assertThat(durable.store().connections().setup().warnings())
+          .anyMatch(warning -> warning.contains("steps are not interrupted"));
     } finally {
       pool.dispose();
     }
