@@ -151,6 +151,80 @@ class SiteTest {
   }
 
   @Test
+  void a_protocol_shows_its_own_code_and_no_other_also_for_what_it_inherits() throws Exception {
+    Catalog catalog = Catalogs.ofTheProject();
+    Project project = Project.around(catalog, catalog.protocols());
+    JavaCode code = JavaCode.read(project);
+
+    assertThat(sideBySide(project, code, "multi-paxos"))
+        .containsSubsequence("id=\"Phase1b\"", ">Paxos.Phase1b<", ">MultiPaxos.phase1b<")
+        .contains(">MultiPaxos.rcvPromise<", ">MultiPaxos.restart<")
+        .doesNotContain(">Paxos.phase1b<");
+    assertThat(sideBySide(project, code, "paxos"))
+        .contains(">Paxos.phase1b<")
+        .doesNotContain("MultiPaxos");
+    // Both have a module Program that defines Step.
+    assertThat(sideBySide(project, code, "durable-execution")).contains(">ProgramStep<");
+    assertThat(sideBySide(project, code, "restart"))
+        .contains(">Argument<")
+        .doesNotContain(">ProgramStep<");
+  }
+
+  @Test
+  void the_parts_of_an_action_are_shown_and_what_else_it_uses_is_linked() throws Exception {
+    Catalog catalog = Catalogs.ofTheProject();
+    Project project = Project.around(catalog, catalog.protocols());
+    String page = sideBySide(project, JavaCode.read(project), "multi-paxos");
+
+    String timeout = page.substring(page.indexOf("id=\"Timeout\""), page.indexOf("</section>"));
+    assertThat(timeout)
+        .containsSubsequence(
+            ">MultiPaxos.Timeout<", ">Paxos.BeginBallot<", ">Paxos.Enter<", ">Paxos.Send<", "Uses")
+        .containsPattern("\"MultiPaxos.tla.html#L\\d+\">Leads<")
+        .containsPattern("paxos/Paxos.tla.html#L\\d+\">NextBallot<");
+  }
+
+  private static String sideBySide(Project project, JavaCode code, String name) throws IOException {
+    Protocol protocol = project.catalog().protocol(name);
+    return PairPage.body(protocol, Pairs.of(project, protocol, code), new Contents(project));
+  }
+
+  @Test
+  void each_run_of_the_catalog_has_a_page_of_its_own() throws Exception {
+    Catalog catalog = Catalogs.ofTheProject();
+    List<String> pages = new ArrayList<>();
+    for (Protocol protocol : catalog.protocols()) {
+      pages.add(RunList.path(protocol));
+      catalog
+          .scenarios(protocol)
+          .keySet()
+          .forEach(name -> pages.add(RunPage.pathOfScenario(protocol, name)));
+      protocol.models().stream()
+          .filter(RunPage::isShown)
+          .forEach(model -> pages.add(RunPage.path(protocol, model)));
+    }
+
+    assertThat(pages)
+        .doesNotHaveDuplicates()
+        .contains(
+            "specs/consensus/paxos/runs/old-promise.html",
+            "specs/consensus/paxos/runs/old-promise.scenario.html");
+  }
+
+  @Test
+  void a_name_leads_to_the_scenario_where_the_text_calls_it_one() throws Exception {
+    Catalog catalog = Catalogs.ofTheProject();
+    Contents contents = new Contents(Project.around(catalog, catalog.protocols()));
+    contents.put("p/scenarios/late.txt", "p/scenario.html");
+    SiteLinks links =
+        new SiteLinks(
+            "p/README.md", "p/index.html", contents, (name, inTable) -> Optional.of("p/twin.html"));
+
+    assertThat(Markdown.article("`late`, the scenario\n`late`, the twin `late`", links).html())
+        .containsSubsequence("\"twin.html\"", "\"scenario.html\"", "\"twin.html\"");
+  }
+
+  @Test
   void the_first_page_has_the_chapters_in_order() throws Exception {
     Catalog catalog = Catalogs.ofTheProject();
     Protocol raft = catalog.protocol("raft");

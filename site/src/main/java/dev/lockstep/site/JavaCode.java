@@ -15,8 +15,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,6 +37,9 @@ final class JavaCode {
 
   private static final Pattern SEE = Pattern.compile("@see\\s+\"(\\w+)\\.tla,([^\"]*)\"");
 
+  /** The tag of a class that is the code of a whole module. */
+  private static final Pattern SEE_MODULE = Pattern.compile("@see\\s+\"(\\w+)\\.tla\"");
+
   /** The tag with its lines of the comment, which a reader of both sides does not need. */
   private static final Pattern SEE_LINES =
       Pattern.compile("(?m:^)\\s*\\* @see\\s+\"\\w+\\.tla(?:[^\"]*)\"[ \\t]*\n");
@@ -52,12 +57,21 @@ final class JavaCode {
    * @param line the line where it begins, counted from 1
    * @param text its comment, and itself
    */
-  record Part(String file, String name, int line, String text) {}
+  record Part(String file, String name, int line, String text) {
+
+    /** Returns the folder of its package. */
+    String folder() {
+      return file.substring(0, file.lastIndexOf('/'));
+    }
+  }
 
   private final Map<String, Set<Part>> parts = new HashMap<>();
 
   /** The methods that take an action, for actions that no tag names, such as {@code Restart}. */
   private final Map<String, Set<Part>> untagged = new HashMap<>();
+
+  /** All methods, by their file and their name in lower case. */
+  private final Map<String, Set<Part>> methods = new HashMap<>();
 
   private JavaCode() {}
 
@@ -101,6 +115,15 @@ final class JavaCode {
     return List.copyOf(parts.getOrDefault(key, untagged.getOrDefault(key, Set.of())));
   }
 
+  /** Returns the methods of a file that are called like a definition. */
+  List<Part> namesakes(String file, String definition) {
+    return List.copyOf(methods.getOrDefault(key(file, definition), Set.of()));
+  }
+
+  private static String key(String file, String name) {
+    return file + " " + name.toLowerCase(Locale.ROOT);
+  }
+
   /** Finds the parts of one file. */
   private final class Reader extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
@@ -109,25 +132,48 @@ final class JavaCode {
     private final String file;
     private final String text;
 
+    /** The modules whose definitions the file names. */
+    private final List<String> modules;
+
+    /** The module that the file is the code of, if it says so. */
+    private final Optional<String> own;
+
     Reader(DocTrees trees, CompilationUnitTree unit, String file, String text) {
       this.trees = trees;
       this.unit = unit;
       this.file = file;
       this.text = text;
+      this.modules = SEE.matcher(text).results().map(see -> see.group(1)).distinct().toList();
+      this.own =
+          SEE_MODULE
+              .matcher(text)
+              .results()
+              .map(see -> see.group(1))
+              .filter(modules::contains)
+              .findFirst();
+    }
+
+    /**
+     * Code for a definition that a module inherits is that module's, and not the code of the module
+     * that defines it: {@code MultiPaxos.phase1b} is not what Paxos runs.
+     */
+    private void keep(Map<String, Set<Part>> where, String definition, List<Part> code) {
+      String name = definition.substring(definition.indexOf('.'));
+      add(where, own.map(module -> module + name).orElse(definition), code);
     }
 
     @Override
     public @Nullable Void visitClass(ClassTree type, @Nullable Void nothing) {
       Part whole = part(type, type.getSimpleName().toString(), comment(getCurrentPath()));
       if (whole.text().lines().count() <= LONGEST_TYPE) {
-        definitions(comment(getCurrentPath())).forEach(key -> add(parts, key, List.of(whole)));
+        definitions(comment(getCurrentPath())).forEach(key -> keep(parts, key, List.of(whole)));
       }
-      List<String> modules =
-          SEE.matcher(text).results().map(see -> see.group(1)).distinct().toList();
       for (MethodTree method : Calls.methods(type)) {
-        definitions(comment(method)).forEach(key -> add(parts, key, withGuards(type, method)));
+        add(methods, key(file, method.getName().toString()), List.of(part(type, method)));
+        definitions(comment(method)).forEach(key -> keep(parts, key, withGuards(type, method)));
         for (String action : Calls.actions(method)) {
-          modules.forEach(module -> add(untagged, module + "." + action, withGuards(type, method)));
+          modules.forEach(
+              module -> keep(untagged, module + "." + action, withGuards(type, method)));
         }
       }
       return super.visitClass(type, null);

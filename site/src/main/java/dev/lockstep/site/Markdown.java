@@ -57,6 +57,11 @@ final class Markdown {
       return Optional.empty();
     }
 
+    /** Returns where a name leads that the document calls that of a scenario. */
+    default Optional<String> toScenario(String name) {
+      return Optional.empty();
+    }
+
     /** Returns where the run is that a block of commands plays. */
     default Optional<String> toRun(String commands) {
       return Optional.empty();
@@ -184,8 +189,14 @@ final class Markdown {
         return;
       }
       boolean inTable = code.getParent() instanceof TableCell;
-      links
-          .toName(code.getLiteral(), inTable)
+      Node before =
+          code.getPrevious() instanceof SoftLineBreak line
+              ? line.getPrevious()
+              : code.getPrevious();
+      boolean isScenario =
+          before instanceof Text text && text.getLiteral().matches("(?i).*\\bscenario ?");
+      (isScenario ? links.toScenario(code.getLiteral()) : Optional.<String>empty())
+          .or(() -> links.toName(code.getLiteral(), inTable))
           .ifPresent(
               address -> {
                 Link link = new Link(address, null);

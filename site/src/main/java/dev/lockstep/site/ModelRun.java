@@ -56,7 +56,7 @@ final class ModelRun {
             model.name(),
             model.about(),
             shows,
-            RunPage.path(files.protocol(), model.name()),
+            RunPage.path(files.protocol(), model),
             Project.folder(files.protocol()) + "/" + model.module() + ".tla");
     List<TraceEvent> events = new ArrayList<>();
     for (TraceStep step : result.trace().subList(1, result.trace().size())) {

@@ -1,6 +1,7 @@
 package dev.lockstep.site;
 
 import dev.lockstep.catalog.Protocol;
+import dev.lockstep.site.Modules.Defined;
 import dev.lockstep.site.Pairs.Pair;
 import dev.lockstep.site.Pairs.Side;
 import dev.lockstep.site.SpecModule.Definition;
@@ -73,7 +74,17 @@ final class PairPage {
     Definition spec = pair.spec();
     String id = id(module, spec);
     html.append("<section class=\"pair\" id=\"%s\" aria-label=\"%s\">\n".formatted(id, id));
-    figure(module.file(), module.name() + "." + spec.name(), spec.line(), spec.text());
+    html.append("<div>\n");
+    figure(new Defined(module, spec));
+    pair.steps().forEach(this::figure);
+    if (!pair.uses().isEmpty()) {
+      html.append("<p class=\"jump\"><span>Uses</span>");
+      for (Defined used : pair.uses()) {
+        html.append(link(used.module().file(), used.definition().line(), used.definition().name()));
+      }
+      html.append("</p>\n");
+    }
+    html.append("</div>\n");
     if (pair.java().isEmpty()) {
       html.append(
               "<p class=\"none\">No method has the name of this action. It is a step of the"
@@ -89,9 +100,19 @@ final class PairPage {
     html.append("</section>\n");
   }
 
+  private String link(String file, int line, String name) {
+    return Html.link(Address.of(path, contents.source(file) + "#L" + line), name);
+  }
+
+  private void figure(Defined defined) {
+    Definition spec = defined.definition();
+    SpecModule module = defined.module();
+    figure(module.file(), module.name() + "." + spec.name(), spec.line(), spec.text());
+  }
+
   private void figure(String file, String name, int line, String text) {
     html.append("<figure><figcaption>")
-        .append(Html.link(Address.of(path, contents.source(file) + "#L" + line), name))
+        .append(link(file, line, name))
         .append("</figcaption><pre><code>")
         .append(Highlighter.of(file).html(text))
         .append("</code></pre></figure>\n");

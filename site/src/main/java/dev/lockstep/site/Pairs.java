@@ -1,6 +1,7 @@
 package dev.lockstep.site;
 
 import dev.lockstep.catalog.Protocol;
+import dev.lockstep.site.Modules.Defined;
 import dev.lockstep.site.SpecModule.Definition;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The definitions of a protocol's spec, each with the code that says that it is the same.
@@ -25,6 +27,13 @@ record Pairs(List<Side> modules) {
     Side {
       pairs = List.copyOf(pairs);
     }
+
+    /** Says whether some of its code is in the package of other code. */
+    boolean isInPackageOf(JavaCode.Part other) {
+      return pairs.stream()
+          .flatMap(pair -> pair.java().stream())
+          .anyMatch(part -> part.folder().equals(other.folder()));
+    }
   }
 
   /**
@@ -32,9 +41,13 @@ record Pairs(List<Side> modules) {
    *
    * @param java most often one method, with the case that calls it; none for what happens to a
    *     process, or to the network
+   * @param steps the definitions through which it changes the state
+   * @param uses the other definitions that it and these use
    */
-  record Pair(Definition spec, List<JavaCode.Part> java) {
+  record Pair(Definition spec, List<JavaCode.Part> java, List<Defined> steps, List<Defined> uses) {
     Pair {
+      steps = List.copyOf(steps);
+      uses = List.copyOf(uses);
       java = List.copyOf(java);
     }
   }
@@ -48,10 +61,11 @@ record Pairs(List<Side> modules) {
    * extensions, the pairs of what it extends follow.
    */
   static Pairs of(Project project, Protocol protocol, JavaCode code) throws IOException {
-    List<Side> sides = sides(project, protocol, code);
+    Finder finder = new Finder(project, new Modules(project), code);
+    List<Side> sides = finder.sides(protocol);
     if (sides.stream().noneMatch(side -> hasOwnCode(side, code))) {
-      for (String base : protocol.bases()) {
-        sides.addAll(sides(project, project.catalog().protocol(base), code));
+      for (Protocol base : finder.bases(protocol)) {
+        sides.addAll(finder.sides(base));
       }
     }
     return new Pairs(sides);
@@ -62,47 +76,86 @@ record Pairs(List<Side> modules) {
         .anyMatch(pair -> !code.of(side.module().name(), pair.spec().name()).isEmpty());
   }
 
-  private static boolean isWhole(Pair pair) {
-    return !pair.java().isEmpty();
-  }
+  private record Finder(Project project, Modules modules, JavaCode code) {
 
-  private static List<Side> sides(Project project, Protocol protocol, JavaCode code)
-      throws IOException {
-    String folder = Project.folder(protocol);
-    Set<String> files = new LinkedHashSet<>();
-    files.add(folder + "/" + protocol.spec() + ".tla");
-    files.addAll(project.files(folder, 1));
-    List<Side> sides = new ArrayList<>();
-    for (String file : files) {
-      if (!file.endsWith(".tla")) {
-        continue;
+    List<Protocol> bases(Protocol protocol) {
+      return protocol.bases().stream().map(project.catalog()::protocol).toList();
+    }
+
+    private SpecModule spec(Protocol protocol) throws IOException {
+      return modules.read(Project.folder(protocol) + "/" + protocol.spec() + ".tla");
+    }
+
+    /** The spec, its other modules that have code, and what it inherits and has own code for. */
+    List<Side> sides(Protocol protocol) throws IOException {
+      SpecModule spec = spec(protocol);
+      List<Pair> pairs = new ArrayList<>();
+      for (Definition definition : spec.definitions()) {
+        List<JavaCode.Part> java = code.of(spec.name(), definition.name());
+        boolean isAction = spec.isAction(definition);
+        if (!java.isEmpty() || isAction) {
+          pairs.add(pair(spec, definition, java.isEmpty() ? ofBases(protocol, definition) : java));
+        }
       }
-      SpecModule module = SpecModule.read(file, project.read(file));
-      boolean isSpec = module.name().equals(protocol.spec());
+      Side own = new Side(spec, pairs);
+      List<Side> sides = new ArrayList<>();
+      for (String file : project.files(Project.folder(protocol), 1)) {
+        if (file.endsWith(".tla") && !file.equals(spec.file())) {
+          SpecModule module = modules.read(file);
+          sides.add(side(module, name -> ofModule(module, name, own)));
+        }
+      }
+      for (Protocol base : bases(protocol)) {
+        sides.add(
+            side(spec(base), name -> spec.defines(name) ? List.of() : code.of(spec.name(), name)));
+      }
+      sides.removeIf(side -> side.pairs().isEmpty());
+      sides.addFirst(own);
+      return sides;
+    }
+
+    /** An action that an extension defines anew has the code of the action that it extends. */
+    private List<JavaCode.Part> ofBases(Protocol protocol, Definition action) {
+      return bases(protocol).stream()
+          .flatMap(base -> code.of(base.spec(), action.name()).stream())
+          .toList();
+    }
+
+    /**
+     * If several protocols have a module of one name, each has its code beside that of its spec.
+     */
+    private List<JavaCode.Part> ofModule(SpecModule module, String name, Side spec) {
+      List<JavaCode.Part> java = code.of(module.name(), name);
+      return modules.files(module.name()).size() == 1
+          ? java
+          : java.stream().filter(spec::isInPackageOf).toList();
+    }
+
+    private Side side(SpecModule module, Function<String, List<JavaCode.Part>> codeOf)
+        throws IOException {
       List<Pair> pairs = new ArrayList<>();
       for (Definition definition : module.definitions()) {
-        List<JavaCode.Part> java = code.of(module.name(), definition.name());
-        boolean isAction = isSpec && module.isAction(definition);
-        if (java.isEmpty() && isAction) {
-          java = inherited(project, protocol, definition, code);
-        }
-        if (!java.isEmpty() || isAction) {
-          pairs.add(new Pair(definition, java));
+        List<JavaCode.Part> java = codeOf.apply(definition.name());
+        if (!java.isEmpty()) {
+          pairs.add(pair(module, definition, java));
         }
       }
-      if (isSpec || pairs.stream().anyMatch(Pairs::isWhole)) {
-        sides.add(new Side(module, pairs));
-      }
+      return new Side(module, pairs);
     }
-    return sides;
-  }
 
-  /** An action that an extension defines anew has the code of the action that it extends. */
-  private static List<JavaCode.Part> inherited(
-      Project project, Protocol protocol, Definition action, JavaCode code) {
-    return protocol.bases().stream()
-        .flatMap(base -> code.of(project.catalog().protocol(base).spec(), action.name()).stream())
-        .toList();
+    private Pair pair(SpecModule module, Definition spec, List<JavaCode.Part> java)
+        throws IOException {
+      Defined defined = new Defined(module, spec);
+      List<Defined> steps = modules.steps(defined);
+      Set<Defined> uses = new LinkedHashSet<>(modules.uses(defined));
+      Set<JavaCode.Part> all = new LinkedHashSet<>(java);
+      for (Defined step : steps) {
+        uses.addAll(modules.uses(step));
+        java.forEach(part -> all.addAll(code.namesakes(part.file(), step.definition().name())));
+      }
+      steps.forEach(uses::remove);
+      return new Pair(spec, List.copyOf(all), steps, List.copyOf(uses));
+    }
   }
 
   /** Says whether something of a file is shown here. */

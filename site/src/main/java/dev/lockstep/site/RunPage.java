@@ -1,6 +1,7 @@
 package dev.lockstep.site;
 
 import dev.lockstep.catalog.Diagram;
+import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
@@ -11,6 +12,7 @@ import dev.lockstep.report.Story.Outcome;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.RunSpecs;
@@ -53,8 +55,24 @@ record RunPage(Kind kind, String name, String about, String shows, String page, 
     }
   }
 
-  /** Returns where the page of a run is. */
-  static String path(Protocol protocol, String name) {
+  /** Says whether the site shows how a model falls. */
+  static boolean isShown(Model model) {
+    return model.verdict() == Verdict.VIOLATED && model.time() == Model.Time.CI;
+  }
+
+  /** Returns where the page of a model's run is. */
+  static String path(Protocol protocol, Model model) {
+    return path(protocol, model.name());
+  }
+
+  /** Returns where the page of a scenario is: beside that of a model, if they have one name. */
+  static String pathOfScenario(Protocol protocol, String name) {
+    boolean isTaken =
+        protocol.models().stream().anyMatch(model -> isShown(model) && model.name().equals(name));
+    return path(protocol, isTaken ? name + ".scenario" : name);
+  }
+
+  private static String path(Protocol protocol, String name) {
     return Project.folder(protocol) + "/runs/" + name + ".html";
   }
 

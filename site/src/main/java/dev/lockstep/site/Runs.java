@@ -6,7 +6,6 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.conformance.Bindings;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -65,12 +64,12 @@ final class Runs {
                 });
       }
       for (Model model : protocol.models()) {
-        if (model.verdict() == Verdict.VIOLATED && model.time() == Model.Time.CI) {
+        if (RunPage.isShown(model)) {
           names.add(model.name());
           Callable<Optional<RunPage>> run =
               () ->
                   ModelRun.write(
-                      folder.file(RunPage.path(protocol, model.name())), files, model, options());
+                      folder.file(RunPage.path(protocol, model)), files, model, options());
           futures.add(pool.submit(run));
         }
       }
@@ -111,7 +110,8 @@ final class Runs {
 
   private Optional<RunPage> scenario(SpecFiles files, String name, String text)
       throws SpecException, TraceException, IOException {
-    return ScenarioRun.write(folder.file(RunPage.path(files.protocol(), name)), files, name, text);
+    return ScenarioRun.write(
+        folder.file(RunPage.pathOfScenario(files.protocol(), name)), files, name, text);
   }
 
   private ModelChecker.Options options() {

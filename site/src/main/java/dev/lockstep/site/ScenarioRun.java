@@ -50,7 +50,7 @@ final class ScenarioRun implements Audience {
     if (run.spec == null || run.events.isEmpty()) {
       return Optional.empty();
     }
-    String page = RunPage.path(files.protocol(), name);
+    String page = RunPage.pathOfScenario(files.protocol(), name);
     RunPage made =
         new RunPage(RunPage.Kind.SCENARIO, name, scenario.about(), "", page, file(files, name));
     if (!run.write(made, file, files, run.spec)) {

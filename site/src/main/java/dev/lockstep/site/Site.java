@@ -189,12 +189,13 @@ public final class Site {
 
   /** Actions lead to their code in tables, and runs wherever they are named. */
   private SiteLinks.Names names(Protocol protocol) {
-    Set<String> known = new HashSet<>();
-    runs.getOrDefault(protocol, List.of()).forEach(run -> known.add(run.name()));
+    Map<String, String> known = new HashMap<>();
+    // Models come after scenarios, and a name that both have is usually meant for the model.
+    runs.getOrDefault(protocol, List.of()).forEach(run -> known.put(run.name(), run.page()));
     Pairs found = pairs.getOrDefault(protocol, new Pairs(List.of()));
     return (name, inTable) ->
-        known.contains(name)
-            ? Optional.of(RunPage.path(protocol, name))
+        known.containsKey(name)
+            ? Optional.ofNullable(known.get(name))
             : inTable
                 ? found.find(name).map(action -> PairPage.path(protocol) + "#" + action)
                 : Optional.empty();

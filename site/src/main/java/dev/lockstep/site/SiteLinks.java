@@ -53,6 +53,11 @@ record SiteLinks(String file, String page, Contents contents, Names names)
   }
 
   @Override
+  public Optional<String> toScenario(String name) {
+    return to("scenarios/" + name + ".txt");
+  }
+
+  @Override
   public Optional<String> toRun(String commands) {
     Matcher scenario = SCENARIO.matcher(commands);
     return scenario.matches()

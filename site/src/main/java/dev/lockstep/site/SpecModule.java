@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A module of TLA+ as it is written: its definitions with the comments above them. A definition
@@ -11,9 +12,10 @@ import java.util.regex.Pattern;
  *
  * @param name the module
  * @param file its file
+ * @param extended the modules that it extends
  * @param definitions its definitions, in order
  */
-record SpecModule(String name, String file, List<Definition> definitions) {
+record SpecModule(String name, String file, List<String> extended, List<Definition> definitions) {
 
   private static final Pattern START =
       Pattern.compile("(?:LOCAL\\s+|RECURSIVE\\s+)?([A-Za-z]\\w*)(\\([^=]*\\))?\\s*==.*");
@@ -29,6 +31,14 @@ record SpecModule(String name, String file, List<Definition> definitions) {
 
   private static final Pattern COMMENT = Pattern.compile("\\\\\\*.*|\\(\\*(?s:.)*?\\*\\)");
 
+  private static final Pattern EXTENDS =
+      Pattern.compile("(?m:^)EXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
+  private static final Pattern INSTANCE = Pattern.compile("\\bINSTANCE\\s+(\\w+)");
+
+  /** A name, in group 1; or what only looks like one: a string, a field, a word like \in. */
+  private static final Pattern NAME =
+      Pattern.compile("\"[^\"]*\"|(?<!\\.)\\.\\w+|\\w+\\s*\\|->|\\\\\\w+|(\\w+(?:!\\w+)*)");
+
   /**
    * A definition.
    *
@@ -43,9 +53,20 @@ record SpecModule(String name, String file, List<Definition> definitions) {
     boolean isRelation() {
       return name.endsWith("Next");
     }
+
+    /** Returns the names in its formula. */
+    List<String> names() {
+      return all(NAME, text);
+    }
+
+    /** Returns the modules that it is an instance of. */
+    List<String> instances() {
+      return all(INSTANCE, text);
+    }
   }
 
   SpecModule {
+    extended = List.copyOf(extended);
     definitions = List.copyOf(definitions);
   }
 
@@ -74,7 +95,18 @@ record SpecModule(String name, String file, List<Definition> definitions) {
       }
     }
     String name = file.substring(file.lastIndexOf('/') + 1, file.length() - ".tla".length());
-    return new SpecModule(name, file, definitions);
+    List<String> extended =
+        all(EXTENDS, text).stream().flatMap(names -> Stream.of(names.split("[\\s,]+"))).toList();
+    return new SpecModule(name, file, extended, definitions);
+  }
+
+  /** Returns the first group of each match outside of comments. */
+  private static List<String> all(Pattern pattern, String text) {
+    return pattern
+        .matcher(COMMENT.matcher(text).replaceAll(""))
+        .results()
+        .flatMap(match -> Stream.ofNullable(match.group(1)))
+        .toList();
   }
 
   private static boolean isStep(String body) {
@@ -100,6 +132,11 @@ record SpecModule(String name, String file, List<Definition> definitions) {
       first--;
     }
     return first;
+  }
+
+  /** Says whether it has a definition of a name. */
+  boolean defines(String definition) {
+    return definitions.stream().anyMatch(one -> one.name().equals(definition));
   }
 
   /** Says whether a definition is a step by itself, and not only a part of others. */

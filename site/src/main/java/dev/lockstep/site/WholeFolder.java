@@ -5,8 +5,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A folder that is there as a whole or not at all: it is written aside and gets its name when it is
@@ -20,6 +23,7 @@ final class WholeFolder implements Closeable {
 
   private final Path target;
   private final Path unfinished;
+  private final Set<String> taken = ConcurrentHashMap.newKeySet();
   private final Thread atExit = new Thread(this::discard, "lockstep-delete-unfinished-site");
 
   private WholeFolder(Path target, Path unfinished) {
@@ -61,8 +65,15 @@ final class WholeFolder implements Closeable {
     }
   }
 
-  /** Returns where a file of the folder is for now; its own folder is there. */
+  /**
+   * Returns where a new file of the folder is for now; its own folder is there.
+   *
+   * @throws FileAlreadyExistsException if the path was asked for before: one page would be lost
+   */
   Path file(String path) throws IOException {
+    if (!taken.add(path)) {
+      throw new FileAlreadyExistsException(path, null, "two pages of the site have this name");
+    }
     Path file = unfinished.resolve(path);
     Files.createDirectories(file.getParent());
     return file;

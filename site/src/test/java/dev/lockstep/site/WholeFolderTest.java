@@ -1,6 +1,7 @@
 package dev.lockstep.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,16 @@ class WholeFolderTest {
     assertThat(target.resolve("a")).doesNotExist();
     assertThat(target.resolve("c.html")).hasContent("two");
     assertThat(directory).isDirectoryNotContaining(file -> !file.equals(target));
+  }
+
+  @Test
+  void no_page_takes_the_place_of_another() throws Exception {
+    try (WholeFolder folder = WholeFolder.start(directory.resolve("site"))) {
+      folder.write("a.html", "one");
+
+      assertThatThrownBy(() -> folder.write("a.html", "two"))
+          .hasMessage("a.html: two pages of the site have this name");
+    }
   }
 
   @Test
