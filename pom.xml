@@ -67,7 +67,7 @@
     <!-- Each module has its own. -->
     <module.name>dev.lockstep</module.name>
 
-    <!-- Libraries: one version each, here and nowhere else (docs/decisions/0003-dependencies.md). -->
+    <!-- Libraries: one version each (docs/decisions/0003-dependencies.md). Those of the benchmarks alone are in their pom. -->
     <tlatools.version>1.1.0</tlatools.version>
     <asm.version>9.9.1</asm.version>
     <jackson.version>2.22.4</jackson.version>
@@ -80,7 +80,6 @@
     <pcollections.version>5.0.0</pcollections.version>
     <h2.version>2.3.232</h2.version>
     <postgresql.version>42.7.13</postgresql.version>
-    <dbos.version>1.1.0-m6</dbos.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <slf4j.version>2.0.18</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -92,16 +91,6 @@
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <jython.version>2.7.4</jython.version>
     <microraft.version>0.7</microraft.version>
-    <jmh.version>1.37</jmh.version>
-
-    <!-- What the classes of lockstep-parts are measured beside. Tests know the faults of MicroRaft 0.7 above. -->
-    <pekko.version>1.7.1</pekko.version>
-    <caffeine.version>3.3.1</caffeine.version>
-    <scalecube.version>2.7.10</scalecube.version>
-    <transactionoutbox.version>4.2.268</transactionoutbox.version>
-    <commons-transaction.version>1.2</commons-transaction.version>
-    <journalio.version>1.4.2</journalio.version>
-    <microraft.measured.version>0.9</microraft.measured.version>
 
     <!-- Build tools. -->
     <pitest.version>1.20.3</pitest.version>
@@ -383,95 +372,6 @@
         <version>${hikaricp.version}</version>
       </dependency>
       <dependency>
-        <groupId>dev.dbos</groupId>
-        <artifactId>transact</artifactId>
-        <version>${dbos.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.pekko</groupId>
-        <artifactId>pekko-remote_2.13</artifactId>
-        <version>${pekko.version}</version>
-        <exclusions>
-          <!-- For the network, which its failure detectors do not use. -->
-          <exclusion>
-            <groupId>org.apache.pekko</groupId>
-            <artifactId>pekko-stream_2.13</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>org.apache.pekko</groupId>
-            <artifactId>pekko-pki_2.13</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>org.agrona</groupId>
-            <artifactId>agrona</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.pekko</groupId>
-        <artifactId>pekko-cluster_2.13</artifactId>
-        <version>${pekko.version}</version>
-        <exclusions>
-          <!-- For leases, which its vector clock does not use. -->
-          <exclusion>
-            <groupId>org.apache.pekko</groupId>
-            <artifactId>pekko-coordination_2.13</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.pekko</groupId>
-        <artifactId>pekko-distributed-data_2.13</artifactId>
-        <version>${pekko.version}</version>
-        <exclusions>
-          <!-- For the disk, which its data types do not use. -->
-          <exclusion>
-            <groupId>org.lmdbjava</groupId>
-            <artifactId>lmdbjava</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <!-- It does not start without Byte Buddy and Objenesis, even if it makes proxies only of interfaces. -->
-        <groupId>com.gruelbox</groupId>
-        <artifactId>transactionoutbox-core</artifactId>
-        <version>${transactionoutbox.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.scalecube</groupId>
-        <artifactId>scalecube-cluster</artifactId>
-        <version>${scalecube.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>commons-transaction</groupId>
-        <artifactId>commons-transaction</artifactId>
-        <version>${commons-transaction.version}</version>
-        <exclusions>
-          <!-- Loggers and a codec, which its locks do not use. -->
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>com.github.sbtourist</groupId>
-        <artifactId>journalio</artifactId>
-        <version>${journalio.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.ben-manes.caffeine</groupId>
-        <artifactId>caffeine</artifactId>
-        <version>${caffeine.version}</version>
-        <exclusions>
-          <!-- Annotations, of which Guava wants another version. -->
-          <exclusion>
-            <groupId>com.google.errorprone</groupId>
-            <artifactId>error_prone_annotations</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
         <groupId>org.pitest</groupId>
         <artifactId>pitest-command-line</artifactId>
         <version>${pitest.version}</version>
@@ -480,11 +380,6 @@
         <groupId>org.pitest</groupId>
         <artifactId>pitest-junit5-plugin</artifactId>
         <version>${pitest-junit5.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -16,6 +16,17 @@
 
   <properties>
     <javadoc.phase>none</javadoc.phase>
+
+    <!-- Libraries that no other module uses. The tests of conformance know the faults of an older MicroRaft. -->
+    <dbos.version>1.1.0-m6</dbos.version>
+    <jmh.version>1.37</jmh.version>
+    <pekko.version>1.7.1</pekko.version>
+    <caffeine.version>3.3.1</caffeine.version>
+    <scalecube.version>2.7.10</scalecube.version>
+    <transactionoutbox.version>4.2.268</transactionoutbox.version>
+    <commons-transaction.version>1.2</commons-transaction.version>
+    <journalio.version>1.4.2</journalio.version>
+    <microraft.measured.version>0.9</microraft.measured.version>
   </properties>
 
   <dependencies>
@@ -43,6 +54,7 @@
       <!-- What durable executions are compared with. -->
       <groupId>dev.dbos</groupId>
       <artifactId>transact</artifactId>
+      <version>${dbos.version}</version>
     </dependency>
     <dependency>
       <groupId>com.zaxxer</groupId>
@@ -56,18 +68,52 @@
       <!-- This one and the next ten: what the classes of lockstep-parts are compared with. -->
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-remote_2.13</artifactId>
+      <version>${pekko.version}</version>
+      <exclusions>
+        <!-- For the network, which its failure detectors do not use. -->
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-stream_2.13</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-pki_2.13</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.agrona</groupId>
+          <artifactId>agrona</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-cluster_2.13</artifactId>
+      <version>${pekko.version}</version>
+      <exclusions>
+        <!-- For leases, which its vector clock does not use. -->
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-coordination_2.13</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-distributed-data_2.13</artifactId>
+      <version>${pekko.version}</version>
+      <exclusions>
+        <!-- For the disk, which its data types do not use. -->
+        <exclusion>
+          <groupId>org.lmdbjava</groupId>
+          <artifactId>lmdbjava</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
+      <!-- It does not start without Byte Buddy and Objenesis, even if it makes proxies only of interfaces. -->
       <groupId>com.gruelbox</groupId>
       <artifactId>transactionoutbox-core</artifactId>
+      <version>${transactionoutbox.version}</version>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>
@@ -76,10 +122,19 @@
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
+      <version>${caffeine.version}</version>
+      <exclusions>
+        <!-- Annotations, of which Guava wants another version. -->
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_annotations</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.scalecube</groupId>
       <artifactId>scalecube-cluster</artifactId>
+      <version>${scalecube.version}</version>
     </dependency>
     <dependency>
       <groupId>io.microraft</groupId>
@@ -89,10 +144,19 @@
     <dependency>
       <groupId>commons-transaction</groupId>
       <artifactId>commons-transaction</artifactId>
+      <version>${commons-transaction.version}</version>
+      <exclusions>
+        <!-- Loggers and a codec, which its locks do not use. -->
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.github.sbtourist</groupId>
       <artifactId>journalio</artifactId>
+      <version>${journalio.version}</version>
     </dependency>
     <dependency>
       <!-- Also the database of the outboxes. -->
@@ -102,6 +166,7 @@
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
+      <version>${jmh.version}</version>
     </dependency>
   </dependencies>
 
