@@ -51,7 +51,9 @@
         <include>CONTRIBUTING.md</include>
         <include>Dockerfile</include>
         <include>benchmarks/README.md</include>
-        <include>*/src/*/java/**</include>
+        <include>bom/pom.xml</include>
+        <include>*/src/main/**</include>
+        <include>*/src/test/java/**</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -85,8 +87,19 @@
       <excludes>
         <exclude>**/target/**</exclude>
         <exclude>**/__pycache__/**</exclude>
+        <exclude>**/run</exclude>
       </excludes>
       <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../examples</directory>
+      <outputDirectory>examples</outputDirectory>
+      <includes>
+        <include>run</include>
+        <include>*/run</include>
+      </includes>
+      <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>

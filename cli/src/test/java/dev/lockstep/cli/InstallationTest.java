@@ -7,11 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What a stranger does: a clone is installed into an empty Maven repository, serves a project
@@ -35,12 +38,22 @@ class InstallationTest {
           List.of("new", "messaging/at-most-once", "--specs", "mine"),
           List.of("list"));
 
+  /** The path in a link of Markdown; what stands in backticks is matched to be passed over. */
+  private static final Pattern LINK = Pattern.compile("`[^`\\n]*`|]\\((?![a-z]+:)([^)#\\s]+)");
+
   @TempDir static Path folder;
+
+  private static Path unpacked;
 
   @BeforeAll
   static void install() throws Exception {
     run(folder, "git", "clone", "-q", Path.of("..").toRealPath().toUri().toString(), "clone");
     maven(folder.resolve("clone"), "install", "-DskipTests");
+    unpacked = Files.createDirectory(folder.resolve("a folder"));
+    try (Stream<Path> files = Files.list(folder.resolve("clone/distribution/target"))) {
+      Path archive = files.filter(file -> file.toString().endsWith(".tar.gz")).findAny().get();
+      run(unpacked, "tar", "-xzf", archive.toString(), "--strip-components=1");
+    }
   }
 
   @Test
@@ -52,13 +65,30 @@ class InstallationTest {
   }
 
   @Test
-  void the_archive_has_all_that_the_command_needs() throws Exception {
-    Path unpacked = Files.createDirectory(folder.resolve("a folder"));
-    Path archives = folder.resolve("clone/distribution/target");
-    try (Stream<Path> files = Files.list(archives)) {
-      Path archive = files.filter(file -> file.toString().endsWith(".tar.gz")).findAny().get();
-      run(unpacked, "tar", "-xzf", archive.toString(), "--strip-components=1");
+  void the_archive_has_all_that_its_manual_links_to() throws IOException {
+    List<Path> targets = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(unpacked)) {
+      for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+        LINK.matcher(Files.readString(page))
+            .results()
+            .flatMap(link -> Stream.ofNullable(link.group(1)))
+            .forEach(path -> targets.add(page.resolveSibling(path)));
+      }
     }
+
+    assertThat(targets).isNotEmpty().filteredOn(Files::notExists).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"durable-order", "embedded-raft"})
+  void an_example_in_the_archive_says_that_it_needs_a_clone(String name) throws Exception {
+    List<String> command = List.of(unpacked.resolve("examples/" + name + "/run").toString());
+
+    assertThat(OtherProcess.run(folder, folder, command, 2)).contains("needs a clone");
+  }
+
+  @Test
+  void the_archive_has_all_that_the_command_needs() throws Exception {
     Path command =
         Files.createSymbolicLink(folder.resolve("lockstep"), unpacked.resolve("bin/lockstep"));
     Path work = Files.createDirectory(folder.resolve("work"));
