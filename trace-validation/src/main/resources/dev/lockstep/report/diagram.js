@@ -30,7 +30,7 @@ const NARROW_LABELS = 180;
 const INDENT = 17;
 const LINE = 16;
 /** Of the name of a step, and of its note. */
-const MOST_LINES = 5;
+const MOST_LINES = 10;
 /** Of a message that travels over more rows than this only both ends are drawn, and all of it while one of them is selected. */
 const FAR = 40;
 const STUB = 34;
@@ -338,7 +338,7 @@ class Diagram {
     this.calls = new Ruler("bold 12.5px " + style.getPropertyValue("--mono"));
     this.notes = new Ruler("11.5px " + style.fontFamily);
     const names = new Ruler("600 14px " + style.fontFamily);
-    const least = Math.min(110, this.run.lanes.reduce((widest, name) => Math.max(widest, names.width(name) + 12), 48));
+    const least = Math.min(110, this.run.lanes.slice(0, -1).reduce((widest, name) => Math.max(widest, names.width(name) + 12), 48));
     const room = this.scroller.clientWidth - first - LABELS;
     this.spacing = lanes === 1 ? 0 : Math.max(least, Math.min(230, room / (lanes - 1)));
     this.first = first;
