@@ -52,6 +52,7 @@
     <module>junit</module>
     <module>site</module>
     <module>cli</module>
+    <module>examples</module>
     <module>bom</module>
     <module>distribution</module>
   </modules>
@@ -124,9 +125,6 @@
 
     <!-- Classes that were compiled without checks are apart: those here are up to date only if they were checked. -->
     <classes>classes</classes>
-
-    <!-- What only examples need is left out where tests are. -->
-    <examples.phase>package</examples.phase>
 
     <!-- What a build tests of each protocol, and how much of it: docs/what-is-checked-when.md. -->
     <lockstep.level>quick</lockstep.level>
@@ -738,7 +736,7 @@
               <target>
                 <delete file="${project.build.directory}/java-format.txt"/>
                 <pathconvert property="format.java.files" pathsep="${line.separator}">
-                  <fileset dir="${project.basedir}" includes="*/src/*/java/**/*.java"/>
+                  <fileset dir="${project.basedir}" includes="*/src/*/java/**/*.java,examples/*/src/*/java/**/*.java"/>
                   <map from="${project.basedir}${file.separator}" to=""/>
                 </pathconvert>
                 <echo file="${project.build.directory}/java-files.txt">${format.java.files}</echo>
@@ -875,7 +873,6 @@ Run `mvn -q -N verify -Dformat`.</fail>
       </activation>
       <properties>
         <classes>unchecked-classes</classes>
-        <examples.phase>none</examples.phase>
       </properties>
       <build>
         <plugins>

@@ -28,7 +28,7 @@
       <artifactId>pcollections</artifactId>
     </dependency>
     <dependency>
-      <!-- The log of the example is written and validated. -->
+      <!-- The logs of the tests are written and validated. -->
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-recorder</artifactId>
       <scope>test</scope>
@@ -38,47 +38,10 @@
       <artifactId>lockstep-trace-validation</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <!-- What examples/embedded-raft runs with. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <includeArtifactIds>lockstep-core,lockstep-impl,lockstep-recorder,jackson-core,jspecify,pcollections</includeArtifactIds>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <!-- Apart, since the goal that copies the libraries of the example would download it, too. -->
-    <profile>
-      <id>test-libraries</id>
-      <activation>
-        <property>
-          <name>skipTests</name>
-          <value>!true</value>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>com.h2database</groupId>
-          <artifactId>h2</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -88,6 +88,7 @@
         <exclude>**/target/**</exclude>
         <exclude>**/__pycache__/**</exclude>
         <exclude>**/run</exclude>
+        <exclude>pom.xml</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

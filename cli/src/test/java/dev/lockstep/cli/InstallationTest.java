@@ -56,10 +56,11 @@ class InstallationTest {
     }
   }
 
-  @Test
-  void a_project_outside_imports_the_versions_and_uses_the_artifacts() throws Exception {
-    Path project = Files.createDirectory(folder.resolve("project"));
-    copy(folder.resolve("clone/examples/maven-project"), project);
+  @ParameterizedTest
+  @ValueSource(strings = {"maven-project", "durable-order", "embedded-raft"})
+  void a_project_outside_imports_the_versions_and_uses_the_artifacts(String name) throws Exception {
+    Path project = Files.createDirectory(folder.resolve(name));
+    copy(folder.resolve("clone/examples").resolve(name), project);
 
     assertThat(maven(project, "test")).contains("BUILD SUCCESS").contains("Failures: 0");
   }

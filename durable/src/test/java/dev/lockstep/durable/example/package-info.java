@@ -1,4 +1,4 @@
-/** The program of {@code examples/durable-order}. */
+/** The programs that the manual prints. */
 @NullMarked
 package dev.lockstep.durable.example;
 

@@ -1,4 +1,4 @@
-/** Programs that embed a core, as examples. */
+/** Writes and validates the logs of Raft servers in tests. */
 @NullMarked
 package dev.lockstep.parts.example;
 

@@ -1,4 +1,4 @@
-package dev.lockstep.durable.example;
+package example.order;
 
 import dev.lockstep.durable.jdbc.Call;
 import dev.lockstep.durable.jdbc.Context;
@@ -123,12 +123,8 @@ public final class DurableOrder {
 
   // The process that starts and kills the others.
 
-  /**
-   * Runs an order to its end, whatever is killed, and returns its receipt.
-   *
-   * @param java the command for workers, up to the name of the main class
-   */
-  static Receipt run(long seed, Path folder, List<String> java)
+  /** Runs an order to its end, whatever is killed, and returns its receipt. */
+  static Receipt run(long seed, Path folder)
       throws IOException, SQLException, InterruptedException {
     Files.createDirectories(folder);
     Path effects = folder.resolve("effects.txt");
@@ -142,8 +138,18 @@ public final class DurableOrder {
     try (Durable durable =
         builder(url, new Services(effects, new Semaphore(0))).concurrency(0).start()) {
       Handle<Receipt> handle = durable.run(ID, "order", ORDER, WEEK);
-      List<String> worker = new ArrayList<>(java);
-      worker.addAll(List.of(DurableOrder.class.getName(), "worker", url, effects.toString()));
+      List<String> worker =
+          List.of(
+              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+              // A worker lives for a second, so it pays to compile little.
+              "-XX:TieredStopAtLevel=1",
+              "-XX:+UseSerialGC",
+              "-cp",
+              System.getProperty("java.class.path"),
+              DurableOrder.class.getName(),
+              "worker",
+              url,
+              effects.toString());
       int kills = 0;
       boolean isLast = false;
       while (!isLast) {
@@ -240,17 +246,9 @@ public final class DurableOrder {
       seeds.addAll(List.of(random.nextLong(1_000_000), random.nextLong(1_000_000)));
     }
     Path folder = Files.createTempDirectory("durable-order");
-    List<String> java =
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            // A worker lives for a second, so it pays to compile little.
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-cp",
-            System.getProperty("java.class.path"));
     List<Receipt> receipts = new ArrayList<>();
     for (long seed : seeds) {
-      receipts.add(run(seed, folder.resolve("seed-" + seed), java));
+      receipts.add(run(seed, folder.resolve("seed-" + seed)));
     }
     boolean isSame = receipts.stream().distinct().count() == 1;
     System.out.println(isSame ? "the same receipt each time" : "DIFFERENT receipts");

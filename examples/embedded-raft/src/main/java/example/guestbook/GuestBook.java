@@ -1,4 +1,4 @@
-package dev.lockstep.parts.example;
+package example.guestbook;
 
 import dev.lockstep.consensus.raft.Disk;
 import dev.lockstep.consensus.raft.Message;
