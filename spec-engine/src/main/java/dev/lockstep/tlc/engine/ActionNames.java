@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine;
 
 import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
@@ -19,10 +20,10 @@ final class ActionNames {
   /** How long what only explains a counterexample may take for one of its states. */
   static final int PATIENCE_SECONDS = 5;
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private boolean hasGivenUp;
 
-  ActionNames(SpecEngine spec) {
+  ActionNames(LoadedSpec spec) {
     this.spec = spec;
   }
 
@@ -39,7 +40,9 @@ final class ActionNames {
       return List.of();
     }
     try {
-      return TimeLimit.within(Duration.ofSeconds(PATIENCE_SECONDS), () -> spec.successors(from))
+      return TimeLimit.within(
+              Duration.ofSeconds(PATIENCE_SECONDS),
+              () -> spec.successors(from, ActionFilter.ALL, target -> true))
           .orElseGet(() -> giveUp("more than %d s".formatted(PATIENCE_SECONDS)));
     } catch (SpecException e) {
       // The search took its step before it came to one that cannot be evaluated.

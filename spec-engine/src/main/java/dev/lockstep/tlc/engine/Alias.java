@@ -28,10 +28,10 @@ import tlc2.value.impl.Value;
  */
 final class Alias {
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final OpDefNode definition;
 
-  private Alias(SpecEngine spec, OpDefNode definition) {
+  private Alias(LoadedSpec spec, OpDefNode definition) {
     this.spec = spec;
     this.definition = definition;
   }
@@ -41,7 +41,7 @@ final class Alias {
    *
    * @throws SpecException if that is no definition without parameters
    */
-  static Optional<Alias> of(SpecEngine spec, SpecSource source) throws SpecException {
+  static Optional<Alias> of(LoadedSpec spec, SpecSource source) throws SpecException {
     Optional<Token> named = new ConfigText(source.config()).alias();
     if (named.isEmpty()) {
       return Optional.empty();

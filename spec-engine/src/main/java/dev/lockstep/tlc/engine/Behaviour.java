@@ -14,8 +14,6 @@ import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.util.Context;
 import tlc2.util.IdThread;
-import tlc2.value.impl.Value;
-import util.UniqueString;
 
 /** A random behaviour, which grows step by step. Not safe for use by several threads. */
 final class Behaviour {
@@ -23,7 +21,7 @@ final class Behaviour {
   /** An action with its arguments. */
   private record Choice(NextRelation.Leaf leaf, Context context, NextRelation.Path path) {}
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final CheckSteps steps;
   private final CheckCoverage coverage;
   private final RandomGenerator random;
@@ -35,7 +33,7 @@ final class Behaviour {
   private final Method follow = TlcInternals.follow();
 
   Behaviour(
-      SpecEngine spec,
+      LoadedSpec spec,
       CheckSteps steps,
       CheckCoverage coverage,
       RandomGenerator random,
@@ -45,14 +43,6 @@ final class Behaviour {
     this.coverage = coverage;
     this.random = random;
     states.add(initial);
-  }
-
-  /** Lists what TLC has kept as a formula, which would hold on to all states before. */
-  static TLCState settled(SpecEngine spec, TLCState state) {
-    for (UniqueString slot : spec.slots()) {
-      state.bind(slot, Values.explicit((Value) state.lookup(slot)));
-    }
-    return state;
   }
 
   List<TLCState> states() {
@@ -92,7 +82,7 @@ final class Behaviour {
         taken.add(choice);
         List<TLCState> inside = inside(choice, from, found);
         if (!inside.isEmpty()) {
-          states.add(settled(spec, inside.get(random.nextInt(inside.size()))));
+          states.add(spec.settled(inside.get(random.nextInt(inside.size()))).state());
           return true;
         }
         taken.removeLast();

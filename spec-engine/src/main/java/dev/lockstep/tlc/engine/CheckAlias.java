@@ -19,7 +19,7 @@ final class CheckAlias {
    *     them
    */
   static List<TLCStateInfo> shown(
-      SpecEngine spec, List<TLCStateInfo> printed, CheckedModel checked) {
+      LoadedSpec spec, List<TLCStateInfo> printed, CheckedModel checked) {
     TLCState error = checked.errorState();
     List<String> alias = Releases.names(spec.tool().getModelConfig(), "getAlias");
     if (error != null

@@ -53,7 +53,7 @@ final class CheckCoverage {
   private final Map<Name, Counters> byName = new LinkedHashMap<>();
   private final IdentityHashMap<NextRelation.Leaf, Counters> byLeaf = new IdentityHashMap<>();
 
-  CheckCoverage(SpecEngine spec) {
+  CheckCoverage(LoadedSpec spec) {
     this.tool = spec.tool();
     this.next = spec.next();
     next.leaves(
@@ -66,7 +66,7 @@ final class CheckCoverage {
   }
 
   /** Returns one for TLC's own search, in which each step is evaluated once more to count it. */
-  static CheckCoverage besideTlc(SpecEngine spec) throws SpecException {
+  static CheckCoverage besideTlc(LoadedSpec spec) throws SpecException {
     SpecUses uses = new SpecUses(spec);
     uses.refuse(
         uses.writes().or(uses::draws),

@@ -20,7 +20,7 @@ final class CheckExtras {
   private final Optional<CheckKeeper> keeper;
 
   CheckExtras(
-      SpecEngine spec,
+      LoadedSpec spec,
       SpecSource source,
       Search.Exhaustive search,
       int workers,

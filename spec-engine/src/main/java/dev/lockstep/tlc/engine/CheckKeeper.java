@@ -69,7 +69,7 @@ final class CheckKeeper {
   private volatile boolean writing;
 
   private CheckKeeper(
-      SpecEngine spec,
+      LoadedSpec spec,
       SpecSource source,
       Checkpoints plan,
       CheckpointFolder folder,
@@ -109,7 +109,7 @@ final class CheckKeeper {
 
   /** Takes the folder, before TLC has evaluated anything; {@link #close} gives it up. */
   static CheckKeeper open(
-      SpecEngine spec,
+      LoadedSpec spec,
       SpecSource source,
       Checkpoints plan,
       int workers,

@@ -27,15 +27,10 @@ import tlc2.value.impl.Value;
  */
 final class CheckReductions {
 
-  static final String WITHIN_CONSTRAINTS =
-      "temporal properties were only checked for runs that never leave the constraints of the"
-          + " configuration; if every fair run has to leave them, anything holds (Specifying"
-          + " Systems, section 14.3.5)";
-
   private CheckReductions() {}
 
   /** Leaves a symmetry out where it does not go with the properties; warns about the rest. */
-  static void prepare(SpecEngine spec) {
+  static void prepare(LoadedSpec spec) {
     FastTool tool = spec.tool();
     if (tool.livenessIsTrue()) {
       return;
@@ -53,12 +48,12 @@ final class CheckReductions {
     }
     // Not every release of TLC says so itself.
     if (tool.hasStateOrActionConstraints()) {
-      spec.diagnosis().warn(WITHIN_CONSTRAINTS);
+      spec.diagnosis().warn(TlcWarnings.WITHIN_CONSTRAINTS);
     }
   }
 
   /** Warns of properties that hold although TLC looked at fewer states than their names promise. */
-  static void afterwards(SpecEngine spec) {
+  static void afterwards(LoadedSpec spec) {
     FastTool tool = spec.tool();
     for (OpDefNode property : definitions(tool, tool.getModelConfig().getProperties())) {
       if (property.getBody().getLevel() <= LevelConstants.VariableLevel) {
@@ -89,7 +84,7 @@ final class CheckReductions {
   }
 
   /** Warns of a model that holds because it has no state. */
-  static void warnOfNoState(SpecEngine spec, Progress counts) {
+  static void warnOfNoState(LoadedSpec spec, Progress counts) {
     if (counts.distinct() == 0 && !spec.variables().isEmpty()) {
       spec.diagnosis()
           .warn(
@@ -100,7 +95,7 @@ final class CheckReductions {
   }
 
   /** What a constant sets apart, the formulas can tell apart as well. */
-  private static void warnOfAsymmetry(SpecEngine spec) {
+  private static void warnOfAsymmetry(LoadedSpec spec) {
     List<String> apart = new ArrayList<>();
     spec.constants()
         .forEach(
@@ -145,7 +140,7 @@ final class CheckReductions {
   }
 
   /** Leaves the temporal properties out, since no run that the spec allows can break them. */
-  static void leaveTemporalPropertiesOut(SpecEngine spec) throws ReflectiveOperationException {
+  static void leaveTemporalPropertiesOut(LoadedSpec spec) throws ReflectiveOperationException {
     FastTool tool = spec.tool();
     spec.diagnosis()
         .warn(
@@ -171,7 +166,7 @@ final class CheckReductions {
    * @param step the number of the step that it comes back to
    * @param last the number of its last step
    */
-  static void comesBack(SpecEngine spec, int step, int last) {
+  static void comesBack(LoadedSpec spec, int step, int last) {
     if (step < last && spec.tool().getViewSpec() != null) {
       spec.diagnosis()
           .warn(

@@ -47,7 +47,7 @@ public final class CheckRun implements ModelChecker.Run {
 
   private static final Progress NOTHING = new Progress(0, 0, 0, 0, false, Duration.ZERO);
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final FastTool tool;
   private final Path metaDirectory;
   private final int workers;
@@ -60,7 +60,7 @@ public final class CheckRun implements ModelChecker.Run {
   private volatile boolean cancelled;
 
   private CheckRun(
-      SpecEngine spec,
+      LoadedSpec spec,
       Path metaDirectory,
       int workers,
       long fingerprintBytes,
@@ -90,7 +90,7 @@ public final class CheckRun implements ModelChecker.Run {
     Releases.printTo(printed);
     Search.Exhaustive plan = (Search.Exhaustive) search;
     plan.checkpoints().ifPresent(CheckKeeper::prepare);
-    SpecEngine spec = SpecEngine.open(source, () -> {});
+    LoadedSpec spec = LoadedSpec.forSearch(source);
     CheckReductions.prepare(spec);
     CheckExtras extras = new CheckExtras(spec, source, plan, workers, printed);
     return new CheckRun(
@@ -123,7 +123,7 @@ public final class CheckRun implements ModelChecker.Run {
     RandomEnumerableValues.setSeed(0);
     Releases.listen(recorder);
     ToolIO.out = new TlcWarnings(OutputStream.nullOutputStream(), spec.diagnosis()::warn);
-    CheckSystem.onExit(this::cancel);
+    TlcExit.onExit(this::cancel);
     try {
       int code;
       try {
@@ -143,7 +143,7 @@ public final class CheckRun implements ModelChecker.Run {
       return counts().inconclusive("memory ran out");
     } catch (StackOverflowError e) {
       throw new SpecException(spec.module(), 0, 0, CheckFailure.ENDLESS, e);
-    } catch (CheckSystem.Exit e) {
+    } catch (TlcExit e) {
       if (recorder.outOfMemory()) {
         return counts().inconclusive("memory ran out");
       }

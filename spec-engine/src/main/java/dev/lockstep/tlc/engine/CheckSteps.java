@@ -66,10 +66,10 @@ final class CheckSteps {
     }
   }
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final FastTool tool;
 
-  CheckSteps(SpecEngine spec) {
+  CheckSteps(LoadedSpec spec) {
     this.spec = spec;
     this.tool = spec.tool();
   }
@@ -255,7 +255,8 @@ final class CheckSteps {
     Throwable cause = finding.getCause();
     TlcMessages diagnosis = spec.diagnosis();
     if (cause instanceof SpecException known && known.getCause() == null) {
-      throw new CheckException(known, trace(run, action), List.of(), spec.warnings(), printed);
+      throw new CheckException(
+          known, trace(run, action), List.of(), spec.diagnosis().warnings(), printed);
     }
     List<String> errors = List.of(said(cause));
     if (CheckFailure.isOfMemory(errors)) {
@@ -266,7 +267,8 @@ final class CheckSteps {
     SpecException failure = CheckFailure.of(diagnosis, spec.module(), errors, evaluating, cause);
     Optional<String> asserted = CheckFailure.asserted(errors);
     if (asserted.isEmpty()) {
-      throw new CheckException(failure, trace(run, action), evaluating, spec.warnings(), printed);
+      throw new CheckException(
+          failure, trace(run, action), evaluating, spec.diagnosis().warnings(), printed);
     }
     new SafetyConjuncts(spec).confirm(run);
     Place place = new Place(failure.file(), failure.line(), failure.column());

@@ -49,7 +49,7 @@ final class Conjunctions {
             || (!prefix.isEmpty()
                 && definition != null
                 && applied.getLevel() == LevelConstants.ActionLevel
-                && NextRelation.isOfTheSpec(operator)
+                && Definitions.isOfTheSpec(operator)
                 && !sameModule(operator, definition))) {
           return OptionalInt.of(i);
         }
@@ -99,7 +99,7 @@ final class Conjunctions {
       }
       if (conjunct.getOperator() instanceof OpDefNode operator
           && BuiltInOPs.getOpCode(operator.getName()) == 0
-          && NextRelation.isOfTheSpec(operator)) {
+          && Definitions.isOfTheSpec(operator)) {
         if (groups(operator)) {
           if (group.isPresent()) {
             return OptionalInt.empty();

@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.value.TlaValue;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedMap;
@@ -102,7 +103,7 @@ final class Constants {
   }
 
   SortedMap<String, TlaValue> byName() {
-    return SpecEngine.sorted(byName);
+    return Collections.unmodifiableSortedMap(new TreeMap<>(byName));
   }
 
   /**

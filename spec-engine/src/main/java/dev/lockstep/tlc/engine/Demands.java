@@ -138,7 +138,7 @@ final class Demands {
         demands.merge(operator, sketch, Sketches::both);
       } else if (definitions < MAX_DEFINITIONS
           && tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition
-          && NextRelation.isOfTheSpec(definition)) {
+          && Definitions.isOfTheSpec(definition)) {
         add(demands, definition.getBody(), sketch, definitions + 1);
       }
     } else if (code == 0 && operator instanceof OpDefNode applied) {
@@ -168,7 +168,7 @@ final class Demands {
       ExprOrOpArgNode[] arguments,
       Sketch sketch,
       int definitions) {
-    if (NextRelation.isOfTheSpec(operator)) {
+    if (Definitions.isOfTheSpec(operator)) {
       if (definitions < MAX_DEFINITIONS
           && tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition) {
         Map<SymbolNode, Sketch> inside = new HashMap<>();

@@ -17,13 +17,13 @@ final class EngineAtoms implements Atoms {
 
   private static final int NONE = -1;
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final List<TlaValue> list;
   private final Value[] known;
   private final int[] numberOfString;
   private final int[] numberOfModelValue;
 
-  EngineAtoms(SpecEngine spec, List<TlaValue> atoms) {
+  EngineAtoms(LoadedSpec spec, List<TlaValue> atoms) {
     if (atoms.size() > MAX) {
       throw new IllegalArgumentException(
           "there are %d atoms, more than %d".formatted(atoms.size(), MAX));

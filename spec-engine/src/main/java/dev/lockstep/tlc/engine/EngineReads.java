@@ -16,16 +16,16 @@ import tlc2.tool.impl.FastTool;
 /** Answers what formulas read by following them. What cannot be followed reads all variables. */
 final class EngineReads implements Reads {
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final FastTool tool;
   private final NextRelation next;
   private final Guard guard;
 
-  EngineReads(SpecEngine spec, NextRelation next, Guard guard) {
+  EngineReads(LoadedSpec spec) {
     this.spec = spec;
     this.tool = spec.tool();
-    this.next = next;
-    this.guard = guard;
+    this.next = spec.next();
+    this.guard = spec.guard();
   }
 
   @Override

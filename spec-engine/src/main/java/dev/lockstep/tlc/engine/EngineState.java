@@ -13,13 +13,13 @@ import tlc2.value.IValue;
 /** A state of TLC whose values are all listed and in order, so that threads may share it. */
 final class EngineState implements SpecState {
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final TLCState state;
 
   /** The fingerprint of all values, without view and symmetry; 0 until it is asked for. */
   private long content;
 
-  EngineState(SpecEngine spec, TLCState state) {
+  EngineState(LoadedSpec spec, TLCState state) {
     this.spec = spec;
     this.state = state;
   }
@@ -27,7 +27,7 @@ final class EngineState implements SpecState {
   /** The fingerprints of the values, once somebody asked; written at once and never changed. */
   private long @Nullable [] each;
 
-  SpecEngine spec() {
+  LoadedSpec spec() {
     return spec;
   }
 

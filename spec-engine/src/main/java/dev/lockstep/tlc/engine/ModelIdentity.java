@@ -27,7 +27,7 @@ final class ModelIdentity {
 
   private ModelIdentity() {}
 
-  static SortedMap<String, String> of(SpecEngine spec, SpecSource source) throws IOException {
+  static SortedMap<String, String> of(LoadedSpec spec, SpecSource source) throws IOException {
     SortedMap<String, String> parts = new TreeMap<>();
     parts.put(TLC, tlc());
     parts.put("the root module", digest(source.module()));

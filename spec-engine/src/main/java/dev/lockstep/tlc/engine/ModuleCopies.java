@@ -45,7 +45,7 @@ final class ModuleCopies {
 
   private ModuleCopies() {}
 
-  static void warn(SpecEngine spec) {
+  static void warn(LoadedSpec spec) {
     Set<String> copies = new HashSet<>();
     for (ModuleNode module : spec.tool().getSpecProcessor().getModuleTbl().getModuleNodes()) {
       // A copy of one of ours imports the loops in Java.

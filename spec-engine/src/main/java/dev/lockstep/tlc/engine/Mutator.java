@@ -105,7 +105,7 @@ final class Mutator {
 
   /** Notes that a definition is applied. */
   void reach(OpDefNode reached) {
-    if (NextRelation.isOfTheSpec(reached) && reached.getBody() != null && seen.add(reached)) {
+    if (Definitions.isOfTheSpec(reached) && reached.getBody() != null && seen.add(reached)) {
       queue.add(reached);
     }
   }
@@ -113,9 +113,7 @@ final class Mutator {
   /** Returns the definition in the spec of what is applied, if it can be known without a state. */
   @Nullable OpDefNode applied(OpApplNode application) {
     return tool.lookup(application.getOperator(), Context.Empty, false) instanceof OpDefNode found
-            && BuiltInOPs.getOpCode(found.getName()) == 0
-            && found.getBody() != null
-            && NextRelation.isOfTheSpec(found)
+            && Definitions.isExpandable(found)
         ? found
         : null;
   }

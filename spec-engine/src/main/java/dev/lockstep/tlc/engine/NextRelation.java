@@ -23,7 +23,6 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.FormalParamNode;
@@ -252,7 +251,8 @@ final class NextRelation {
     }
     return switch (BuiltInOPs.getOpCode(application.getOperator().getName())) {
       case 0 ->
-          application.getOperator() instanceof OpDefNode operator && isOfTheSpec(operator)
+          application.getOperator() instanceof OpDefNode operator
+                  && Definitions.isOfTheSpec(operator)
               ? call(application, operator, scope)
               : leaf(application, scope);
       case ToolGlobals.OPCODE_be -> exists(application, scope);
@@ -260,11 +260,6 @@ final class NextRelation {
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> conjunction(application, scope);
       default -> leaf(application, scope);
     };
-  }
-
-  /** Says whether an operator is not part of the language, like FALSE, or of a standard module. */
-  static boolean isOfTheSpec(OpDefNode operator) {
-    return operator.getKind() == ASTConstants.UserDefinedOpKind && !operator.isStandardModule();
   }
 
   private Node exists(OpApplNode quantifier, Scope scope) {

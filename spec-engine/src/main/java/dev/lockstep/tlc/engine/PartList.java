@@ -232,9 +232,7 @@ final class PartList {
   private @Nullable OpDefNode definition(OpApplNode application) {
     return tool.lookup(application.getOperator(), Context.Empty, false)
                 instanceof OpDefNode definition
-            && BuiltInOPs.getOpCode(definition.getName()) == 0
-            && definition.getBody() != null
-            && NextRelation.isOfTheSpec(definition)
+            && Definitions.isExpandable(definition)
         ? definition
         : null;
   }

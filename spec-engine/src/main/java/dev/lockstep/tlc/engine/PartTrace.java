@@ -223,9 +223,7 @@ final class PartTrace {
   /** Follows an application into the definition of the operator. */
   private boolean opened(OpApplNode application, Context context, boolean isTrue) {
     if (tool.lookup(application.getOperator(), context, from, false) instanceof OpDefNode definition
-        && definition.getBody() != null
-        && BuiltInOPs.getOpCode(definition.getName()) == 0
-        && NextRelation.isOfTheSpec(definition)) {
+        && Definitions.isExpandable(definition)) {
       all(application.getArgs(), context);
       Context inner = tool.getOpContext(definition, application.getArgs(), context, true);
       visit(definition.getBody(), inner, isTrue);

@@ -138,10 +138,7 @@ final class ReadScope {
         if (meaning instanceof LazyValue lazy) {
           yield new Bound(lazy.expr, lazy.con);
         }
-        yield meaning instanceof OpDefNode definition
-                && definition.getBody() != null
-                && BuiltInOPs.getOpCode(definition.getName()) == 0
-                && NextRelation.isOfTheSpec(definition)
+        yield meaning instanceof OpDefNode definition && Definitions.isExpandable(definition)
             ? new Bound(
                 definition.getBody(),
                 tool.getOpContext(definition, application.getArgs(), context, true))

@@ -27,10 +27,10 @@ import tlc2.util.Context;
  */
 final class SafetyConjuncts {
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final FastTool tool;
 
-  SafetyConjuncts(SpecEngine spec) {
+  SafetyConjuncts(LoadedSpec spec) {
     this.spec = spec;
     this.tool = spec.tool();
   }

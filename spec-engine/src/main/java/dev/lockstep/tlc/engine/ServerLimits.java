@@ -12,7 +12,7 @@ final class ServerLimits {
   private ServerLimits() {}
 
   /** Refuses a model that has any of it. */
-  static void check(SpecEngine spec, SpecSource source) throws SpecException {
+  static void check(LoadedSpec spec, SpecSource source) throws SpecException {
     refuse(source, "temporal properties", List.of(spec.tool().getImpliedTemporalNames()));
     refuse(
         source,

@@ -29,7 +29,7 @@ public final class ServerRun implements ModelChecker.Run {
   private static final long LOOK_MILLIS = 100;
   private static final String NO_MEMORY = "memory ran out";
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final SpecSource source;
   private final Search.Distributed plan;
   private final Path directory;
@@ -50,7 +50,7 @@ public final class ServerRun implements ModelChecker.Run {
       throws SpecException {
     this.printed = new CheckPrinted();
     Releases.printTo(printed);
-    this.spec = SpecEngine.open(source, () -> {});
+    this.spec = LoadedSpec.forSearch(source);
     this.source = source;
     this.plan = plan;
     this.directory = directory;
@@ -70,7 +70,7 @@ public final class ServerRun implements ModelChecker.Run {
 
   @Override
   public Result check() throws SpecException {
-    CheckSystem.onExit(() -> trouble = "TLC cannot read or write its queue");
+    TlcExit.onExit(() -> trouble = "TLC cannot read or write its queue");
     Releases.listen(
         (code, objects) -> {
           if (code == EC.GENERAL && trouble == null) {
@@ -194,7 +194,7 @@ public final class ServerRun implements ModelChecker.Run {
         threads[i].join();
       }
     }
-    CheckedModel.end(group, tlc.stateQueue::finishAll);
+    QueueThreads.end(group, tlc.stateQueue::finishAll);
     tlc.closeFiles();
   }
 
@@ -257,13 +257,9 @@ public final class ServerRun implements ModelChecker.Run {
     return steps.result(
         finding,
         before,
-        index -> names.of(state(run.get(index - 1)), state(run.get(index))::equals),
+        index -> names.of(spec.settled(run.get(index - 1)), spec.settled(run.get(index))::equals),
         progress(),
         printed());
-  }
-
-  private EngineState state(TLCState state) {
-    return new EngineState(spec, Behaviour.settled(spec, state));
   }
 
   private Result unanswered() {

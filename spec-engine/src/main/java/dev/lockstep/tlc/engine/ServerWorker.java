@@ -40,13 +40,13 @@ final class ServerWorker implements TLCWorkerRMI {
     final AtomicReference<@Nullable Suspect> suspect = new AtomicReference<>();
   }
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final Wire wire;
   private final IFPSetManager fingerprints;
   private final Totals totals;
   private final Method follow = TlcInternals.follow();
 
-  ServerWorker(SpecEngine spec, Wire wire, IFPSetManager fingerprints, Totals totals) {
+  ServerWorker(LoadedSpec spec, Wire wire, IFPSetManager fingerprints, Totals totals) {
     this.spec = spec;
     this.wire = wire;
     this.fingerprints = fingerprints;

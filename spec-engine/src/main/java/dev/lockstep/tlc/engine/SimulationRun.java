@@ -37,7 +37,7 @@ public final class SimulationRun implements ModelChecker.Run {
 
   private record Found(long number, Behaviour behaviour, Finding finding) {}
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final Search.Simulation plan;
   private final int workers;
   private final CheckPrinted printed;
@@ -53,7 +53,7 @@ public final class SimulationRun implements ModelChecker.Run {
   private volatile boolean cancelled;
 
   private SimulationRun(
-      SpecEngine spec, Search.Simulation plan, int workers, CheckPrinted printed) {
+      LoadedSpec spec, Search.Simulation plan, int workers, CheckPrinted printed) {
     this.spec = spec;
     this.plan = plan;
     // Registers belong to a worker, and only the first one evaluates what sets them up.
@@ -70,7 +70,7 @@ public final class SimulationRun implements ModelChecker.Run {
       throws SpecException {
     CheckPrinted printed = new CheckPrinted();
     Releases.printTo(printed);
-    SpecEngine spec = SpecEngine.open(source, () -> {});
+    LoadedSpec spec = LoadedSpec.forSearch(source);
     if (!Releases.simulatorAnswers()) {
       SpecUses uses = new SpecUses(spec);
       uses.refuse(
@@ -127,7 +127,7 @@ public final class SimulationRun implements ModelChecker.Run {
             generated.increment();
             depth.set(1);
             if (inside) {
-              initial.add(Behaviour.settled(spec, state));
+              initial.add(spec.settled(state).state());
             }
           });
     } catch (Finding finding) {

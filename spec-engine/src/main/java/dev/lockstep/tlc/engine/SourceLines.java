@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.st.Location;
-import tla2sany.st.SyntaxTreeConstants;
 import tla2sany.st.TreeNode;
 
 /**
@@ -12,8 +11,6 @@ import tla2sany.st.TreeNode;
  * but without comments.
  */
 final class SourceLines {
-
-  private static final String PART = "N_";
 
   private final List<StringBuilder> lines = new ArrayList<>();
   private int line;
@@ -26,7 +23,7 @@ final class SourceLines {
 
   static String of(TreeNode tree) {
     SourceLines source = new SourceLines();
-    source.append(tree);
+    SourceText.forEachToken(tree, source::append);
     int margin =
         source.lines.stream().mapToInt(text -> leadingBlanks(text.toString())).min().orElse(0);
     List<String> shifted =
@@ -38,23 +35,7 @@ final class SourceLines {
     return text.length() - text.stripLeading().length();
   }
 
-  private void append(TreeNode tree) {
-    TreeNode[] heirs = tree.heirs();
-    if (heirs != null && heirs.length > 0) {
-      for (TreeNode heir : heirs) {
-        append(heir);
-      }
-      return;
-    }
-    String token = tree.getImage();
-    Location location = tree.getLocation();
-    if (token == null
-        || token.isEmpty()
-        || (tree.getKind() >= SyntaxTreeConstants.NULL_ID && token.startsWith(PART))
-        || location == null
-        || location.beginLine() <= 0) {
-      return;
-    }
+  private void append(String token, Location location) {
     if (location.beginLine() != line) {
       lines.add(new StringBuilder());
       line = location.beginLine();

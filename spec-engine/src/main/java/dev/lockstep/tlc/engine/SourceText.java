@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine;
 
+import java.util.function.BiConsumer;
 import tla2sany.semantic.AtNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.st.Location;
@@ -30,15 +31,16 @@ final class SourceText {
 
   static String of(TreeNode tree) {
     SourceText source = new SourceText();
-    source.append(tree);
+    forEachToken(tree, source::append);
     return source.text.toString();
   }
 
-  private void append(TreeNode tree) {
+  /** Tells each token that was written below a node, with its place, in the order of the text. */
+  static void forEachToken(TreeNode tree, BiConsumer<String, Location> told) {
     TreeNode[] heirs = tree.heirs();
     if (heirs != null && heirs.length > 0) {
       for (TreeNode heir : heirs) {
-        append(heir);
+        forEachToken(heir, told);
       }
       return;
     }
@@ -49,9 +51,12 @@ final class SourceText {
       return;
     }
     Location location = tree.getLocation();
-    if (location == null || location.beginLine() <= 0) {
-      return;
+    if (location != null && location.beginLine() > 0) {
+      told.accept(token, location);
     }
+  }
+
+  private void append(String token, Location location) {
     boolean word = isSymbolInWords(token, location);
     boolean apart = location.beginLine() != line || location.beginColumn() > column + 1;
     if (!text.isEmpty() && (apart || word || afterWord)) {

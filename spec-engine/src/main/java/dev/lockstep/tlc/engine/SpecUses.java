@@ -31,7 +31,7 @@ final class SpecUses {
   /** Something that is used, and where for the first time. */
   record Use(String name, Location place) {}
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Deque<SemanticNode> open = new ArrayDeque<>();
   private @Nullable Use writes;
@@ -41,7 +41,7 @@ final class SpecUses {
   private @Nullable Use files;
 
   /** Looks at all that TLC evaluates for the model, but for temporal properties. */
-  SpecUses(SpecEngine spec) {
+  SpecUses(LoadedSpec spec) {
     this.spec = spec;
     FastTool tool = spec.tool();
     for (int i = 0; i < tool.getInitStateSpec().size(); i++) {
@@ -59,7 +59,7 @@ final class SpecUses {
   }
 
   /** Returns where operators are applied in all that TLC evaluates, temporal formulas included. */
-  static List<OpApplNode> applications(SpecEngine spec) {
+  static List<OpApplNode> applications(LoadedSpec spec) {
     SpecUses uses = new SpecUses(spec);
     Stream.of(spec.tool().getTemporals(), spec.tool().getImpliedTemporals())
         .flatMap(Stream::of)

@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class TlcWarnings extends PrintStream {
 
+  static final String WITHIN_CONSTRAINTS =
+      "temporal properties were only checked for runs that never leave the constraints of the"
+          + " configuration; if every fair run has to leave them, anything holds (Specifying"
+          + " Systems, section 14.3.5)";
+
   private static final String OF_CHECKER = "Warning: ";
   private static final String HOW_TO_DISABLE =
       "(Use the -nowarning option to disable this warning.)";
@@ -89,7 +94,7 @@ final class TlcWarnings extends PrintStream {
 
   private static String ofChecker(String message) {
     return message.startsWith(CONSTRAINTS)
-        ? CheckReductions.WITHIN_CONSTRAINTS
+        ? WITHIN_CONSTRAINTS
         : folded(message.replace(HOW_TO_DISABLE, ""));
   }
 

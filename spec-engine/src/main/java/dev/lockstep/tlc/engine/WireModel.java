@@ -30,7 +30,7 @@ record WireModel(
     Map<String, String> identity,
     List<String> strings) {
 
-  static WireModel of(SpecEngine spec, SpecSource source) throws IOException {
+  static WireModel of(LoadedSpec spec, SpecSource source) throws IOException {
     Map<String, String> modules = new TreeMap<>();
     for (Path file : spec.diagnosis().modules()) {
       modules.put(

@@ -54,7 +54,7 @@ final class WireStates {
 
   private final List<UniqueString> read = new ArrayList<>();
 
-  WireStates(SpecEngine spec) {
+  WireStates(LoadedSpec spec) {
     this.slots = spec.slots();
   }
 

@@ -26,7 +26,7 @@ final class Words {
   Words(FastTool tool) {
     for (ModuleNode module : tool.getSpecProcessor().getModuleTbl().getModuleNodes()) {
       for (OpDefNode definition : module.getOpDefs()) {
-        if (NextRelation.isOfTheSpec(definition) && definition.getBody() != null) {
+        if (Definitions.isOfTheSpec(definition) && definition.getBody() != null) {
           collect(definition.getBody());
         }
       }

@@ -175,7 +175,7 @@ public final class WorkerRun implements CheckWorker.Run {
       throw noAnswer(e);
     }
     start("worker-listens", () -> listen(first));
-    SpecEngine spec = open(model, directory, first);
+    LoadedSpec spec = open(model, directory, first);
     job.notes().accept("working on " + model.module());
     for (int i = 0; i < job.threads(); i++) {
       int number = i;
@@ -183,7 +183,7 @@ public final class WorkerRun implements CheckWorker.Run {
     }
   }
 
-  private void join(SpecEngine spec, WireModel model, int number) throws IOException {
+  private void join(LoadedSpec spec, WireModel model, int number) throws IOException {
     Wire wire = connect(Wire.SILENCE_MILLIS);
     WorkerThread thread = new WorkerThread(spec, wire, number);
     wire.send(Kind.JOIN, out -> TlcStrings.write(model.check(), out));
@@ -233,7 +233,7 @@ public final class WorkerRun implements CheckWorker.Run {
     }
   }
 
-  private SpecEngine open(WireModel model, Path directory, Wire wire)
+  private LoadedSpec open(WireModel model, Path directory, Wire wire)
       throws IOException, SpecException {
     if (!ModelIdentity.tlc().equals(model.identity().get(ModelIdentity.TLC))) {
       throw refusal(
@@ -245,9 +245,9 @@ public final class WorkerRun implements CheckWorker.Run {
     UniqueString.setSource(string -> numbered(string, wire));
     Releases.printTo(new CheckPrinted());
     SpecSource source = model.unpack(directory, job.path());
-    SpecEngine spec;
+    LoadedSpec spec;
     try {
-      spec = SpecEngine.open(source, () -> {});
+      spec = LoadedSpec.forSearch(source);
     } catch (SpecException e) {
       throw refusal(
           "the check's model does not load here, where its jars may be missing on the path: "

@@ -18,7 +18,7 @@ final class WorkerSteps extends DistApp {
   private final CheckSteps steps;
   private long generated;
 
-  WorkerSteps(SpecEngine spec) {
+  WorkerSteps(LoadedSpec spec) {
     this.steps = new CheckSteps(spec);
   }
 

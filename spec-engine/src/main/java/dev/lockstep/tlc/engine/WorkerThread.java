@@ -19,12 +19,12 @@ import tlc2.util.LongVec;
 /** One of TLC's workers at the end of a wire. One thread uses it. */
 final class WorkerThread {
 
-  private final SpecEngine spec;
+  private final LoadedSpec spec;
   private final Wire wire;
   private final WorkerSteps steps;
   private final TLCWorker worker;
 
-  WorkerThread(SpecEngine spec, Wire wire, int number) throws IOException {
+  WorkerThread(LoadedSpec spec, Wire wire, int number) throws IOException {
     this.spec = spec;
     this.wire = wire;
     this.steps = new WorkerSteps(spec);

@@ -19,7 +19,7 @@ public final class TlcOwnSteps {
   /** Returns the targets by TLC's own splitting of the next-state relation. */
   public static List<SpecState> targets(SpecState from) throws SpecException {
     EngineState state = (EngineState) from;
-    SpecEngine engine = state.spec();
+    LoadedSpec engine = state.spec();
     FastTool tool = engine.tool();
     List<SpecState> targets = new ArrayList<>();
     for (Action action : tool.getActions()) {

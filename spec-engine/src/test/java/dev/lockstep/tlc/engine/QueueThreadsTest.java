@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tlc2.tool.queue.DiskStateQueue;
 
 @DisplayName("TLC's checker")
-class CheckedModelTest {
+class QueueThreadsTest {
 
   /** Of these, some have been told to end before their threads begin. */
   private static final int QUEUES = 200;
@@ -34,7 +34,7 @@ class CheckedModelTest {
     start.start();
     start.join();
 
-    CheckedModel.end(group, () -> queues.forEach(DiskStateQueue::finishAll));
+    QueueThreads.end(group, () -> queues.forEach(DiskStateQueue::finishAll));
 
     assertThat(group.activeCount()).isZero();
   }
