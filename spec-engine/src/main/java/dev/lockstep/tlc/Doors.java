@@ -67,7 +67,7 @@ final class Doors {
           // can be put together. TLC sees to that only for its own class of checker.
           Map.entry(
               "tlc2.value.RandomEnumerableValues$1",
-              Map.of("tlc2/tool/ModelChecker", OURS + "CheckedModel")),
+              Map.of("tlc2/tool/ModelChecker", OURS + "internal/exhaustive/CancellableChecker")),
           Map.entry(
               "tlc2.tool.liveness.LiveWorker",
               Map.of("java/util/concurrent/Executors", OURS + "CheckExecutors")),
@@ -78,7 +78,7 @@ final class Doors {
               "tlc2.tool.impl.Spec", Map.of("tlc2/tool/impl/TLAClass", OURS + "OperatorClasses")),
           Map.entry(
               "tlc2.module.TLCGetSet",
-              Map.of("tlc2/tool/SimulationWorker", OURS + "SimulationThread")),
+              Map.of("tlc2/tool/SimulationWorker", OURS + "internal/simulation/BehaviourThread")),
           Map.entry("tlc2.value.impl.StringValue", FINGERPRINTS),
           Map.entry("tlc2.value.impl.RecordValue", FINGERPRINTS),
           Map.entry(

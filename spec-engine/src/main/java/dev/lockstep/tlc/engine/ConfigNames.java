@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
 import dev.lockstep.tlc.ConfigValue;
 import dev.lockstep.value.TlaValue;
 import java.util.Map;
@@ -33,7 +34,7 @@ public final class ConfigNames {
         given.get(), model -> modelValues.put(model, (ModelValue) ModelValue.make(model)));
     // Like a set that TLC reads itself: elements that it cannot compare are an error where it is
     // used.
-    return new Values(modelValues).toTlcUnordered(given.get());
+    return new TlcValues(modelValues).toTlcUnordered(given.get());
   }
 
   private static void forEachModelValue(TlaValue value, Consumer<String> told) {

@@ -1,5 +1,10 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
+import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import dev.lockstep.tlc.ConfigValue;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
@@ -23,7 +28,7 @@ import tlc2.value.impl.SetEnumValue;
 /** Reads a configuration with TLC's own parser. */
 public final class ConfigReader {
 
-  private final Values values = new Values(Map.of());
+  private final TlcValues values = new TlcValues(Map.of());
   private final SequencedMap<String, TlaValue> constants = new LinkedHashMap<>();
   private final SortedMap<String, String> replacements = new TreeMap<>();
   private final List<String> otherConstants = new ArrayList<>();
@@ -34,7 +39,7 @@ public final class ConfigReader {
   /** Reads the configuration of a spec; called by reflection from outside of this class loader. */
   public static Configuration load(SpecSource source) throws SpecException {
     try (ModuleResolver resolver = new ModuleResolver(source, /* isForSearch= */ false)) {
-      TlcMessages diagnosis = new TlcMessages(source, resolver);
+      Diagnostics diagnosis = new Diagnostics(source, resolver);
       diagnosis.checkConfig();
       ModelConfig config =
           new ModelConfig(ModuleResolver.configBaseName(source) + ".cfg", resolver);
@@ -43,14 +48,14 @@ public final class ConfigReader {
       } catch (RuntimeException e) {
         throw diagnosis.ofLoading(e, "");
       }
-      return new ConfigReader().read(config, new ConfigText(source.config()));
+      return new ConfigReader().read(config, new ConfigTokens(source.config()));
     } catch (IOException e) {
       throw new SpecException(
           source.module(), 0, 0, "cannot write to a temporary folder: " + e.getMessage(), e);
     }
   }
 
-  private Configuration read(ModelConfig config, ConfigText text) {
+  private Configuration read(ModelConfig config, ConfigTokens text) {
     for (Vect<?> line : lines(config.getConstants())) {
       if (line.size() == 2) {
         constants.put(name(line), value(line, 1));
@@ -81,13 +86,13 @@ public final class ConfigReader {
     single("NEXT", config.getNext());
     single("VIEW", config.getView());
     single("SYMMETRY", config.getSymmetry());
-    section("TYPE", Releases.names(config, "getType"));
-    section("TYPE_CONSTRAINT", Releases.names(config, "getTypeConstraint"));
+    section("TYPE", TlcCompatibility.names(config, "getType"));
+    section("TYPE_CONSTRAINT", TlcCompatibility.names(config, "getTypeConstraint"));
     text.alias().ifPresent(name -> single("ALIAS", name.image));
-    section("POSTCONDITION", Releases.names(config, "getPostCondition", "getPostConditions"));
-    section("_PERIODIC", Releases.names(config, "getPeriodic"));
-    section("_POSSIBLE", Releases.names(config, "getPossible"));
-    section("_RL_REWARD", Releases.names(config, "getRLReward"));
+    section("POSTCONDITION", TlcCompatibility.names(config, "getPostCondition", "getPostConditions"));
+    section("_PERIODIC", TlcCompatibility.names(config, "getPeriodic"));
+    section("_POSSIBLE", TlcCompatibility.names(config, "getPossible"));
+    section("_RL_REWARD", TlcCompatibility.names(config, "getRLReward"));
     several("CONSTRAINT", config.getConstraints());
     several("ACTION_CONSTRAINT", config.getActionConstraints());
     several(Configuration.INVARIANT, config.getInvariants());

@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
+import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -71,7 +73,7 @@ public final class OperatorClasses extends TLAClass {
             modules);
       }
       if (type != null && users.equals(type.getClassLoader())) {
-        Optional<String> missing = Linkage.missing(type);
+        Optional<String> missing = LinkageCheck.missing(type);
         if (missing.isPresent()) {
           Assert.fail(
               EC.TLC_ERROR_REPLACING_MODULES,

@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
+import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,7 +38,7 @@ public final class OperatorIndex implements ITLCOverrides {
     try {
       for (Class<?> index : indexes) {
         for (Class<?> type : ((ITLCOverrides) index.getDeclaredConstructor().newInstance()).get()) {
-          if (Linkage.missing(type).isEmpty()) {
+          if (LinkageCheck.missing(type).isEmpty()) {
             fitting.add(type);
           } else {
             Objects.requireNonNull(modules).notInJava(type.getSimpleName());

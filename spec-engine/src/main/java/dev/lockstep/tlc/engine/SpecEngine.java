@@ -1,5 +1,21 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.evaluation.EvaluationLock;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.engine.internal.evaluation.ActionBounds;
+import dev.lockstep.tlc.engine.internal.coverage.ActionParts;
+import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
+import dev.lockstep.tlc.engine.internal.mutation.Mutator;
+import dev.lockstep.tlc.engine.internal.symmetry.SymmetryDetection;
+import dev.lockstep.tlc.engine.internal.evaluation.ActionProperty;
+import dev.lockstep.tlc.engine.internal.symmetry.AtomTable;
+import dev.lockstep.tlc.engine.internal.syntax.Outliner;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
+import dev.lockstep.tlc.engine.internal.explanation.Explainer;
+import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.reads.ReadAnalysis;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
@@ -46,10 +62,10 @@ public final class SpecEngine implements Spec {
 
   private final LoadedSpec spec;
   private final FastTool tool;
-  private final Values values;
-  private final TlcMessages diagnosis;
+  private final TlcValues values;
+  private final Diagnostics diagnosis;
   private final NextRelation next;
-  private final Guard guard;
+  private final EvaluationLock guard;
   private final ActionBounds bounds;
   private final Explainer explainer;
   private @Nullable ActionParts parts;
@@ -374,13 +390,13 @@ public final class SpecEngine implements Spec {
   @Override
   public Reads reads() {
     guard.checkOpen();
-    return new EngineReads(spec);
+    return new ReadAnalysis(spec);
   }
 
   @Override
   public Interchangeable interchangeable() {
     guard.checkOpen();
-    return new Indistinguishable(
+    return new SymmetryDetection(
             tool, values, spec.modelValues(), definitions, spec.constants().values())
         .find();
   }
@@ -388,7 +404,7 @@ public final class SpecEngine implements Spec {
   @Override
   public Atoms atoms(List<TlaValue> atoms) {
     guard.checkOpen();
-    return new EngineAtoms(spec, atoms);
+    return new AtomTable(spec, atoms);
   }
 
   @Override

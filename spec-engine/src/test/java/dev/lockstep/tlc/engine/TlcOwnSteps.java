@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.EngineState;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import java.util.ArrayList;

@@ -1,0 +1,180 @@
+package dev.lockstep.tlc.engine.internal.checking;
+
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.CheckException.Place;
+import dev.lockstep.tlc.SearchResult.ActionCount;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+import tla2sany.st.Location;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.tool.Worker;
+import tlc2.tool.impl.FastTool;
+import tlc2.tool.queue.IStateQueue;
+import tlc2.util.Context;
+
+/**
+ * Counts what each action does. TLC's own coverage splits the next-state relation only as far as it
+ * can without a state, so that all below {@code \E m \in msgs} is one action to it; here actions
+ * are those of {@link NextRelation}, with the names that they have everywhere else. Safe for use by
+ * several threads.
+ */
+public final class ActionCoverage {
+
+  private record Name(String action, Place place) {}
+
+  private record Counters(LongAdder tried, LongAdder steps, LongAdder outside, LongAdder nanos) {
+    Counters() {
+      this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
+    }
+
+    List<LongAdder> all() {
+      return List.of(tried, steps, outside, nanos);
+    }
+  }
+
+  private final Method follow = TlcInternals.follow();
+  private final FastTool tool;
+  private final NextRelation next;
+  private final Map<Name, Counters> byName = new LinkedHashMap<>();
+  private final IdentityHashMap<NextRelation.Leaf, Counters> byLeaf = new IdentityHashMap<>();
+
+  public ActionCoverage(LoadedSpec spec) {
+    this.tool = spec.tool();
+    this.next = spec.next();
+    next.leaves(
+        (label, leaf) -> {
+          Location at = leaf.formula().getLocation();
+          Place place =
+              new Place(spec.diagnosis().fileOf(at.source()), at.beginLine(), at.beginColumn());
+          byLeaf.put(leaf, byName.computeIfAbsent(new Name(label, place), name -> new Counters()));
+        });
+  }
+
+  /** Returns one for TLC's own search, in which each step is evaluated once more to count it. */
+  public static ActionCoverage besideTlc(LoadedSpec spec) throws SpecException {
+    SideEffects uses = new SideEffects(spec);
+    uses.refuse(
+        uses.writes().or(uses::draws),
+        "so that a step is not the same when it is evaluated again to be counted: check without"
+            + " coverage, or simulate");
+    return new ActionCoverage(spec);
+  }
+
+  /** Returns the states that a leaf leads to, and counts them. */
+  public StateVec evaluate(NextRelation.Leaf leaf, Context context, TLCState from) {
+    Counters counters = Objects.requireNonNull(byLeaf.get(leaf));
+    long start = System.nanoTime();
+    StateVec found = tool.getNextStates(leaf.action(), context, from);
+    counters.nanos().add(System.nanoTime() - start);
+    counters.tried().increment();
+    counters.steps().add(found.size());
+    return found;
+  }
+
+  /** Notes that a step of a leaf leaves the constraints. */
+  public void outside(NextRelation.Leaf leaf) {
+    Objects.requireNonNull(byLeaf.get(leaf)).outside().increment();
+  }
+
+  /**
+   * Has a worker that has not started count the steps of each state that it is through with, which
+   * it is when it asks for the next one.
+   */
+  public void watch(Worker worker, IStateQueue queue, PrintBuffer printed) {
+    InvocationHandler counting =
+        new InvocationHandler() {
+          private @Nullable TLCState last;
+
+          @Override
+          public @Nullable Object invoke(
+              Object proxy, Method method, Object @Nullable [] arguments) {
+            if (!method.getName().equals("sDequeue")) {
+              return TlcInternals.call(method, queue, arguments);
+            }
+            TLCState through = last;
+            if (through != null) {
+              printed.without(() -> count(through));
+            }
+            last = queue.sDequeue();
+            return last;
+          }
+        };
+    Class<?>[] types = {IStateQueue.class};
+    TlcInternals.set(
+        Worker.class,
+        "squeue",
+        worker,
+        Proxy.newProxyInstance(IStateQueue.class.getClassLoader(), types, counting));
+  }
+
+  private void count(TLCState from) {
+    try {
+      next.walk(
+          from,
+          ActionFilter.ALL,
+          (leaf, context, path) -> {
+            StateVec found = evaluate(leaf, context, from);
+            for (int i = 0; i < found.size(); i++) {
+              TLCState to = found.elementAt(i);
+              TlcInternals.call(follow, to, from);
+              if (!tool.isInModel(to) || !tool.isInActions(from, to)) {
+                outside(leaf);
+              }
+            }
+          });
+    } catch (SpecException | RuntimeException | StackOverflowError e) {
+      // TLC has met this before, and ends the check with it.
+    }
+  }
+
+  /** Writes the counts for a checkpoint. */
+  public void write(DataOutput out) throws IOException {
+    for (Counters counters : byName.values()) {
+      for (LongAdder counter : counters.all()) {
+        out.writeLong(counter.sum());
+      }
+    }
+  }
+
+  /** Adds the counts of a checkpoint of the same model. */
+  public void read(DataInput in) throws IOException {
+    for (Counters counters : byName.values()) {
+      for (LongAdder counter : counters.all()) {
+        counter.add(in.readLong());
+      }
+    }
+  }
+
+  /** Returns the counts so far, in the order of the spec. */
+  public List<ActionCount> counts() {
+    return byName.entrySet().stream()
+        .map(
+            row ->
+                new ActionCount(
+                    row.getKey().action(),
+                    row.getKey().place(),
+                    row.getValue().tried().sum(),
+                    row.getValue().steps().sum(),
+                    row.getValue().outside().sum(),
+                    Duration.ofNanos(row.getValue().nanos().sum())))
+        .toList();
+  }
+}

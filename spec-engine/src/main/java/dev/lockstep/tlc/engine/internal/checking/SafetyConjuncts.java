@@ -1,0 +1,197 @@
+package dev.lockstep.tlc.engine.internal.checking;
+
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.SpecException;
+import java.util.Arrays;
+import java.util.List;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SubstInNode;
+import tla2sany.st.Location;
+import tlc2.tool.Action;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.TLCState;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+
+/**
+ * The conjuncts of a specification, besides {@code Init} and {@code [][Next]_vars}, that rule out
+ * finite runs, as {@code []P} does. TLC looks at them only for temporal properties, so a run that
+ * it finds otherwise need not be one of the spec (tlaplus#525).
+ */
+public final class SafetyConjuncts {
+
+  private final LoadedSpec spec;
+  private final FastTool tool;
+
+  public SafetyConjuncts(LoadedSpec spec) {
+    this.spec = spec;
+    this.tool = spec.tool();
+  }
+
+  /** Says whether there is none, so that each counterexample is a run of the spec. */
+  public boolean areAbsent() {
+    return Arrays.stream(tool.getTemporals()).allMatch(conjunct -> isLiveness(conjunct.pred, true));
+  }
+
+  /** Refuses a spec that has one, for those who take all steps of {@code Next} for allowed. */
+  public void refuseAny() throws SpecException {
+    for (Action conjunct : tool.getTemporals()) {
+      if (!isLiveness(conjunct.pred, true)) {
+        throw refusal(conjunct, "would be ignored");
+      }
+    }
+  }
+
+  /**
+   * Refuses a spec unless a counterexample that ends is known to be a run of it. Warns of liveness
+   * that the run may never meet: unlike fairness, it need not be machine closed.
+   */
+  public void confirm(List<TLCState> run) throws SpecException {
+    for (Action conjunct : tool.getTemporals()) {
+      if (run.isEmpty() || isFairness(conjunct.pred) || holds(conjunct, run)) {
+        continue;
+      }
+      if (!isLiveness(conjunct.pred, true)) {
+        throw refusal(conjunct, "may rule out the counterexample that TLC found without it");
+      }
+      spec.diagnosis()
+          .warn(
+              ("the run was found without the conjunct %s of the specification, which is no WF or"
+                      + " SF: it is a counterexample only if it can go on so that this holds")
+                  .formatted(SourceText.of(written(conjunct))));
+    }
+  }
+
+  /** Says whether all that a formula says about time is {@code WF} and {@code SF}. */
+  private boolean isFairness(SemanticNode formula) {
+    return switch (formula) {
+      case SubstInNode instance -> isFairness(instance.getBody());
+      case LetInNode let -> isFairness(let.getBody());
+      case LabelNode label -> isFairness(label.getBody());
+      case LevelNode any when any.getLevel() == LevelConstants.ConstantLevel -> true;
+      case OpApplNode use -> isFairness(use);
+      default -> false;
+    };
+  }
+
+  private boolean isFairness(OpApplNode use) {
+    List<ExprOrOpArgNode> parts = Arrays.asList(use.getArgs());
+    return switch (BuiltInOPs.getOpCode(use.getOperator().getName())) {
+      case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf -> true;
+      case ToolGlobals.OPCODE_bf,
+          ToolGlobals.OPCODE_nop,
+          ToolGlobals.OPCODE_cl,
+          ToolGlobals.OPCODE_land,
+          ToolGlobals.OPCODE_ite ->
+          parts.stream().allMatch(this::isFairness);
+      case ToolGlobals.OPCODE_implies ->
+          parts.getFirst().getLevel() == LevelConstants.ConstantLevel
+              && isFairness(parts.getLast());
+      case 0 ->
+          tool.lookup(use.getOperator(), Context.Empty, false) instanceof OpDefNode called
+              && called.getBody() != null
+              && !called.getInRecursive()
+              && parts.stream().allMatch(part -> part.getLevel() < LevelConstants.TemporalLevel)
+              && isFairness(called.getBody());
+      default -> false;
+    };
+  }
+
+  private boolean holds(Action conjunct, List<TLCState> run) {
+    try {
+      return new Lasso(tool, run, run.size() - 1).holds(conjunct);
+    } catch (RuntimeException notTranslated) {
+      return false;
+    }
+  }
+
+  private static SemanticNode written(Action conjunct) {
+    SemanticNode formula = conjunct.pred;
+    while (formula instanceof SubstInNode instance) {
+      formula = instance.getBody();
+    }
+    return formula;
+  }
+
+  private SpecException refusal(Action conjunct, String why) {
+    SemanticNode formula = written(conjunct);
+    Location place = formula.getLocation();
+    return new SpecException(
+        spec.diagnosis().fileOf(place.source()),
+        place.beginLine(),
+        place.beginColumn(),
+        ("the conjunct %s of the specification is no fairness condition, and %s: make it a part of"
+                + " the initial predicate and of the next-state relation")
+            .formatted(SourceText.of(formula), why),
+        null);
+  }
+
+  /**
+   * Says whether the form of a formula, or of its negation, shows that no finite run breaks it. In
+   * doubt it says no.
+   */
+  private boolean isLiveness(SemanticNode formula, boolean positive) {
+    return switch (formula) {
+      case SubstInNode instance -> isLiveness(instance.getBody(), positive);
+      case LetInNode let -> isLiveness(let.getBody(), positive);
+      case LabelNode label -> isLiveness(label.getBody(), positive);
+      case OpApplNode use -> isLiveness(use, positive);
+      default -> false;
+    };
+  }
+
+  private boolean isLiveness(OpApplNode use, boolean positive) {
+    List<ExprOrOpArgNode> parts = Arrays.asList(use.getArgs());
+    return switch (BuiltInOPs.getOpCode(use.getOperator().getName())) {
+      case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf, ToolGlobals.OPCODE_leadto -> true;
+      case ToolGlobals.OPCODE_box -> !positive || isLiveness(parts.getFirst(), true);
+      case ToolGlobals.OPCODE_diamond -> positive || isLiveness(parts.getFirst(), false);
+      case ToolGlobals.OPCODE_lnot -> isLiveness(parts.getFirst(), !positive);
+      case ToolGlobals.OPCODE_bf, ToolGlobals.OPCODE_be, ToolGlobals.OPCODE_nop ->
+          isLiveness(parts.getFirst(), positive);
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
+          positive ? all(parts, true) : any(parts, false);
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->
+          positive ? any(parts, true) : all(parts, false);
+      case ToolGlobals.OPCODE_implies ->
+          positive
+              ? isLiveness(parts.getFirst(), false) || isLiveness(parts.getLast(), true)
+              : all(parts.subList(0, 1), true) && all(parts.subList(1, 2), false);
+      case ToolGlobals.OPCODE_ite -> all(parts.subList(1, 3), positive);
+      case ToolGlobals.OPCODE_case ->
+          all(parts.stream().map(arm -> ((OpApplNode) arm).getArgs()[1]).toList(), positive);
+      case 0 -> isLivenessByDefinition(use, positive);
+      default -> false;
+    };
+  }
+
+  private boolean isLivenessByDefinition(OpApplNode use, boolean positive) {
+    return tool.lookup(use.getOperator(), Context.Empty, false) instanceof OpDefNode called
+        && called.getBody() != null
+        && !called.getInRecursive()
+        && all(List.of(called.getBody()), positive)
+        && Arrays.stream(use.getArgs())
+            .filter(argument -> argument.getLevel() == LevelConstants.TemporalLevel)
+            .allMatch(argument -> isLiveness(argument, positive));
+  }
+
+  /** A constant among conjuncts, as in {@code IF Fair THEN … ELSE TRUE}, is about no run. */
+  private boolean all(List<? extends LevelNode> parts, boolean positive) {
+    return parts.stream()
+        .allMatch(
+            part -> part.getLevel() == LevelConstants.ConstantLevel || isLiveness(part, positive));
+  }
+
+  private boolean any(List<? extends LevelNode> parts, boolean positive) {
+    return parts.stream().anyMatch(part -> isLiveness(part, positive));
+  }
+}

@@ -1,0 +1,345 @@
+package dev.lockstep.tlc.engine.internal.checking;
+
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.CheckException;
+import dev.lockstep.tlc.CheckException.Place;
+import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Printed;
+import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.ModelChecker.TraceStep;
+import dev.lockstep.tlc.ModelChecker.Violation;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.value.TlaValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ExprNode;
+import tlc2.tool.Action;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.IdThread;
+
+/**
+ * What TLC's checker checks of assumptions, states and steps, for searches that do not go through
+ * it. Safe for use by several threads.
+ */
+public final class StepChecker {
+
+  /** Something is false, or cannot be evaluated; then there is a cause. */
+  public static final class Finding extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient @Nullable Violation violation;
+    private final transient @Nullable TLCState reached;
+
+    private Finding(
+        @Nullable Violation violation, @Nullable TLCState reached, @Nullable Throwable cause) {
+      super(cause == null ? String.valueOf(violation) : cause.toString(), cause, false, false);
+      this.violation = violation;
+      this.reached = reached;
+    }
+
+    /** Returns the run with the state in which this was found, if that is a further one. */
+    public List<TLCState> after(List<TLCState> before) {
+      List<TLCState> run = new ArrayList<>(before);
+      if (reached != null) {
+        run.add(reached);
+      }
+      return run;
+    }
+
+    /** Returns what was thrown while the steps from a state were looked for, as a finding. */
+    public static Finding of(Throwable thrown) {
+      return thrown instanceof Finding finding ? finding : new Finding(null, null, thrown);
+    }
+  }
+
+  private final LoadedSpec spec;
+  private final FastTool tool;
+
+  public StepChecker(LoadedSpec spec) {
+    this.spec = spec;
+    this.tool = spec.tool();
+  }
+
+  /**
+   * Checks the assumptions and the initial states.
+   *
+   * @param sink given each initial state, and whether it is within the constraints
+   * @throws Finding if something is wrong with them
+   */
+  public void begin(BiConsumer<TLCState, Boolean> sink) throws SpecException {
+    // TLC 1.7 takes TLCGet("level") from the current state. Its checker says 0 until the first
+    // step.
+    TLCState before = TLCState.Empty.createEmpty();
+    TlcInternals.set(TLCState.class, "level", before, (short) 0);
+    IdThread.setCurrentState(before);
+    try {
+      assumptions();
+      initialStates(sink);
+    } finally {
+      IdThread.resetCurrentState();
+    }
+  }
+
+  private void initialStates(BiConsumer<TLCState, Boolean> sink) {
+    try {
+      tool.getInitStates(
+          state -> {
+            initial(state, sink);
+            return state;
+          });
+    } catch (RuntimeException | StackOverflowError e) {
+      throw Finding.of(e);
+    }
+  }
+
+  private void assumptions() throws SpecException {
+    ExprNode[] assumptions = tool.getAssumptions();
+    for (int i = 0; i < assumptions.length; i++) {
+      ExprNode assumption = assumptions[i];
+      boolean holds;
+      try {
+        holds = tool.getAssumptionIsAxiom()[i] || tool.isValid(assumption);
+      } catch (RuntimeException | StackOverflowError e) {
+        throw spec.diagnosis()
+            .ofEvaluating(
+                "the assumption " + SourceText.of(assumption),
+                e,
+                tool,
+                traced -> traced.isValid(assumption));
+      }
+      if (!holds) {
+        throw new Finding(new ViolatedProperties(tool).assumption(assumption.toString()), null, null);
+      }
+    }
+  }
+
+  private void initial(TLCState state, BiConsumer<TLCState, Boolean> sink) {
+    if (!state.allAssigned()) {
+      throw Finding.of(spec.diagnosis().incomplete("an initial state", state));
+    }
+    try {
+      sink.accept(state, tool.isInModel(state));
+      invariants(state);
+      Action[] properties = tool.getImpliedInits();
+      for (int i = 0; i < properties.length; i++) {
+        if (!tool.isValid(properties[i], state)) {
+          String name = tool.getImpliedInitNames()[i];
+          throw new Finding(new ViolatedProperties(tool).firstState(name, state), state, null);
+        }
+      }
+    } catch (RuntimeException | StackOverflowError e) {
+      throw in(state, e);
+    }
+  }
+
+  /**
+   * Checks the invariants.
+   *
+   * @throws Finding if one is false
+   */
+  public void invariants(TLCState state) {
+    Action[] invariants = tool.getInvariants();
+    try {
+      for (int i = 0; i < invariants.length; i++) {
+        if (!tool.isValid(invariants[i], state)) {
+          String name = tool.getInvNames()[i];
+          throw new Finding(new ViolatedProperties(tool).invariant(name, state), state, null);
+        }
+      }
+    } catch (RuntimeException | StackOverflowError e) {
+      throw in(state, e);
+    }
+  }
+
+  /**
+   * Checks a step and, as TLC does, the state after it if that is outside of the constraints.
+   *
+   * @param invariants whether to check the state in any case
+   * @return whether the step stays within the constraints
+   * @throws Finding if something is false
+   */
+  public boolean step(TLCState from, TLCState to, boolean invariants) {
+    if (!to.allAssigned()) {
+      throw Finding.of(spec.diagnosis().incomplete("a next state", to));
+    }
+    try {
+      boolean inside = tool.isInModel(to) && tool.isInActions(from, to);
+      if (invariants || !inside) {
+        invariants(to);
+      }
+      Action[] properties = tool.getImpliedActions();
+      for (int i = 0; i < properties.length; i++) {
+        if (!tool.isValid(properties[i], from, to)) {
+          String name = tool.getImpliedActNames()[i];
+          throw new Finding(new ViolatedProperties(tool).step(name, from, to), to, null);
+        }
+      }
+      return inside;
+    } catch (RuntimeException | StackOverflowError e) {
+      throw in(to, e);
+    }
+  }
+
+  /**
+   * Checks all steps from a state, as {@link #step} does.
+   *
+   * @param inside given the states after those that stay within the constraints
+   * @return how many steps there are
+   */
+  public int expand(TLCState from, boolean invariants, Consumer<TLCState> inside) {
+    int count = 0;
+    for (Action action : tool.getActions()) {
+      StateVec found = tool.getNextStates(action, from);
+      count += found.size();
+      for (int i = 0; i < found.size(); i++) {
+        if (step(from, found.elementAt(i), invariants)) {
+          inside.accept(found.elementAt(i));
+        }
+      }
+    }
+    if (count == 0) {
+      noStep();
+    }
+    return count;
+  }
+
+  /**
+   * Notes that a state has no step.
+   *
+   * @throws Finding unless the configuration allows that
+   */
+  public void noStep() {
+    if (tool.getModelConfig().getCheckDeadlock()) {
+      throw new Finding(ViolatedProperties.deadlock(), null, null);
+    }
+  }
+
+  private static Finding in(TLCState state, Throwable thrown) {
+    return thrown instanceof Finding finding ? finding : new Finding(null, state, thrown);
+  }
+
+  /**
+   * Returns the verdict on a finding.
+   *
+   * @param before the run to the state from which the step was taken; empty if there is none
+   * @param action names the step to the state with that index, which may be one beyond {@code
+   *     before}
+   * @throws SpecException if something cannot be evaluated
+   */
+  public Result result(
+      Finding finding,
+      List<TLCState> before,
+      IntFunction<Optional<ActionCall>> action,
+      Progress counts,
+      Printed printed)
+      throws SpecException {
+    List<TLCState> run = finding.after(before);
+    if (finding.violation != null) {
+      new SafetyConjuncts(spec).confirm(run);
+      return result(Optional.of(finding.violation), trace(run, action), counts);
+    }
+    Throwable cause = finding.getCause();
+    Diagnostics diagnosis = spec.diagnosis();
+    if (cause instanceof SpecException known && known.getCause() == null) {
+      throw new CheckException(
+          known, trace(run, action), List.of(), spec.diagnosis().warnings(), printed);
+    }
+    List<String> errors = List.of(said(cause));
+    if (EvaluationFailure.isOfMemory(errors)) {
+      return nothing(counts).inconclusive("memory ran out");
+    }
+    List<Place> evaluating =
+        EvaluationFailure.places(diagnosis, EvaluationFailure.callStack(tool, run, again -> {}));
+    SpecException failure = EvaluationFailure.of(diagnosis, spec.module(), errors, evaluating, cause);
+    Optional<String> asserted = EvaluationFailure.asserted(errors);
+    if (asserted.isEmpty()) {
+      throw new CheckException(
+          failure, trace(run, action), evaluating, spec.diagnosis().warnings(), printed);
+    }
+    new SafetyConjuncts(spec).confirm(run);
+    Place place = new Place(failure.file(), failure.line(), failure.column());
+    Violation violation = new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place);
+    return result(Optional.of(violation), trace(run, action), counts);
+  }
+
+  /** Returns the verdict on a finding without its run, if it is a violation whatever the run is. */
+  public Optional<Result> withoutRun(Finding finding, Progress counts) {
+    return Optional.ofNullable(finding.violation)
+        .filter(violation -> new SafetyConjuncts(spec).areAbsent())
+        .map(violation -> withoutRun(violation, counts));
+  }
+
+  /** Returns the result of a search that was ended before it had the run to its violation. */
+  public static Result withoutRun(Violation violation, Progress counts) {
+    return new Result(
+        Verdict.VIOLATED,
+        Optional.of(violation),
+        List.of(),
+        OptionalInt.empty(),
+        "",
+        counts.generated(),
+        counts.distinct(),
+        counts.depth(),
+        Duration.ZERO,
+        List.of(EvaluationFailure.NO_RUN),
+        Printed.NOTHING);
+  }
+
+  /** Returns what TLC said, without what was wrapped around it. */
+  private static String said(@Nullable Throwable thrown) {
+    if (thrown instanceof SpecException && thrown.getCause() != null) {
+      return said(thrown.getCause());
+    }
+    String message = thrown == null ? null : thrown.getMessage();
+    return message == null ? String.valueOf(thrown) : message;
+  }
+
+  /** Returns the result of a search that found nothing, as if that were all there is. */
+  public static Result nothing(Progress counts) {
+    return result(Optional.empty(), List.of(), counts);
+  }
+
+  private static Result result(
+      Optional<Violation> violation, List<TraceStep> trace, Progress counts) {
+    return new Result(
+        violation.isPresent() ? Verdict.VIOLATED : Verdict.HOLDS,
+        violation,
+        trace,
+        OptionalInt.empty(),
+        "",
+        counts.generated(),
+        counts.distinct(),
+        counts.depth(),
+        Duration.ZERO);
+  }
+
+  private List<TraceStep> trace(List<TLCState> run, IntFunction<Optional<ActionCall>> action) {
+    List<TraceStep> trace = new ArrayList<>();
+    for (TLCState state : run) {
+      Map<String, TlaValue> values = new LinkedHashMap<>();
+      for (String variable : spec.variables()) {
+        values.put(variable, spec.values().fromTlc(state.lookup(variable)));
+      }
+      trace.add(
+          new TraceStep(trace.isEmpty() ? Optional.empty() : action.apply(trace.size()), values));
+    }
+    return spec.aliased(trace, run, OptionalInt.empty());
+  }
+}

@@ -1,0 +1,282 @@
+package dev.lockstep.tlc.engine.internal.checking;
+
+import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Violation;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import tla2sany.semantic.AssumeNode;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.ModuleNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
+import tla2sany.semantic.ThmOrAssumpDefNode;
+import tlc2.output.EC;
+import tlc2.tool.Action;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.TLCState;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.util.Vect;
+
+/**
+ * Which property of the configuration fell. TLC takes each property apart into conjuncts on the
+ * first state, on steps and on whole runs, and names the conjunct, or for whole runs nothing at
+ * all. Here the way from the property down to its conjuncts is walked once more, to find the way
+ * back up.
+ */
+public final class ViolatedProperties {
+
+  /** A property of the configuration, and whether it comes out of an instance of a module. */
+  private record Property(String name, boolean instance) {}
+
+  private final Tool tool;
+  private final IdentityHashMap<SemanticNode, Property> owners = new IdentityHashMap<>();
+
+  public ViolatedProperties(Tool tool) {
+    this.tool = tool;
+    Vect<?> names = tool.getModelConfig().getProperties();
+    for (int i = 0; i < names.size(); i++) {
+      String name = (String) names.elementAt(i);
+      OpDefNode definition = tool.getSpecProcessor().getRootModule().getOpDef(name);
+      if (definition != null) {
+        walk(new Property(name, false), definition.getBody());
+      }
+    }
+  }
+
+  /**
+   * Names what fell during the search by what TLC says alone, and evaluates nothing. Returns
+   * nothing for the other findings, after which TLC has no run to put together.
+   */
+  public Optional<Violation> unevaluated(MessageRecorder.Finding finding) {
+    return switch (finding.code()) {
+      case EC.TLC_INVARIANT_VIOLATED_BEHAVIOR ->
+          Optional.of(invariant(finding.name(), conjunct -> true));
+      case EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR ->
+          Optional.of(step(finding.name(), conjunct -> true));
+      case EC.TLC_TEMPORAL_PROPERTY_VIOLATED -> Optional.of(anyTemporal());
+      case EC.TLC_DEADLOCK_REACHED -> Optional.of(deadlock());
+      default -> Optional.empty();
+    };
+  }
+
+  /** A state has no next step. */
+  public static Violation deadlock() {
+    return new Violation(Kind.DEADLOCK, "deadlock", "");
+  }
+
+  private static Violation oneOfSeveral() {
+    return new Violation(Kind.TEMPORAL_PROPERTY, "", "one of several temporal properties");
+  }
+
+  private Violation anyTemporal() {
+    List<Violation> possible =
+        IntStream.range(0, tool.getImpliedTemporals().length)
+            .mapToObj(this::temporal)
+            .distinct()
+            .toList();
+    return possible.size() == 1 ? possible.getFirst() : oneOfSeveral();
+  }
+
+  /** The invariant {@code name} fell; it may be a property of the form {@code []P}. */
+  public Violation invariant(String name, TLCState state) {
+    return invariant(name, (Action conjunct) -> !tool.isValid(conjunct, state));
+  }
+
+  private Violation invariant(String name, Predicate<Action> isFalse) {
+    int fallen =
+        first(
+            tool.getInvariants().length,
+            i -> tool.getInvNames()[i].equals(name) && isFalse.test(tool.getInvariants()[i]));
+    if (fallen < 0) {
+      return new Violation(Kind.INVARIANT, name, "");
+    }
+    return owner(tool.getInvariants()[fallen])
+        .map(
+            property ->
+                property.instance()
+                    ? new Violation(
+                        Kind.REFINEMENT,
+                        property.name(),
+                        "the last state breaks " + name + " of it")
+                    : new Violation(Kind.INVARIANT, property.name(), ""))
+        .orElseGet(() -> new Violation(Kind.INVARIANT, name, ""));
+  }
+
+  /** A property's conjunct on the first state fell. */
+  public Violation firstState(String name, TLCState state) {
+    int fallen =
+        first(
+            tool.getImpliedInits().length,
+            i ->
+                tool.getImpliedInitNames()[i].equals(name)
+                    && !tool.isValid(tool.getImpliedInits()[i], state));
+    return fallen < 0
+        ? new Violation(Kind.INITIAL_PROPERTY, name, "")
+        : violation(
+            tool.getImpliedInits()[fallen],
+            name,
+            Kind.INITIAL_PROPERTY,
+            "the first state is none of its initial states");
+  }
+
+  /** A property's conjunct on steps fell. */
+  public Violation step(String name, TLCState before, TLCState after) {
+    return step(name, conjunct -> !tool.isValid(conjunct, before, after));
+  }
+
+  private Violation step(String name, Predicate<Action> isFalse) {
+    int fallen =
+        first(
+            tool.getImpliedActions().length,
+            i ->
+                tool.getImpliedActNames()[i].equals(name)
+                    && isFalse.test(tool.getImpliedActions()[i]));
+    return fallen < 0
+        ? new Violation(Kind.ACTION_PROPERTY, name, "")
+        : violation(
+            tool.getImpliedActions()[fallen],
+            name,
+            Kind.ACTION_PROPERTY,
+            "the last step is none of its steps, and changes its variables");
+  }
+
+  /** A property's conjunct on whole runs fell: TLC does not say which, the run does. */
+  public Violation run(List<TLCState> states, int loopsBackTo) {
+    Action[] temporals = tool.getImpliedTemporals();
+    if (temporals.length == 0) {
+      return new Violation(Kind.TEMPORAL_PROPERTY, "", "");
+    }
+    int fallen = temporals.length == 1 ? 0 : fallen(states, loopsBackTo);
+    return fallen < 0 ? oneOfSeveral() : temporal(fallen);
+  }
+
+  private Violation temporal(int fallen) {
+    return violation(
+        tool.getImpliedTemporals()[fallen],
+        tool.getImpliedTemporalNames()[fallen],
+        Kind.TEMPORAL_PROPERTY,
+        "the run breaks its fairness");
+  }
+
+  /**
+   * Says whether a run breaks any of the properties. TLC knows that one does, and can still print
+   * another one: it closes a loop without a look at what the loop has to go through.
+   */
+  public boolean breaksAny(List<TLCState> states, int loopsBackTo) {
+    try {
+      return fallen(states, loopsBackTo) >= 0;
+    } catch (RuntimeException e) {
+      // What cannot be evaluated for this run says nothing against it.
+      return true;
+    }
+  }
+
+  private int fallen(List<TLCState> states, int loopsBackTo) {
+    Lasso lasso = new Lasso(tool, states, loopsBackTo);
+    Action[] temporals = tool.getImpliedTemporals();
+    return first(temporals.length, i -> !lasso.holds(temporals[i]));
+  }
+
+  /** The assumption that TLC printed as {@code text} is false. */
+  public Violation assumption(String text) {
+    for (ModuleNode module :
+        tool.getSpecProcessor().getSpecObj().getExternalModuleTable().getModuleNodes()) {
+      for (AssumeNode assumption : module.getAssumptions()) {
+        ThmOrAssumpDefNode definition = assumption.getDef();
+        if (definition != null && assumption.getAssume().toString().equals(text)) {
+          return new Violation(Kind.ASSUMPTION, definition.getName().toString(), text);
+        }
+      }
+    }
+    return new Violation(Kind.ASSUMPTION, text, text);
+  }
+
+  private Violation violation(Action conjunct, String name, Kind kind, String detail) {
+    Optional<Property> owner = owner(conjunct);
+    return owner.map(Property::instance).orElse(false)
+        ? new Violation(Kind.REFINEMENT, owner.orElseThrow().name(), detail)
+        : new Violation(kind, owner.map(Property::name).orElse(name), "");
+  }
+
+  private Optional<Property> owner(Action conjunct) {
+    return Optional.ofNullable(owners.get(inside(conjunct.pred)));
+  }
+
+  /** Notes {@code property} for all the nodes that TLC may take for a conjunct of it. */
+  private void walk(Property property, SemanticNode node) {
+    if (node instanceof SubstInNode substitution) {
+      walk(new Property(property.name(), true), substitution.getBody());
+      return;
+    }
+    owners.putIfAbsent(node, property);
+    switch (node) {
+      case LetInNode let -> walk(property, let.getBody());
+      case LabelNode label -> walk(property, label.getBody());
+      case OpApplNode application -> walk(property, application);
+      default -> {}
+    }
+  }
+
+  private void walk(Property property, OpApplNode application) {
+    SymbolNode operator = application.getOperator();
+    switch (BuiltInOPs.getOpCode(operator.getName())) {
+      case 0 -> {
+        if (tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition
+            && definition.getBody() != null
+            && !definition.getInRecursive()
+            && (definition.getArity() == 0 || isTemporal(application))) {
+          walk(property, definition.getBody());
+          walkArguments(property, application);
+        }
+      }
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land, ToolGlobals.OPCODE_nop ->
+          walkArguments(property, application);
+      case ToolGlobals.OPCODE_bf -> {
+        if (isTemporal(application)) {
+          walkArguments(property, application);
+        }
+      }
+      case ToolGlobals.OPCODE_box -> owners.putIfAbsent(inside(application.getArgs()[0]), property);
+      default -> {}
+    }
+  }
+
+  private void walkArguments(Property property, OpApplNode application) {
+    for (ExprOrOpArgNode argument : application.getArgs()) {
+      walk(property, (SemanticNode) argument);
+    }
+  }
+
+  private static boolean isTemporal(OpApplNode application) {
+    return application.getLevel() == LevelConstants.TemporalLevel;
+  }
+
+  private static SemanticNode inside(SemanticNode node) {
+    SemanticNode inner = node;
+    while (inner instanceof SubstInNode substitution) {
+      inner = substitution.getBody();
+    }
+    return inner;
+  }
+
+  private static int first(int end, IntPredicate condition) {
+    for (int i = 0; i < end; i++) {
+      if (condition.test(i)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+}

@@ -1,0 +1,189 @@
+package dev.lockstep.tlc.engine.internal.distributed;
+
+import dev.lockstep.tlc.engine.internal.checking.StringTable;
+import dev.lockstep.tlc.SearchResult.Shared;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.distributed.Connection.Kind;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import util.UniqueString;
+
+/** The one socket on which a distributed check listens, and the workers that have come there. */
+final class Acceptor implements AutoCloseable {
+
+  /** Takes a thread of a worker into the search. */
+  interface Joining {
+    void join(Connection wire) throws IOException;
+  }
+
+  /** What there is for workers, once the initial states are known. */
+  private record Work(ModelMessage model, Joining joining) {}
+
+  /** How long a worker or a fingerprint set has to hear that the check is over. */
+  static final long FAREWELL_NANOS = 2_000_000_000L;
+
+  private final ServerSocket socket;
+  private final FingerprintSetPool sets;
+  private final Consumer<String> notes;
+  private final List<Connection> wires = new ArrayList<>();
+
+  /** The first wire of each worker, and the thread that answers on it. */
+  private final Map<Connection, Thread> workers = new ConcurrentHashMap<>();
+
+  private final AtomicInteger joined = new AtomicInteger();
+  private final AtomicInteger lost = new AtomicInteger();
+
+  /** Empty if the check is over before there is any. */
+  private final CompletableFuture<Optional<Work>> work = new CompletableFuture<>();
+
+  private volatile boolean closed;
+
+  private Acceptor(ServerSocket socket, FingerprintSetPool sets, Consumer<String> notes) {
+    this.sets = sets;
+    this.socket = socket;
+    this.notes = notes;
+  }
+
+  static Acceptor at(InetSocketAddress address, FingerprintSetPool sets, Consumer<String> notes)
+      throws SpecException {
+    try {
+      Acceptor port =
+          new Acceptor(
+              new ServerSocket(address.getPort(), /* backlog= */ 1024, address.getAddress()),
+              sets,
+              notes);
+      // Callers are greeted at once, so that they can tell a busy check from another program.
+      Thread.ofPlatform().daemon().name("server-port").start(port::accept);
+      return port;
+    } catch (IOException e) {
+      throw new SpecException(
+          "",
+          0,
+          0,
+          "cannot listen at %s:%d: %s; name a free port and an address of this machine"
+              .formatted(address.getHostString(), address.getPort(), e.getMessage()),
+          e);
+    }
+  }
+
+  InetSocketAddress address() {
+    return (InetSocketAddress) socket.getLocalSocketAddress();
+  }
+
+  /** Lets workers in from now on. */
+  void open(ModelMessage model, Joining joining) {
+    work.complete(Optional.of(new Work(model, joining)));
+  }
+
+  private void accept() {
+    try {
+      while (true) {
+        Socket caller = socket.accept();
+        Thread.ofPlatform().daemon().name("server-wire").start(() -> greet(caller));
+      }
+    } catch (IOException e) {
+      if (!closed) {
+        notes.accept("no further worker can join: " + Connection.why(e));
+      }
+    }
+  }
+
+  private void greet(Socket caller) {
+    try {
+      Connection wire = Connection.over(caller);
+      try {
+        Connection.Message first = wire.receive();
+        if (first.kind() == Kind.SET) {
+          sets.serve(wire);
+          wire.close();
+        } else if (first.kind() == Kind.MODEL && admits(wire)) {
+          serve(wire);
+        } else if (first.kind() == Kind.JOIN
+            && StringTable.read(first.body()).equals(given().model().check())
+            && admits(wire)) {
+          given().joining().join(wire);
+        } else {
+          throw Connection.unexpected(first);
+        }
+      } catch (IOException e) {
+        wire.close();
+      }
+    } catch (IOException e) {
+      // Whatever that was, it was no worker, and it has got nothing.
+    }
+  }
+
+  private Work given() throws IOException {
+    return work.join().orElseThrow(() -> new IOException("the check is over"));
+  }
+
+  private synchronized boolean admits(Connection wire) {
+    return !closed && wires.add(wire);
+  }
+
+  private void serve(Connection wire) throws IOException {
+    workers.put(wire, Thread.currentThread());
+    if (work.join().isEmpty()) {
+      // It has waited in vain, and hangs up when it hears that the check is over.
+      throw Connection.unexpected(wire.receive());
+    }
+    ModelMessage model = given().model();
+    String name = "worker %d at %s".formatted(joined.incrementAndGet(), wire.peer());
+    notes.accept(name + " has come");
+    try {
+      wire.send(Kind.MODEL, model::write);
+      while (true) {
+        int number =
+            UniqueString.uniqueStringOf(StringTable.read(wire.receive(Kind.NUMBER))).getTok();
+        wire.send(Kind.NUMBER, out -> out.writeInt(number));
+      }
+    } catch (IOException e) {
+      if (!closed) {
+        lost.incrementAndGet();
+        notes.accept(
+            "%s has gone (%s); its states go to the others, or wait for a new one"
+                .formatted(name, Connection.why(e)));
+      }
+    } finally {
+      workers.remove(wire);
+      wire.close();
+    }
+  }
+
+  Shared tally() {
+    return new Shared(joined.get(), lost.get(), sets.sizes());
+  }
+
+  /** Tells the workers that the check is over, and closes all wires. */
+  @Override
+  public void close() throws IOException {
+    synchronized (this) {
+      closed = true;
+    }
+    work.complete(Optional.empty());
+    socket.close();
+    try {
+      workers.keySet().forEach(Connection::sayEnd);
+      // They hang up when they have heard it; a wire that broke before would look like a crash.
+      long end = System.nanoTime() + FAREWELL_NANOS;
+      for (Thread thread : workers.values()) {
+        thread.join(Duration.ofNanos(end - System.nanoTime()));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      wires.forEach(Connection::close);
+    }
+  }
+}

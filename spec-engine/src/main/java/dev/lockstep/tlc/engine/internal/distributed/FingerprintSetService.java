@@ -1,0 +1,75 @@
+package dev.lockstep.tlc.engine.internal.distributed;
+
+import dev.lockstep.tlc.engine.internal.distributed.Connection.Kind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.LongAdder;
+import tlc2.tool.fp.FPSet;
+import tlc2.tool.fp.FPSetConfiguration;
+import tlc2.tool.fp.FPSetFactory;
+import tlc2.tool.fp.MSBDiskFPSet;
+import tlc2.util.BitVector;
+import tlc2.util.LongVec;
+
+/**
+ * One of TLC's fingerprint sets at the end of a wire. One thread uses it. A failure of its files is
+ * an {@link UncheckedIOException}, and one of the wire an {@link IOException}.
+ */
+final class FingerprintSetService implements AutoCloseable {
+
+  private final FPSet set;
+
+  FingerprintSetService(Path directory, long bytes) {
+    try {
+      set = onDisk(directory, bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+  }
+
+  /** Returns an empty set, which goes to the directory when it has filled that much memory. */
+  static FPSet onDisk(Path directory, long bytes) throws IOException {
+    double share = Math.min(1, (double) bytes / Runtime.getRuntime().maxMemory());
+    FPSet set = FPSetFactory.getFPSet(new FPSetConfiguration(share, MSBDiskFPSet.class.getName()));
+    set.init(1, directory.toString(), "fingerprints");
+    return set;
+  }
+
+  /**
+   * Answers until the server says that the check is over.
+   *
+   * @param kept counts the fingerprints in the set
+   */
+  void answer(Connection wire, LongAdder kept) throws IOException {
+    while (true) {
+      Connection.Message message = wire.receive();
+      Kind kind = message.kind();
+      if (kind == Kind.END) {
+        return;
+      }
+      if (kind != Kind.KEEP && kind != Kind.UNSEEN) {
+        throw Connection.unexpected(message);
+      }
+      LongVec asked = FingerprintCodec.read(message.body());
+      BitVector unseen = unseen(kind, asked);
+      if (kind == Kind.KEEP) {
+        kept.add(unseen.trueCnt());
+      }
+      wire.send(kind, out -> FingerprintCodec.writeUnseen(unseen, asked.size(), out));
+    }
+  }
+
+  private BitVector unseen(Kind kind, LongVec asked) {
+    try {
+      return kind == Kind.KEEP ? set.putBlock(asked) : set.containsBlock(asked);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    set.close();
+  }
+}

@@ -1,0 +1,104 @@
+package dev.lockstep.tlc.engine.internal.distributed;
+
+import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.checking.StringTable;
+import dev.lockstep.tlc.SpecSource;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * A model as the server sends it to a worker. Jars and classes are not sent.
+ *
+ * @param check tells this check from an earlier one at the same address
+ * @param modules by the name of each file, its bytes, one in each letter
+ * @param identity what the worker has to have loaded in the end
+ * @param strings those that the server's TLC has numbered when it has loaded the model
+ */
+record ModelMessage(
+    String check,
+    String module,
+    String config,
+    Map<String, String> modules,
+    Map<String, String> identity,
+    List<String> strings) {
+
+  static ModelMessage of(LoadedSpec spec, SpecSource source) throws IOException {
+    Map<String, String> modules = new TreeMap<>();
+    for (Path file : spec.diagnosis().modules()) {
+      modules.put(
+          String.valueOf(file.getFileName()), Files.readString(file, StandardCharsets.ISO_8859_1));
+    }
+    return new ModelMessage(
+        UUID.randomUUID().toString(),
+        source.module(),
+        source.config(),
+        modules,
+        ModelDigests.of(spec, source),
+        StringTable.all());
+  }
+
+  void write(DataOutput out) throws IOException {
+    StringTable.write(check, out);
+    StringTable.write(module, out);
+    StringTable.write(config, out);
+    for (Map<String, String> map : List.of(modules, identity)) {
+      out.writeInt(map.size());
+      for (Map.Entry<String, String> entry : map.entrySet()) {
+        StringTable.write(entry.getKey(), out);
+        StringTable.write(entry.getValue(), out);
+      }
+    }
+    StringTable.write(strings, out);
+  }
+
+  static ModelMessage read(DataInput in) throws IOException {
+    ModelMessage model =
+        new ModelMessage(
+            StringTable.read(in),
+            StringTable.read(in),
+            StringTable.read(in),
+            map(in),
+            map(in),
+            StringTable.readAll(in));
+    // These become names of files.
+    if (!model.module.matches("\\w+")
+        || !model.modules.keySet().stream().allMatch(name -> name.matches("\\w+\\.tla"))) {
+      throw new ProtocolException("a module with a name that no module has");
+    }
+    return model;
+  }
+
+  private static Map<String, String> map(DataInput in) throws IOException {
+    Map<String, String> map = new TreeMap<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      map.put(StringTable.read(in), StringTable.read(in));
+    }
+    return map;
+  }
+
+  /**
+   * Writes the modules into a directory.
+   *
+   * @param path where the worker has its jars and classes
+   */
+  SpecSource unpack(Path directory, List<Path> path) throws IOException {
+    for (Map.Entry<String, String> file : modules.entrySet()) {
+      Files.writeString(
+          directory.resolve(file.getKey()), file.getValue(), StandardCharsets.ISO_8859_1);
+    }
+    List<Path> places = new ArrayList<>(path);
+    places.addFirst(directory);
+    return new SpecSource(module, places, "the check's configuration", config);
+  }
+}

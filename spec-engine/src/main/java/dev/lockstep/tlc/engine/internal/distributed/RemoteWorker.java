@@ -1,0 +1,156 @@
+package dev.lockstep.tlc.engine.internal.distributed;
+
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.checking.StringTable;
+import dev.lockstep.tlc.engine.internal.distributed.Connection.Kind;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.ProtocolException;
+import java.net.URI;
+import java.rmi.RemoteException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateVec;
+import tlc2.tool.WorkerException;
+import tlc2.tool.distributed.NextStateResult;
+import tlc2.tool.distributed.TLCWorkerRMI;
+import tlc2.tool.distributed.fp.IFPSetManager;
+import tlc2.util.BitVector;
+import tlc2.util.LongVec;
+
+/** A thread of a worker, as TLC's server sees it. One thread of the server calls it. */
+final class RemoteWorker implements TLCWorkerRMI {
+
+  /** A state with a step that is wrong, and what the worker says about it. */
+  record Suspect(TLCState state, String said) {}
+
+  /**
+   * What all workers have done. A block of states counts when all of its answer has arrived, so
+   * that one which is handed out twice counts once.
+   */
+  static final class Totals {
+    final LongAdder generated = new LongAdder();
+    final LongAdder lookedAt = new LongAdder();
+    final AtomicInteger depth = new AtomicInteger();
+    final AtomicReference<@Nullable Suspect> suspect = new AtomicReference<>();
+  }
+
+  private final LoadedSpec spec;
+  private final Connection wire;
+  private final IFPSetManager fingerprints;
+  private final Totals totals;
+  private final Method follow = TlcInternals.follow();
+
+  RemoteWorker(LoadedSpec spec, Connection wire, IFPSetManager fingerprints, Totals totals) {
+    this.spec = spec;
+    this.wire = wire;
+    this.fingerprints = fingerprints;
+    this.totals = totals;
+  }
+
+  @Override
+  public NextStateResult getNextStates(TLCState[] states) throws RemoteException, WorkerException {
+    Map<Long, TLCState> block = new HashMap<>();
+    try {
+      wire.send(
+          Kind.STATES,
+          out -> {
+            StateCodec written = new StateCodec(spec);
+            out.writeInt(states.length);
+            for (TLCState state : states) {
+              written.write(state, out);
+              block.put(state.uid, state);
+              totals.depth.accumulateAndGet(state.getLevel(), Math::max);
+            }
+          });
+      while (true) {
+        Connection.Message message = wire.receive();
+        DataInputStream in = message.body();
+        switch (message.kind()) {
+          case UNSEEN -> answer(in);
+          case STATES -> {
+            return result(in, block);
+          }
+          case FOUND -> {
+            Suspect suspect = new Suspect(of(block, in.readLong()), StringTable.read(in));
+            totals.suspect.compareAndSet(null, suspect);
+            throw new WorkerException(suspect.said());
+          }
+          default -> throw Connection.unexpected(message);
+        }
+      }
+    } catch (StateCodec.NotFinite e) {
+      Suspect suspect = new Suspect(states[0], String.valueOf(e.getMessage()));
+      totals.suspect.compareAndSet(null, suspect);
+      throw new WorkerException(suspect.said());
+    } catch (IOException e) {
+      wire.close();
+      // Without a cause: for some, TLC would ask this worker again, whose cache has lost states.
+      throw new RemoteException(Connection.why(e));
+    }
+  }
+
+  private void answer(DataInputStream in) throws IOException {
+    LongVec asked = FingerprintCodec.read(in);
+    BitVector unseen = fingerprints.containsBlock(new LongVec[] {asked})[0];
+    wire.send(Kind.UNSEEN, out -> FingerprintCodec.writeUnseen(unseen, asked.size(), out));
+  }
+
+  private NextStateResult result(DataInputStream in, Map<Long, TLCState> block) throws IOException {
+    long millis = in.readLong();
+    long generated = in.readLong();
+    TLCStateVec states = new TLCStateVec();
+    LongVec theirs = new LongVec();
+    StateCodec read = new StateCodec(spec);
+    for (int left = StateCodec.count(in); left > 0; left--) {
+      theirs.addElement(in.readLong());
+      TLCState state = read.read(in);
+      TlcInternals.call(follow, state, of(block, state.uid));
+      states.addElement(state);
+    }
+    totals.generated.add(generated);
+    totals.lookedAt.add(block.size());
+    return new NextStateResult(
+        new TLCStateVec[] {states}, new LongVec[] {theirs}, millis, generated);
+  }
+
+  private static TLCState of(Map<Long, TLCState> block, long place) throws ProtocolException {
+    TLCState state = block.get(place);
+    if (state == null) {
+      throw new ProtocolException("an answer about a state that it was not given");
+    }
+    return state;
+  }
+
+  /**
+   * Says yes, for a loss is noticed where states are handed out. If TLC's timer notices it first,
+   * the next states that go to this worker are never looked at.
+   */
+  @Override
+  public boolean isAlive() {
+    return true;
+  }
+
+  @Override
+  public void exit() {
+    wire.close();
+  }
+
+  @Override
+  public URI getURI() {
+    return URI.create("lockstep:worker");
+  }
+
+  /** Says that it is not known. */
+  @Override
+  public double getCacheRateRatio() {
+    return -1;
+  }
+}

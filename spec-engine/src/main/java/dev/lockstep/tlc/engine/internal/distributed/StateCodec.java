@@ -1,0 +1,193 @@
+package dev.lockstep.tlc.engine.internal.distributed;
+
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
+import dev.lockstep.tlc.engine.internal.checking.StringTable;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tlc2.tool.TLCState;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
+import util.UniqueString;
+
+/**
+ * The states in one message of a {@link Connection}. Sets and functions stay in their order, which is the
+ * same at both ends because the strings have the same numbers ({@link StringTable}).
+ */
+final class StateCodec {
+
+  /** A state cannot be written. One that a view hides from the fingerprint gets this far. */
+  static final class NotFinite extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private NotFinite(Value value) {
+      super("a state has a value that is not finite, and cannot go to another process: " + value);
+    }
+  }
+
+  private static final int BOOLEAN = 0;
+  private static final int INTEGER = 1;
+  private static final int STRING = 2;
+  private static final int MODEL_VALUE = 3;
+  private static final int INTERVAL = 4;
+  private static final int SET = 5;
+  private static final int TUPLE = 6;
+  private static final int RECORD = 7;
+  private static final int FUNCTION = 8;
+  private static final int FUNCTION_ON_INTERVAL = 9;
+
+  private final UniqueString[] slots;
+
+  /** A string is spelled out once in a message. By TLC's number: where it was among these. */
+  private final Map<Integer, Integer> written = new HashMap<>();
+
+  private final List<UniqueString> read = new ArrayList<>();
+
+  StateCodec(LoadedSpec spec) {
+    this.slots = spec.slots();
+  }
+
+  /** Writes a state whose fingerprint was computed, with its place in the server's trace. */
+  void write(TLCState state, DataOutput out) throws IOException {
+    out.writeLong(state.uid);
+    for (UniqueString slot : slots) {
+      write((Value) state.lookup(slot), out);
+    }
+  }
+
+  TLCState read(DataInputStream in) throws IOException {
+    TLCState state = TLCState.Empty.createEmpty();
+    state.uid = in.readLong();
+    for (UniqueString slot : slots) {
+      state.bind(slot, value(in));
+    }
+    return state;
+  }
+
+  /** Reads how many things follow, each of which takes a byte at least. */
+  static int count(DataInputStream in) throws IOException {
+    int count = in.readInt();
+    if (count < 0 || count > in.available()) {
+      throw new ProtocolException("a malformed message");
+    }
+    return count;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // what cannot be listed comes back as it is
+  private void write(Value value, DataOutput out) throws IOException {
+    switch (value) {
+      case BoolValue bool -> tag(BOOLEAN, out).writeBoolean(bool.val);
+      case IntValue integer -> tag(INTEGER, out).writeInt(integer.val);
+      case StringValue string -> write(string.val, tag(STRING, out));
+      case ModelValue model -> tag(MODEL_VALUE, out).writeInt(model.index);
+      case IntervalValue interval -> {
+        tag(INTERVAL, out).writeInt(interval.low);
+        out.writeInt(interval.high);
+      }
+      case SetEnumValue set -> {
+        set.normalize();
+        write(set.elems.toArray(), tag(SET, out));
+      }
+      case TupleValue tuple -> write(tuple.elems, tag(TUPLE, out));
+      case RecordValue record -> {
+        record.normalize();
+        write(record.values, tag(RECORD, out));
+        for (UniqueString name : record.names) {
+          write(name, out);
+        }
+      }
+      case FcnRcdValue function -> {
+        function.normalize();
+        if (function.intv == null) {
+          write(function.domain, tag(FUNCTION, out));
+        } else {
+          tag(FUNCTION_ON_INTERVAL, out).writeInt(function.intv.low);
+          out.writeInt(function.intv.high);
+        }
+        write(function.values, out);
+      }
+      default -> {
+        Value listed = TlcValues.explicit(value);
+        if (listed == value) {
+          throw new NotFinite(value);
+        }
+        write(listed, out);
+      }
+    }
+  }
+
+  private static DataOutput tag(int kind, DataOutput out) throws IOException {
+    out.writeByte(kind);
+    return out;
+  }
+
+  private void write(Value[] values, DataOutput out) throws IOException {
+    out.writeInt(values.length);
+    for (Value value : values) {
+      write(value, out);
+    }
+  }
+
+  private void write(UniqueString string, DataOutput out) throws IOException {
+    Integer known = written.putIfAbsent(string.getTok(), written.size());
+    out.writeInt(known == null ? -1 : known);
+    if (known == null) {
+      StringTable.write(string.toString(), out);
+    }
+  }
+
+  private Value value(DataInputStream in) throws IOException {
+    return switch (in.readByte()) {
+      case BOOLEAN -> in.readBoolean() ? BoolValue.ValTrue : BoolValue.ValFalse;
+      case INTEGER -> IntValue.gen(in.readInt());
+      case STRING -> new StringValue(string(in));
+      case MODEL_VALUE -> ModelValue.mvs[in.readInt()];
+      case INTERVAL -> new IntervalValue(in.readInt(), in.readInt());
+      case SET -> new SetEnumValue(values(in), /* isNorm= */ true);
+      case TUPLE -> new TupleValue(values(in));
+      case RECORD -> {
+        Value[] values = values(in);
+        UniqueString[] names = new UniqueString[values.length];
+        for (int i = 0; i < names.length; i++) {
+          names[i] = string(in);
+        }
+        yield new RecordValue(names, values, /* isNorm= */ true);
+      }
+      case FUNCTION -> new FcnRcdValue(values(in), values(in), /* isNorm= */ true);
+      case FUNCTION_ON_INTERVAL ->
+          new FcnRcdValue(new IntervalValue(in.readInt(), in.readInt()), values(in));
+      default -> throw new ProtocolException("a malformed message");
+    };
+  }
+
+  private Value[] values(DataInputStream in) throws IOException {
+    Value[] values = new Value[count(in)];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = value(in);
+    }
+    return values;
+  }
+
+  private UniqueString string(DataInputStream in) throws IOException {
+    int known = in.readInt();
+    if (known >= 0) {
+      return read.get(known);
+    }
+    read.add(UniqueString.uniqueStringOf(StringTable.read(in)));
+    return read.getLast();
+  }
+}

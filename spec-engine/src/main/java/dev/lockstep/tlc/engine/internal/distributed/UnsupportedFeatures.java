@@ -1,0 +1,47 @@
+package dev.lockstep.tlc.engine.internal.distributed;
+
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import java.util.List;
+
+/** What the workers of a distributed check would not check, or would not get right. */
+final class UnsupportedFeatures {
+
+  private static final String ALONE = "check it on one machine";
+
+  private UnsupportedFeatures() {}
+
+  /** Refuses a model that has any of it. */
+  static void check(LoadedSpec spec, SpecSource source) throws SpecException {
+    refuse(source, "temporal properties", List.of(spec.tool().getImpliedTemporalNames()));
+    refuse(
+        source,
+        "what is about all states",
+        TlcCompatibility.names(
+            spec.tool().getModelConfig(),
+            "getPostCondition",
+            "getPostConditions",
+            "getPossible",
+            "getPeriodic"));
+    SideEffects uses = new SideEffects(spec);
+    uses.refuse(
+        uses.writes().or(uses::reads).or(uses::draws).or(uses::files),
+        "which need not mean the same to every worker: " + ALONE);
+  }
+
+  private static void refuse(SpecSource source, String what, List<String> names)
+      throws SpecException {
+    if (!names.isEmpty()) {
+      throw new SpecException(
+          source.configName(),
+          0,
+          0,
+          "a distributed check cannot check %s, here %s: take that out of the configuration, or %s"
+              .formatted(what, String.join(", ", names.stream().distinct().toList()), ALONE),
+          null);
+    }
+  }
+}

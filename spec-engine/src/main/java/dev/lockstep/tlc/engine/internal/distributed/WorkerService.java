@@ -1,0 +1,113 @@
+package dev.lockstep.tlc.engine.internal.distributed;
+
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.checking.StringTable;
+import dev.lockstep.tlc.engine.internal.distributed.Connection.Kind;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.atomic.LongAdder;
+import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateVec;
+import tlc2.tool.WorkerException;
+import tlc2.tool.distributed.NextStateResult;
+import tlc2.tool.distributed.TLCWorker;
+import tlc2.tool.distributed.fp.FPSetRMI;
+import tlc2.tool.distributed.fp.NonDistributedFPSetManager;
+import tlc2.util.BitVector;
+import tlc2.util.LongVec;
+
+/** One of TLC's workers at the end of a wire. One thread uses it. */
+final class WorkerService {
+
+  private final LoadedSpec spec;
+  private final Connection wire;
+  private final CheckingTool steps;
+  private final TLCWorker worker;
+
+  WorkerService(LoadedSpec spec, Connection wire, int number) throws IOException {
+    this.spec = spec;
+    this.wire = wire;
+    this.steps = new CheckingTool(spec);
+    FPSetRMI fingerprints =
+        (FPSetRMI)
+            Proxy.newProxyInstance(
+                FPSetRMI.class.getClassLoader(),
+                new Class<?>[] {FPSetRMI.class},
+                (proxy, method, arguments) -> {
+                  if (!method.getName().equals("containsBlock")) {
+                    throw new UnsupportedOperationException(method.getName());
+                  }
+                  return unseen(wire, (LongVec) arguments[0]);
+                });
+    this.worker =
+        new TLCWorker(
+            number, steps, new NonDistributedFPSetManager(fingerprints, "server", null), "worker");
+  }
+
+  private static BitVector unseen(Connection wire, LongVec fingerprints) {
+    try {
+      wire.send(Kind.UNSEEN, out -> FingerprintCodec.write(fingerprints, out));
+      return FingerprintCodec.readUnseen(wire.receive(Kind.UNSEEN), fingerprints.size());
+    } catch (IOException e) {
+      // After a checked one, TLC would go on as if no state were new.
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Works until the wire breaks.
+   *
+   * @param lookedAt counts the states that it was given and has answered
+   */
+  void work(LongAdder lookedAt) throws IOException {
+    while (true) {
+      DataInputStream in = wire.receive(Kind.STATES);
+      StateCodec read = new StateCodec(spec);
+      TLCState[] block = new TLCState[StateCodec.count(in)];
+      for (int i = 0; i < block.length; i++) {
+        block[i] = read.read(in);
+      }
+      try {
+        NextStateResult result = worker.getNextStates(block);
+        // Before the answer, after which the server may say at once that all is over.
+        lookedAt.add(block.length);
+        answer(result);
+      } catch (WorkerException e) {
+        if (e.getCause() instanceof UncheckedIOException broken) {
+          throw new IOException(Connection.why(broken.getCause() == null ? e : broken.getCause()), e);
+        }
+        found(e.state1, String.valueOf(e.getCause()));
+      } catch (StateCodec.NotFinite e) {
+        found(block[0], String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  private void found(TLCState from, String what) throws IOException {
+    wire.send(
+        Kind.FOUND,
+        out -> {
+          out.writeLong(from.uid);
+          StringTable.write(what, out);
+        });
+  }
+
+  private void answer(NextStateResult result) throws IOException {
+    TLCStateVec states = result.getNextStates()[0];
+    LongVec fingerprints = result.getNextFingerprints()[0];
+    wire.send(
+        Kind.STATES,
+        out -> {
+          out.writeLong(result.getComputationTime());
+          out.writeLong(steps.takeGenerated());
+          out.writeInt(states.size());
+          StateCodec written = new StateCodec(spec);
+          for (int i = 0; i < states.size(); i++) {
+            out.writeLong(fingerprints.elementAt(i));
+            written.write(states.elementAt(i), out);
+          }
+        });
+  }
+}

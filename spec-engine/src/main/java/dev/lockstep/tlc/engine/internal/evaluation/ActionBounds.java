@@ -1,0 +1,81 @@
+package dev.lockstep.tlc.engine.internal.evaluation;
+
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation.Leaf;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import tla2sany.semantic.SemanticNode;
+import tlc2.tool.Action;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+import tlc2.value.impl.BoolValue;
+
+/** Tells what a model forbids only to stay finite from what the protocol forbids. */
+public final class ActionBounds {
+
+  private final FastTool tool;
+  private final NextRelation next;
+  private final Set<String> actions = new HashSet<>();
+  private final IdentityHashMap<Leaf, Action> unbounded = new IdentityHashMap<>();
+
+  public ActionBounds(FastTool tool, NextRelation next) {
+    this.tool = tool;
+    this.next = next;
+    next.leaves(
+        (label, leaf) -> {
+          if (!leaf.bounds().isEmpty()) {
+            actions.add(label);
+            List<SemanticNode> rest = new ArrayList<>(leaf.conjuncts());
+            rest.removeAll(leaf.bounds());
+            unbounded.put(
+                leaf, new Action(next.conjunction(rest), Context.Empty, leaf.action().getOpDef()));
+          }
+        });
+  }
+
+  /** Returns the names of the actions that have bounds. */
+  public Set<String> actions() {
+    return Collections.unmodifiableSet(actions);
+  }
+
+  /** Says whether the bounds rule out every way to a call, and one of them is open but for that. */
+  public boolean isBeyond(TLCState state, ActionCall call) throws SpecException {
+    List<Map.Entry<Leaf, Context>> ways = new ArrayList<>(2);
+    next.walk(
+        state,
+        ActionFilter.only(call),
+        (leaf, context, path) -> {
+          if (path.action().name().equals(call.name())) {
+            ways.add(Map.entry(leaf, context));
+          }
+        });
+    for (Map.Entry<Leaf, Context> way : ways) {
+      if (isWithin(way.getKey(), way.getValue(), state)) {
+        return false;
+      }
+    }
+    for (Map.Entry<Leaf, Context> way : ways) {
+      if (tool.getNextStates(unbounded.get(way.getKey()), way.getValue(), state).size() > 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean isWithin(Leaf leaf, Context context, TLCState state) {
+    for (SemanticNode bound : leaf.bounds()) {
+      if (tool.eval(bound, context, state) instanceof BoolValue truth && !truth.val) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

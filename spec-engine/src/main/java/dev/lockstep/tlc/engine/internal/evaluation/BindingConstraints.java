@@ -1,0 +1,194 @@
+package dev.lockstep.tlc.engine.internal.evaluation;
+
+import dev.lockstep.tlc.engine.internal.syntax.Definitions;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Sketch;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation.Call;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation.Choice;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation.Exists;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation.Instance;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation.Node;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.NumeralNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.StringNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+
+/**
+ * What the bound names of the next-state relation have to be for a wanted call to be met below
+ * them. The sketches of the arguments are carried outwards, through tuples, records, fields and
+ * parameters, to the quantifiers: for {@code Send(n1, <<3, 5>>)}, the relation {@code \E i \in Node
+ * : \E b, e \in 1..Len(log[i]) : Send(i, <<b, e>>)} has one binding to try, and not the square of
+ * the log's length for each node.
+ *
+ * <p>For one walk, and so for one thread.
+ */
+final class BindingConstraints {
+
+  /** Through how many definitions an argument is followed; they may recur. */
+  private static final int MAX_DEFINITIONS = 4;
+
+  private final FastTool tool;
+  private final ActionFilter filter;
+  private final List<String> names;
+  private final BitSet wanted;
+  private final IdentityHashMap<Exists, Map<SymbolNode, Sketch>> known = new IdentityHashMap<>(4);
+
+  /**
+   * Creates the demands of a filter.
+   *
+   * @param names the names of all operators, by their numbers
+   * @param wanted the numbers of those that the filter may want
+   */
+  BindingConstraints(FastTool tool, ActionFilter filter, List<String> names, BitSet wanted) {
+    this.tool = tool;
+    this.filter = filter;
+    this.names = names;
+    this.wanted = wanted;
+  }
+
+  /** Returns the demands on the names in the body of a quantifier that has a wanted call. */
+  Map<SymbolNode, Sketch> in(Exists exists) {
+    Map<SymbolNode, Sketch> demands = known.get(exists);
+    if (demands == null) {
+      demands = of(exists.body());
+      known.put(exists, demands);
+    }
+    return demands;
+  }
+
+  private Map<SymbolNode, Sketch> of(Node node) {
+    if (node instanceof Call call) {
+      return of(call);
+    }
+    if (node instanceof Exists exists) {
+      Map<SymbolNode, Sketch> outside = new HashMap<>(in(exists));
+      for (FormalParamNode[] bound : exists.quantifier().getBdedQuantSymbolLists()) {
+        List.of(bound).forEach(outside::remove);
+      }
+      return outside;
+    }
+    if (node instanceof Instance instance) {
+      return of(instance.body());
+    }
+    Map<SymbolNode, Sketch> common = null;
+    if (node instanceof Choice choice) {
+      for (Node branch : choice.branches()) {
+        if (branch.names().intersects(wanted)) {
+          common = common == null ? of(branch) : either(common, of(branch));
+        }
+      }
+    }
+    return common == null ? Map.of() : common;
+  }
+
+  /** The call is wanted itself, or one below it is. */
+  private Map<SymbolNode, Sketch> of(Call call) {
+    Map<SymbolNode, Sketch> own = new HashMap<>();
+    if (wanted.get(call.name())) {
+      List<Sketch> sketches = filter.sketches(names.get(call.name()));
+      for (int i = 0; i < Math.min(sketches.size(), call.arguments().size()); i++) {
+        add(own, call.arguments().get(i), sketches.get(i), 0);
+      }
+    }
+    if (!call.body().names().intersects(wanted)) {
+      return own;
+    }
+    Map<SymbolNode, Sketch> inside = of(call.body());
+    Map<SymbolNode, Sketch> below = new HashMap<>(inside);
+    call.parameters().forEach(below::remove);
+    for (int i = 0; i < call.parameters().size(); i++) {
+      Sketch sketch = inside.getOrDefault(call.parameters().get(i), Sketch.ANY);
+      add(below, call.arguments().get(i), sketch, 0);
+    }
+    return wanted.get(call.name()) ? either(own, below) : below;
+  }
+
+  private static Map<SymbolNode, Sketch> either(
+      Map<SymbolNode, Sketch> one, Map<SymbolNode, Sketch> other) {
+    Map<SymbolNode, Sketch> common = new HashMap<>();
+    one.forEach(
+        (name, sketch) ->
+            common.put(name, Sketches.either(sketch, other.getOrDefault(name, Sketch.ANY))));
+    return common;
+  }
+
+  /** Adds what follows for bound names if {@code expression} fits {@code sketch}. */
+  private void add(
+      Map<SymbolNode, Sketch> demands, ExprOrOpArgNode expression, Sketch sketch, int definitions) {
+    if (sketch instanceof Sketch.Any || !(expression instanceof OpApplNode application)) {
+      return;
+    }
+    SymbolNode operator = application.getOperator();
+    ExprOrOpArgNode[] parts = application.getArgs();
+    int code = BuiltInOPs.getOpCode(operator.getName());
+    if (code == 0 && parts.length == 0) {
+      if (operator instanceof FormalParamNode) {
+        demands.merge(operator, sketch, Sketches::both);
+      } else if (definitions < MAX_DEFINITIONS
+          && tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition
+          && Definitions.isOfTheSpec(definition)) {
+        add(demands, definition.getBody(), sketch, definitions + 1);
+      }
+    } else if (code == 0 && operator instanceof OpDefNode applied) {
+      add(demands, applied, parts, sketch, definitions);
+    } else if (code == ToolGlobals.OPCODE_rs && parts[1] instanceof StringNode field) {
+      Sketch record = new Sketch.Fields(new TreeMap<>(Map.of(field.getRep().toString(), sketch)));
+      add(demands, parts[0], record, definitions);
+    } else if (code == ToolGlobals.OPCODE_tup
+        && sketch instanceof Sketch.Items items
+        && items.items().size() == parts.length) {
+      for (int i = 0; i < parts.length; i++) {
+        add(demands, parts[i], items.items().get(i), definitions);
+      }
+    } else if (code == ToolGlobals.OPCODE_rc && sketch instanceof Sketch.Fields fields) {
+      for (ExprOrOpArgNode part : parts) {
+        ExprOrOpArgNode[] pair = ((OpApplNode) part).getArgs();
+        String name = ((StringNode) pair[0]).getRep().toString();
+        add(demands, pair[1], fields.fields().getOrDefault(name, Sketch.ANY), definitions);
+      }
+    }
+  }
+
+  /** The same for an operator with arguments: one that builds a value, or adds a number. */
+  private void add(
+      Map<SymbolNode, Sketch> demands,
+      OpDefNode operator,
+      ExprOrOpArgNode[] arguments,
+      Sketch sketch,
+      int definitions) {
+    if (Definitions.isOfTheSpec(operator)) {
+      if (definitions < MAX_DEFINITIONS
+          && tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition) {
+        Map<SymbolNode, Sketch> inside = new HashMap<>();
+        add(inside, definition.getBody(), sketch, definitions + 1);
+        for (int i = 0; i < arguments.length; i++) {
+          Sketch argument = inside.getOrDefault(definition.getParams()[i], Sketch.ANY);
+          add(demands, arguments[i], argument, definitions + 1);
+        }
+      }
+    } else if (sketch instanceof Sketch.Whole whole
+        && arguments.length == 2
+        && arguments[1] instanceof NumeralNode number
+        && !(tool.lookup(operator, Context.Empty, false) instanceof OpDefNode)) {
+      String name = operator.getName().toString();
+      if (name.equals("+") || name.equals("-")) {
+        // What overflows here would overflow in the spec, too.
+        int operand = whole.value() + (name.equals("+") ? -number.val() : number.val());
+        add(demands, arguments[0], new Sketch.Whole(operand), definitions);
+      }
+    }
+  }
+}

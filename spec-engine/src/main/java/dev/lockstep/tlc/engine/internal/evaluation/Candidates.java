@@ -1,0 +1,282 @@
+package dev.lockstep.tlc.engine.internal.evaluation;
+
+import dev.lockstep.tlc.Sketch;
+import dev.lockstep.value.TlaValue;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tlc2.module.Integers;
+import tlc2.module.Naturals;
+import tlc2.module.Sequences;
+import tlc2.module.Strings;
+import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.SetCapValue;
+import tlc2.value.impl.SetCupValue;
+import tlc2.value.impl.SetDiffValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SetOfFcnsValue;
+import tlc2.value.impl.SetOfRcdsValue;
+import tlc2.value.impl.SetOfTuplesValue;
+import tlc2.value.impl.SetPredValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.SubsetValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.UnionValue;
+import tlc2.value.impl.UserValue;
+import tlc2.value.impl.Value;
+import tlc2.value.impl.ValueEnumeration;
+
+/**
+ * The elements of a set that may fit a sketch. Where TLC keeps the set as a formula, they are built
+ * from the sketch, so that the size of the set does not matter: it can be {@code Nat}, {@code
+ * SUBSET S} or {@code [S -> T]}. Only what the sketch leaves open is enumerated.
+ */
+final class Candidates {
+
+  /** The set has no end, or is none, and the sketch does not say which element is meant. */
+  static final class NotEnumerable extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    NotEnumerable() {
+      super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+    }
+  }
+
+  private final TlcValues values;
+  private final int width;
+  private final boolean near;
+
+  /** Creates what finds all candidates. */
+  Candidates(TlcValues values) {
+    this(values, Integer.MAX_VALUE, /* near= */ false);
+  }
+
+  /**
+   * Creates what finds some.
+   *
+   * @param width about how many of each set
+   * @param near whether elements that do not fit are wanted, too, the nearest first
+   */
+  Candidates(TlcValues values, int width, boolean near) {
+    this.values = values;
+    this.width = width;
+    this.near = near;
+  }
+
+  /** Returns elements of {@code set}, among them all that fit; one may come twice. */
+  ValueEnumeration in(Value set, Sketch sketch) throws NotEnumerable {
+    if (width == Integer.MAX_VALUE) {
+      return sketch instanceof Sketch.Any ? all(set) : built(set, sketch);
+    }
+    return LazyEnumerations.first(width, built(set, sketch));
+  }
+
+  private ValueEnumeration built(Value set, Sketch sketch) throws NotEnumerable {
+    return switch (set) {
+      case SetEnumValue listed -> among(listed, sketch);
+      case IntervalValue interval -> integers(interval.low, interval.high, sketch);
+      case UserValue infinite -> infinite(infinite, sketch);
+      case SetOfTuplesValue tuples -> tuples(List.of(tuples.sets), sketch);
+      case SetOfRcdsValue records -> records(records, sketch);
+      case SetOfFcnsValue functions -> functions(functions, sketch);
+      case SubsetValue subsets -> subsets(subsets, sketch);
+      case SetCupValue union ->
+          LazyEnumerations.joined(List.of(in(union.set1, sketch), in(union.set2, sketch)));
+      case UnionValue union -> {
+        List<ValueEnumeration> parts = new ArrayList<>();
+        for (Value part : listed(union.set)) {
+          parts.add(in(part, sketch));
+        }
+        yield LazyEnumerations.joined(parts);
+      }
+      case SetCapValue both when !(both.set1 instanceof Enumerable) ->
+          LazyEnumerations.filtered(in(both.set2, sketch), set::member);
+      case SetCapValue both -> LazyEnumerations.filtered(in(both.set1, sketch), set::member);
+      case SetDiffValue rest -> LazyEnumerations.filtered(in(rest.set1, sketch), set::member);
+      case SetPredValue some -> LazyEnumerations.filtered(in(some.inVal, sketch), set::member);
+      default -> among(set, sketch);
+    };
+  }
+
+  private ValueEnumeration among(Value set, Sketch sketch) throws NotEnumerable {
+    ValueEnumeration fitting =
+        LazyEnumerations.filtered(all(set), element -> Sketches.fits(sketch, element));
+    if (!near) {
+      return fitting;
+    }
+    return LazyEnumerations.joined(
+        List.of(
+            fitting, LazyEnumerations.filtered(all(set), element -> !Sketches.fits(sketch, element))));
+  }
+
+  private static ValueEnumeration all(Value set) throws NotEnumerable {
+    if (set instanceof Enumerable enumerable && !hasInfinitePart(set)) {
+      return enumerable.elements();
+    }
+    throw new NotEnumerable();
+  }
+
+  private static boolean hasInfinitePart(Value set) {
+    return switch (set) {
+      case SetOfTuplesValue tuples -> Stream.of(tuples.sets).anyMatch(Candidates::hasInfinitePart);
+      case SetOfRcdsValue records ->
+          Stream.of(records.values).anyMatch(Candidates::hasInfinitePart);
+      case SetOfFcnsValue functions -> hasInfinitePart(functions.range);
+      case SubsetValue subsets -> hasInfinitePart(subsets.set);
+      case SetCupValue union -> hasInfinitePart(union.set1) || hasInfinitePart(union.set2);
+      case SetDiffValue rest -> hasInfinitePart(rest.set1);
+      case SetPredValue some -> hasInfinitePart(some.inVal);
+      default -> set instanceof UserValue;
+    };
+  }
+
+  private static List<Value> listed(Value set) throws NotEnumerable {
+    List<Value> listed = new ArrayList<>();
+    ValueEnumeration elements = all(set);
+    for (Value next = elements.nextElement(); next != null; next = elements.nextElement()) {
+      listed.add(next);
+    }
+    return listed;
+  }
+
+  private ValueEnumeration integers(long low, long high, Sketch sketch) {
+    if (low > high) {
+      return LazyEnumerations.of();
+    }
+    if (near || sketch instanceof Sketch.Any) {
+      long centre = sketch instanceof Sketch.Whole whole ? whole.value() : 0;
+      long from = Math.clamp(centre - width / 2, low, Math.max(low, high - width + 1));
+      return LazyEnumerations.indexed(high - from + 1, index -> IntValue.gen((int) (from + index)));
+    }
+    return sketch instanceof Sketch.Whole whole && low <= whole.value() && whole.value() <= high
+        ? LazyEnumerations.of(IntValue.gen(whole.value()))
+        : LazyEnumerations.of();
+  }
+
+  private ValueEnumeration infinite(UserValue set, Sketch sketch) throws NotEnumerable {
+    // Only a sample gets here without a sketch, and it may have any elements.
+    return switch (set.userObj) {
+      case Naturals ignored -> integers(0, Integer.MAX_VALUE, sketch);
+      case Integers ignored -> integers(Integer.MIN_VALUE, Integer.MAX_VALUE, sketch);
+      case Strings ignored when sketch instanceof Sketch.Text text ->
+          LazyEnumerations.of(new StringValue(text.text()));
+      case Strings ignored -> other(sketch, new StringValue(""));
+      case Sequences sequences when sketch instanceof Sketch.Items items ->
+          LazyEnumerations.filtered(
+              tuples(Collections.nCopies(items.items().size(), range(sequences)), sketch),
+              set::member);
+      // Fields may be only some of a sequence's, and so do not say how long it is.
+      case Sequences ignored when !(sketch instanceof Sketch.Fields) ->
+          other(sketch, new TupleValue(new Value[0]));
+      default -> throw new NotEnumerable();
+    };
+  }
+
+  /** The sketch is of no element of an infinite set, which has {@code example}. */
+  private ValueEnumeration other(Sketch sketch, Value example) {
+    return near || sketch instanceof Sketch.Any ? LazyEnumerations.of(example) : LazyEnumerations.of();
+  }
+
+  /** Returns S of {@code Seq(S)}, which TLC keeps to itself. */
+  private static Value range(Sequences sequences) throws NotEnumerable {
+    try {
+      Field range = Sequences.class.getDeclaredField("range");
+      range.setAccessible(true);
+      return (Value) Objects.requireNonNull(range.get(sequences));
+    } catch (ReflectiveOperationException e) {
+      throw new NotEnumerable();
+    }
+  }
+
+  private ValueEnumeration tuples(List<Value> sets, Sketch sketch) throws NotEnumerable {
+    List<String> keys = IntStream.rangeClosed(1, sets.size()).mapToObj(Integer::toString).toList();
+    return product(sets, keys, /* isSequence= */ true, sketch, TupleValue::new);
+  }
+
+  private ValueEnumeration records(SetOfRcdsValue set, Sketch sketch) throws NotEnumerable {
+    return product(
+        List.of(set.values),
+        Stream.of(set.names).map(Object::toString).toList(),
+        /* isSequence= */ false,
+        sketch,
+        chosen -> new RecordValue(set.names.clone(), chosen, false));
+  }
+
+  private ValueEnumeration functions(SetOfFcnsValue set, Sketch sketch) throws NotEnumerable {
+    if (hasInfinitePart(set.domain)) {
+      throw new NotEnumerable();
+    }
+    List<Value> domain = listed(TlcValues.explicit(set.domain));
+    List<TlaValue> keys = domain.stream().map(values::fromTlc).toList();
+    return product(
+        Collections.nCopies(keys.size(), set.range),
+        keys.stream()
+            .map(key -> key instanceof TlaValue.Str string ? string.value() : key.toString())
+            .toList(),
+        IntStream.range(0, keys.size()).allMatch(i -> keys.get(i).equals(TlaValue.of(i + 1))),
+        sketch,
+        chosen -> new FcnRcdValue(domain.toArray(Value[]::new), chosen, true));
+  }
+
+  /** Returns the functions that have an element of each of {@code sets} at its key. */
+  private ValueEnumeration product(
+      List<Value> sets,
+      List<String> keys,
+      boolean isSequence,
+      Sketch sketch,
+      Function<Value[], Value> make)
+      throws NotEnumerable {
+    List<Sketch> parts;
+    if (sketch instanceof Sketch.Items items && isSequence && items.items().size() == keys.size()) {
+      parts = items.items();
+    } else if (sketch instanceof Sketch.Fields fields) {
+      Map<String, Sketch> known = fields.fields();
+      Set<String> there = Set.copyOf(keys);
+      // A log may write an index with zeros in front.
+      if (!near
+          && !known.keySet().stream().allMatch(key -> there.contains(key) || key.startsWith("0"))) {
+        return LazyEnumerations.of();
+      }
+      parts = keys.stream().map(key -> known.getOrDefault(key, Sketch.ANY)).toList();
+    } else if (near || sketch instanceof Sketch.Any) {
+      parts = Collections.nCopies(keys.size(), Sketch.ANY);
+    } else {
+      return LazyEnumerations.of();
+    }
+    return LazyEnumerations.product(factors(sets, parts), make);
+  }
+
+  private List<ValueEnumeration> factors(List<Value> sets, List<Sketch> parts)
+      throws NotEnumerable {
+    List<ValueEnumeration> factors = new ArrayList<>();
+    for (int i = 0; i < sets.size(); i++) {
+      factors.add(in(sets.get(i), parts.get(i)));
+    }
+    return factors;
+  }
+
+  private ValueEnumeration subsets(SubsetValue set, Sketch sketch) throws NotEnumerable {
+    if (sketch instanceof Sketch.Any && !hasInfinitePart(set)) {
+      return all(set);
+    }
+    ValueEnumeration built =
+        sketch instanceof Sketch.Items items
+            ? LazyEnumerations.product(
+                factors(Collections.nCopies(items.items().size(), set.set), items.items()),
+                chosen -> TlcValues.explicit(new SetEnumValue(chosen, false)))
+            : other(sketch, new SetEnumValue(new Value[0], true));
+    // TLC 1.8 has the subsets of one size as a subclass.
+    return LazyEnumerations.filtered(built, set::member);
+  }
+}

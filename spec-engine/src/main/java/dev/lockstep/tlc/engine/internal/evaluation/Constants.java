@@ -1,0 +1,139 @@
+package dev.lockstep.tlc.engine.internal.evaluation;
+
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.value.TlaValue;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ModuleNode;
+import tla2sany.semantic.OpDeclNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+import tlc2.util.Vect;
+import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.Value;
+
+/** What the configuration and the constant definitions of a spec evaluate to. */
+final class Constants {
+
+  private final FastTool tool;
+  private final TlcValues values;
+  private final SortedMap<String, TlaValue> byName = new TreeMap<>();
+  private final Diagnostics diagnosis;
+  private @Nullable SpecException failure;
+
+  Constants(SpecSource source, FastTool tool, TlcValues values, Diagnostics diagnosis)
+      throws SpecException {
+    this.tool = tool;
+    this.values = values;
+    this.diagnosis = diagnosis;
+    ModuleNode module = tool.getSpecProcessor().getRootModule();
+    Set<String> known = new HashSet<>();
+    for (OpDeclNode constant : module.getConstantDecls()) {
+      known.add(constant.getName().toString());
+      put(constant);
+    }
+    Set<String> assigned = new HashSet<>();
+    Vect<?> assignments = tool.getModelConfig().getConstants();
+    for (int i = 0; i < assignments.size(); i++) {
+      assigned.add((String) ((Vect<?>) assignments.elementAt(i)).elementAt(0));
+    }
+    for (OpDefNode definition : module.getOpDefs()) {
+      String name = definition.getName().toString();
+      known.add(name);
+      if (assigned.contains(name)) {
+        put(definition);
+      }
+    }
+    assigned.removeAll(known);
+    assigned.removeAll(declaredModelValues(assignments));
+    assigned.stream().sorted().forEach(diagnosis::unknownConstant);
+  }
+
+  /** Returns the names that only declare themselves as model values, as {@code n1 = n1} does. */
+  private static Set<String> declaredModelValues(Vect<?> assignments) {
+    Set<String> names = new HashSet<>();
+    for (int i = 0; i < assignments.size(); i++) {
+      Vect<?> line = (Vect<?>) assignments.elementAt(i);
+      String name = (String) line.elementAt(0);
+      if (line.size() == 2
+          && line.elementAt(1) instanceof ModelValue value
+          && value.val.toString().equals(name)) {
+        names.add(name);
+      }
+    }
+    return names;
+  }
+
+  private void put(SymbolNode constant) {
+    if (constant.getArity() != 0) {
+      return;
+    }
+    Object value = tool.lookup(constant, Context.Empty, false);
+    try {
+      if (value instanceof OpDefNode definition) {
+        value = tool.eval(definition.getBody(), Context.Empty, tlc2.tool.TLCState.Empty);
+      }
+      if (value instanceof Value known && !TlcValues.isTooLargeToShow(known)) {
+        byName.put(constant.getName().toString(), values.fromTlc(known));
+      }
+    } catch (IllegalArgumentException e) {
+      // Not a finite value, like Nat: a constant that cannot be shown.
+    } catch (RuntimeException | StackOverflowError e) {
+      if (failure == null) {
+        failure = diagnosis.ofEvaluating("the constant " + constant.getName(), e);
+      }
+    }
+  }
+
+  /**
+   * Refuses a constant that cannot be evaluated. A check need not: it may know more, as for {@code
+   * TLCGet("config")}, and says so itself if it does not.
+   */
+  void checkEvaluated() throws SpecException {
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  SortedMap<String, TlaValue> byName() {
+    return Collections.unmodifiableSortedMap(new TreeMap<>(byName));
+  }
+
+  /**
+   * Lists the functions and filtered sets that TLC keeps as formulas, so that threads can read them
+   * together.
+   *
+   * @return whether all of them could be listed
+   */
+  boolean settle() {
+    boolean all = true;
+    int id = tool.getId();
+    for (ModuleNode module : tool.getSpecProcessor().getModuleTbl().getModuleNodes()) {
+      for (OpDefNode definition : module.getOpDefs()) {
+        Object value = definition.getToolObject(id);
+        if (value instanceof Value known) {
+          TlcValues.Settled settled = TlcValues.settle(known);
+          definition.setToolObject(id, settled.value());
+          all &= settled.completely();
+        }
+      }
+      for (OpDeclNode constant : module.getConstantDecls()) {
+        Object value = constant.getToolObject(id);
+        if (value instanceof Value known) {
+          TlcValues.Settled settled = TlcValues.settle(known);
+          constant.setToolObject(id, settled.value());
+          all &= settled.completely();
+        }
+      }
+    }
+    return all;
+  }
+}

@@ -1,0 +1,369 @@
+package dev.lockstep.tlc.engine.internal.evaluation;
+
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
+import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.ModelChecker.TraceStep;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.value.TlaValue;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ModuleNode;
+import tla2sany.semantic.OpDeclNode;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+import tlc2.util.FP64;
+import tlc2.util.IdThread;
+import tlc2.util.Vect;
+import tlc2.value.IValue;
+import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.Value;
+import util.ToolIO;
+import util.UniqueString;
+
+/**
+ * A spec that TLC has parsed and configured, with its states and the steps between them.
+ *
+ * <p>Threads: TLC's evaluation writes nothing that lives longer than one question, except where it
+ * lists a set or a function that it had kept as a formula. Those of the states are listed when a
+ * state is made ({@link TlcValues#explicit}), those of the constant definitions at the end of loading
+ * ({@link Constants#settle}); if one of these is too large to be listed, all questions take a lock.
+ */
+public final class LoadedSpec {
+
+  private final SpecSource source;
+  private final FastTool tool;
+  private final TlcValues values;
+  private final Diagnostics diagnosis;
+  private final NextRelation next;
+  private final List<String> variables;
+  private final UniqueString[] slots;
+  private final Map<String, Integer> slotOf = new HashMap<>();
+  private final Constants assigned;
+  private final SortedMap<String, TlaValue> constants;
+  private final Map<String, ModelValue> modelValues;
+  private final boolean comparesWholeStates;
+  private final EvaluationLock guard;
+  private final Optional<Alias> alias;
+
+  private LoadedSpec(SpecSource source, FastTool tool, Diagnostics diagnosis) throws SpecException {
+    this.source = source;
+    this.tool = tool;
+    this.diagnosis = diagnosis;
+    this.modelValues = modelValuesOfTlc();
+    this.values = new TlcValues(modelValues);
+    OpDeclNode[] declared = tool.getSpecProcessor().getRootModule().getVariableDecls().clone();
+    Arrays.sort(declared, declarationOrder(tool.getSpecProcessor().getRootModule()));
+    this.slots = new UniqueString[declared.length];
+    List<String> names = new ArrayList<>();
+    for (int slot = 0; slot < declared.length; slot++) {
+      slots[slot] = declared[slot].getName();
+      names.add(declared[slot].getName().toString());
+      slotOf.put(names.get(slot), slot);
+    }
+    this.variables = List.copyOf(names);
+    this.assigned = new Constants(source, tool, values, diagnosis);
+    this.constants = assigned.byName();
+    this.guard = new EvaluationLock(source.module(), !assigned.settle());
+    this.comparesWholeStates = tool.getViewSpec() == null && !tool.hasSymmetry();
+    this.next = new NextRelation(tool, values, diagnosis);
+    this.alias = Alias.of(this, source);
+  }
+
+  /**
+   * Orders variables by where they are declared, those of extended modules first: a module extends
+   * more of them than any that it extends. TLC lists them in the order of a hash table.
+   */
+  private static Comparator<OpDeclNode> declarationOrder(ModuleNode root) {
+    Map<String, Integer> extended = new HashMap<>();
+    root.getExtendedModuleSet()
+        .forEach(
+            module ->
+                extended.put(module.getName().toString(), module.getExtendedModuleSet().size()));
+    return Comparator.comparingInt(
+            (OpDeclNode variable) ->
+                extended.getOrDefault(
+                    String.valueOf(variable.getLocation().source()), Integer.MAX_VALUE))
+        .thenComparing(variable -> String.valueOf(variable.getLocation().source()))
+        .thenComparing(OpDeclNode::getLocation);
+  }
+
+  /** Loads a spec for single questions, and refuses it if a constant or an assumption fails. */
+  public static LoadedSpec forQuestions(SpecSource source) throws SpecException {
+    LoadedSpec spec = open(source, /* isForSearch= */ false);
+    spec.assigned.checkEvaluated();
+    spec.diagnosis.checkAssumptions(spec.tool);
+    return spec;
+  }
+
+  /** Loads a spec for a search by TLC, without asking whether its assumptions hold. */
+  public static LoadedSpec forSearch(SpecSource source) throws SpecException {
+    return open(source, /* isForSearch= */ true);
+  }
+
+  private static LoadedSpec open(SpecSource source, boolean isForSearch) throws SpecException {
+    // What the calling thread may have left behind here when it asked another spec.
+    TlcCompatibility.resetRandom();
+    IdThread.resetCurrentState();
+    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    Set<String> warnings = new LinkedHashSet<>();
+    PrintStream listening = new TlcWarnings(said, warnings::add);
+    ToolIO.out = listening;
+    ToolIO.err = listening;
+    try (ModuleResolver resolver = new ModuleResolver(source, isForSearch)) {
+      FP64.Init(0);
+      Diagnostics diagnosis = new Diagnostics(source, resolver);
+      diagnosis.checkConfig();
+      FastTool tool;
+      try {
+        tool = newTool(source, resolver, warnings);
+        TlcCompatibility.resolveLateNames(tool);
+      } catch (RuntimeException | StackOverflowError e) {
+        throw diagnosis.ofLoading(e, said.toString(StandardCharsets.UTF_8));
+      }
+      diagnosis.loaded();
+      LoadedSpec spec = new LoadedSpec(source, tool, diagnosis);
+      diagnosis.checkNext(tool);
+      CommunityModuleCopies.warn(spec);
+      warnings.forEach(diagnosis::warn);
+      return spec;
+    } catch (IOException e) {
+      throw new SpecException(
+          source.module(), 0, 0, "cannot write to a temporary folder: " + e.getMessage(), e);
+    } finally {
+      PrintStream silent =
+          new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+      ToolIO.out = silent;
+      ToolIO.err = silent;
+    }
+  }
+
+  private static FastTool newTool(SpecSource source, ModuleResolver resolver, Set<String> warnings)
+      throws IOException {
+    String config = ModuleResolver.configBaseName(source);
+    try {
+      return new FastTool("", source.module(), config, resolver);
+    } catch (RuntimeException e) {
+      if (!resolver.adaptBundled(source.module())) {
+        throw e;
+      }
+      warnings.clear();
+      return new FastTool("", source.module(), config, resolver);
+    }
+  }
+
+  private static Map<String, ModelValue> modelValuesOfTlc() {
+    Map<String, ModelValue> byName = new LinkedHashMap<>();
+    if (ModelValue.mvs != null) {
+      for (ModelValue value : ModelValue.mvs) {
+        byName.put(value.val.toString(), value);
+      }
+    }
+    return Collections.unmodifiableMap(byName);
+  }
+
+  public FastTool tool() {
+    return tool;
+  }
+
+  public NextRelation next() {
+    return next;
+  }
+
+  public Diagnostics diagnosis() {
+    return diagnosis;
+  }
+
+  /** Returns a counterexample with what the configuration's {@code ALIAS} makes of its states. */
+  public List<TraceStep> aliased(List<TraceStep> trace, List<TLCState> states, OptionalInt loopsBackTo) {
+    return alias.map(named -> named.addTo(trace, states, loopsBackTo)).orElse(trace);
+  }
+
+  void checkOpen() {
+    guard.checkOpen();
+  }
+
+  public UniqueString[] slots() {
+    guard.checkOpen();
+    return slots;
+  }
+
+  int slot(String variable) {
+    Integer slot = slotOf.get(variable);
+    if (slot == null) {
+      throw new IllegalArgumentException(
+          "module " + module() + " has no variable " + variable + ", but " + variables);
+    }
+    return slot;
+  }
+
+  public TlcValues values() {
+    return values;
+  }
+
+  boolean comparesWholeStates() {
+    return comparesWholeStates;
+  }
+
+  public EvaluationLock guard() {
+    return guard;
+  }
+
+  public String module() {
+    return source.module();
+  }
+
+  public List<String> variables() {
+    return variables;
+  }
+
+  public SortedMap<String, TlaValue> constants() {
+    return constants;
+  }
+
+  public Map<String, ModelValue> modelValues() {
+    return modelValues;
+  }
+
+  public List<SpecState> initialStates() throws SpecException {
+    return guard.ask(
+        () -> {
+          Set<SpecState> states = new LinkedHashSet<>();
+          Vect<?> initial = tool.getInitStateSpec();
+          if (initial == null || initial.size() == 0) {
+            return List.of();
+          }
+          try {
+            StateVec found = tool.getInitStates();
+            for (int i = 0; i < found.size(); i++) {
+              TLCState state = found.elementAt(i);
+              if (!state.allAssigned()) {
+                throw diagnosis.incomplete("an initial state", state);
+              }
+              states.add(settled(state));
+            }
+          } catch (RuntimeException | StackOverflowError e) {
+            throw diagnosis.ofEvaluating(
+                "the initial states", e, tool, traced -> traced.getInitStates());
+          }
+          return List.copyOf(states);
+        });
+  }
+
+  public List<SpecStep> successors(SpecState state, ActionFilter filter, Predicate<SpecState> accepts)
+      throws SpecException {
+    EngineState from = own(state);
+    return guard.ask(
+        () -> {
+          Successors steps = new Successors();
+          try {
+            next.walk(
+                from.state(),
+                filter,
+                (leaf, context, path) -> visit(from, leaf, context, path, accepts, steps));
+          } catch (RuntimeException | StackOverflowError e) {
+            throw diagnosis.ofEvaluating("the next-state relation", e);
+          }
+          return steps.all();
+        });
+  }
+
+  private void visit(
+      EngineState from,
+      NextRelation.Leaf leaf,
+      Context context,
+      NextRelation.Path path,
+      Predicate<SpecState> accepts,
+      Successors steps)
+      throws SpecException {
+    StateVec found;
+    try {
+      found = tool.getNextStates(leaf.action(), context, from.state());
+    } catch (RuntimeException | StackOverflowError e) {
+      throw diagnosis.ofEvaluating(
+          path.action().toString(),
+          e,
+          tool,
+          traced -> traced.getNextStates(leaf.action(), context, from.state()));
+    }
+    List<ActionCall> calls = List.of();
+    for (int i = 0; i < found.size(); i++) {
+      TLCState target = found.elementAt(i);
+      if (!target.allAssigned()) {
+        throw diagnosis.incomplete("the successor by " + path.action(), target);
+      }
+      EngineState settled = settled(target, from.state());
+      if (accepts.test(settled)) {
+        calls = calls.isEmpty() ? path.calls() : calls;
+        steps.add(calls, settled);
+      }
+    }
+  }
+
+  /** Lists what TLC has kept as a formula, which would hold on to all states before. */
+  public EngineState settled(TLCState state) {
+    return settled(state, null);
+  }
+
+  /** Makes a state of ours of one of TLC's; what it shares with its predecessor is settled. */
+  @SuppressWarnings("ReferenceEquality") // what the step left alone is the same object
+  private EngineState settled(TLCState state, @Nullable TLCState before) {
+    for (UniqueString slot : slots) {
+      IValue value = state.lookup(slot);
+      if (before == null || value != before.lookup(slot)) {
+        Value explicit = TlcValues.explicit((Value) value);
+        if (explicit != value) {
+          state.bind(slot, explicit);
+        }
+      }
+    }
+    return new EngineState(this, state);
+  }
+
+  public SpecState state(Map<String, TlaValue> given) {
+    guard.checkOpen();
+    TLCState state = TLCState.Empty.createEmpty();
+    given.forEach((variable, value) -> state.bind(slots[slot(variable)], values.toTlc(value)));
+    if (given.size() < slots.length) {
+      List<String> missing = new ArrayList<>(variables);
+      missing.removeAll(given.keySet());
+      throw new IllegalArgumentException("no value is given for " + String.join(", ", missing));
+    }
+    return new EngineState(this, state);
+  }
+
+  /** Returns a state of this spec as one of the engine's. */
+  public EngineState own(SpecState state) {
+    guard.checkOpen();
+    if (state instanceof EngineState own && own.spec() == this) {
+      return own;
+    }
+    throw new IllegalArgumentException("a state of another spec");
+  }
+}

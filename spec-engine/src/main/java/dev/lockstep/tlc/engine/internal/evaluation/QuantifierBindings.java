@@ -1,0 +1,84 @@
+package dev.lockstep.tlc.engine.internal.evaluation;
+
+import dev.lockstep.tlc.Sketch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.EvalControl;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.ContextEnumerator;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SetOfRcdsValue;
+import tlc2.value.impl.SetOfTuplesValue;
+import tlc2.value.impl.Value;
+import tlc2.value.impl.ValueEnumeration;
+
+/** The bindings of a quantifier, in TLC's order, without those that {@link BindingConstraints} rule out. */
+final class QuantifierBindings {
+
+  private QuantifierBindings() {}
+
+  /**
+   * Returns the bindings.
+   *
+   * @throws Candidates.NotEnumerable if the demands leave too much of an infinite set open
+   */
+  static IContextEnumerator of(
+      FastTool tool,
+      OpApplNode quantifier,
+      Map<SymbolNode, Sketch> demands,
+      Candidates candidates,
+      Context context,
+      TLCState state)
+      throws Candidates.NotEnumerable {
+    FormalParamNode[][] bound = quantifier.getBdedQuantSymbolLists();
+    List<Object> names = new ArrayList<>();
+    List<ValueEnumeration> values = new ArrayList<>();
+    for (int i = 0; i < bound.length; i++) {
+      Value domain = (Value) tool.eval(quantifier.getBdedQuantBounds()[i], context, state);
+      if (quantifier.isBdedQuantATuple()[i]) {
+        List<Sketch> items =
+            Stream.of(bound[i]).map(name -> demands.getOrDefault(name, Sketch.ANY)).toList();
+        names.add(bound[i]);
+        values.add(
+            candidates.in(
+                domain,
+                hasOtherLength(domain, items.size()) ? Sketch.ANY : new Sketch.Items(items)));
+      } else {
+        for (FormalParamNode name : bound[i]) {
+          names.add(name);
+          values.add(candidates.in(domain, demands.getOrDefault(name, Sketch.ANY)));
+        }
+      }
+    }
+    return new ContextEnumerator(names.toArray(), values.toArray(ValueEnumeration[]::new), context);
+  }
+
+  /** Returns all bindings; if there is no way to, TLC says why. */
+  static IContextEnumerator all(
+      FastTool tool, OpApplNode quantifier, Context context, TLCState state) {
+    return tool.contexts(quantifier, context, state, TLCState.Empty, EvalControl.Clear);
+  }
+
+  /** What is no tuple as long as the tuple of names is left for TLC to refuse. */
+  private static boolean hasOtherLength(Value domain, int length) {
+    if (domain instanceof SetEnumValue listed) {
+      for (int i = 0; i < listed.elems.size(); i++) {
+        if (listed.elems.elementAt(i).size() != length) {
+          return true;
+        }
+      }
+    }
+    return domain instanceof IntervalValue
+        || domain instanceof SetOfRcdsValue
+        || (domain instanceof SetOfTuplesValue tuples && tuples.sets.length != length);
+  }
+}

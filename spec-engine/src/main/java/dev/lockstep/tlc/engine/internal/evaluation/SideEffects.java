@@ -1,0 +1,187 @@
+package dev.lockstep.tlc.engine.internal.evaluation;
+
+import dev.lockstep.tlc.SpecException;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.StringNode;
+import tla2sany.semantic.SymbolNode;
+import tla2sany.st.Location;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+
+/**
+ * What a model uses of TLC that makes a step depend on more than its state. Not every way to search
+ * goes with these, and TLC itself would give a verdict all the same.
+ */
+public final class SideEffects {
+
+  /** Something that is used, and where for the first time. */
+  public record Use(String name, Location place) {}
+
+  private final LoadedSpec spec;
+  private final Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Deque<SemanticNode> open = new ArrayDeque<>();
+  private @Nullable Use writes;
+  private @Nullable Use exits;
+  private @Nullable Use reads;
+  private @Nullable Use draws;
+  private @Nullable Use files;
+
+  /** Looks at all that TLC evaluates for the model, but for temporal properties. */
+  public SideEffects(LoadedSpec spec) {
+    this.spec = spec;
+    FastTool tool = spec.tool();
+    for (int i = 0; i < tool.getInitStateSpec().size(); i++) {
+      add(tool.getInitStateSpec().elementAt(i).pred);
+    }
+    Stream.ofNullable(tool.getNextStateSpec()).forEach(next -> add(next.pred));
+    Stream.of(tool.getInvariants(), tool.getImpliedInits(), tool.getImpliedActions())
+        .flatMap(Stream::of)
+        .forEach(formula -> add(formula.pred));
+    Stream.of(tool.getAssumptions(), tool.getModelConstraints(), tool.getActionConstraints())
+        .flatMap(Stream::of)
+        .forEach(this::add);
+    add(tool.getViewSpec());
+    visitAll();
+  }
+
+  /** Returns where operators are applied in all that TLC evaluates, temporal formulas included. */
+  static List<OpApplNode> applications(LoadedSpec spec) {
+    SideEffects uses = new SideEffects(spec);
+    Stream.of(spec.tool().getTemporals(), spec.tool().getImpliedTemporals())
+        .flatMap(Stream::of)
+        .forEach(formula -> uses.add(formula.pred));
+    uses.visitAll();
+    return uses.seen.stream()
+        .filter(OpApplNode.class::isInstance)
+        .map(OpApplNode.class::cast)
+        .sorted(Comparator.comparingInt(SemanticNode::getUid))
+        .toList();
+  }
+
+  private void visitAll() {
+    while (!open.isEmpty()) {
+      visit(open.removeFirst());
+    }
+  }
+
+  /** Returns where a register of a worker is written, with {@code TLCSet}. */
+  public Optional<Use> writes() {
+    return Optional.ofNullable(writes);
+  }
+
+  /** Returns where the checker is told to stop, with {@code TLCSet("exit", …)}. */
+  public Optional<Use> exits() {
+    return Optional.ofNullable(exits);
+  }
+
+  /** Returns where a register or a figure of the checker is read, with {@code TLCGet}. */
+  public Optional<Use> reads() {
+    return Optional.ofNullable(reads);
+  }
+
+  /** Returns where a random value is drawn. */
+  public Optional<Use> draws() {
+    return Optional.ofNullable(draws);
+  }
+
+  /** Returns where a file, the environment or another program is used. */
+  public Optional<Use> files() {
+    return Optional.ofNullable(files);
+  }
+
+  /**
+   * Refuses the model if it has that use.
+   *
+   * @param why goes on after "the spec uses X, "
+   */
+  public void refuse(Optional<Use> use, String why) throws SpecException {
+    if (use.isPresent()) {
+      Location place = use.get().place();
+      throw new SpecException(
+          spec.diagnosis().fileOf(place.source()),
+          place.beginLine(),
+          place.beginColumn(),
+          "the spec uses %s, %s".formatted(use.get().name(), why),
+          null);
+    }
+  }
+
+  private void add(@Nullable SemanticNode node) {
+    if (node != null && seen.add(node)) {
+      open.addLast(node);
+    }
+  }
+
+  private void visit(SemanticNode node) {
+    switch (node) {
+      case LetInNode let -> add(let.getBody());
+      case OpArgNode argument -> operator(argument.getOp(), node);
+      case OpApplNode application -> {
+        operator(application.getOperator(), node);
+        children(node);
+      }
+      default -> children(node);
+    }
+  }
+
+  private void children(SemanticNode node) {
+    SemanticNode[] children = node.getChildren();
+    if (children != null) {
+      Stream.of(children).forEach(this::add);
+    }
+  }
+
+  private void operator(SymbolNode operator, SemanticNode at) {
+    Object replaced = spec.tool().lookup(operator, Context.Empty, false);
+    SymbolNode meant = replaced instanceof OpDefNode definition ? definition : operator;
+    String name = nameInTlc(meant);
+    Use use = new Use(name, at.getLocation());
+    if (name.startsWith("TLCSet") || name.equals("TLCGetAndSet")) {
+      writes = writes == null ? use : writes;
+      if (exits == null
+          && at instanceof OpApplNode call
+          && call.getArgs()[0] instanceof StringNode register
+          && register.getRep().toString().equals("exit")) {
+        exits = new Use("TLCSet(\"exit\", …)", at.getLocation());
+      }
+    } else if (name.startsWith("TLCGet")) {
+      reads = reads == null ? use : reads;
+    } else if (name.startsWith("Random")) {
+      draws = draws == null ? use : draws;
+    } else if (name.matches("IO.*|CSV.*|.*(?i:serialize)")) {
+      files = files == null ? use : files;
+    } else if (meant instanceof OpDefNode definition) {
+      add(definition.getBody());
+    }
+  }
+
+  /**
+   * Returns the name of an operator of a module that works with TLC itself, or else an empty
+   * string.
+   */
+  private static String nameInTlc(SymbolNode operator) {
+    if (!(operator instanceof OpDefNode definition)) {
+      return "";
+    }
+    OpDefNode source = definition.getSource();
+    return switch (String.valueOf(source.getLocation().source())) {
+      case "TLC", "TLCExt", "Randomization", "IOUtils", "Json", "CSV" ->
+          source.getName().toString();
+      default -> "";
+    };
+  }
+}

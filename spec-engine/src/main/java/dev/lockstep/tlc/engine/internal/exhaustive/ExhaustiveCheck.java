@@ -1,0 +1,511 @@
+package dev.lockstep.tlc.engine.internal.exhaustive;
+
+import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
+import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
+import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
+import dev.lockstep.tlc.engine.internal.TlcExit;
+import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
+import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
+import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.evaluation.Alias;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.CheckException;
+import dev.lockstep.tlc.CheckException.Place;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Printed;
+import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.ModelChecker.TraceStep;
+import dev.lockstep.tlc.ModelChecker.Violation;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SearchResult;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.value.TlaValue;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tlc2.TLCGlobals;
+import tlc2.output.EC;
+import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateInfo;
+import tlc2.tool.fp.FPSetConfiguration;
+import tlc2.tool.fp.MSBDiskFPSet;
+import tlc2.tool.impl.FastTool;
+import tlc2.value.RandomEnumerableValues;
+import util.ToolIO;
+
+/** One run of TLC's checker. Its statics make it the only one at a time in this class loader. */
+public final class ExhaustiveCheck implements ModelChecker.Run {
+
+  /** TLC's name of an action, as in {@code <TMCommit line 3, col 5 to …>}. */
+  private static final Pattern ACTION = Pattern.compile("<(\\w[\\w!]*)(?:\\(.*\\))? line ");
+
+  private static final Progress NOTHING = new Progress(0, 0, 0, 0, false, Duration.ZERO);
+
+  private final LoadedSpec spec;
+  private final FastTool tool;
+  private final Path metaDirectory;
+  private final int workers;
+  private final long fingerprintBytes;
+  private final PrintBuffer printed;
+  private final SearchExtensions extras;
+  private final MessageRecorder recorder = new MessageRecorder();
+  private volatile @Nullable CancellableChecker model;
+  private volatile @Nullable Result unexplained;
+  private volatile boolean cancelled;
+
+  private ExhaustiveCheck(
+      LoadedSpec spec,
+      Path metaDirectory,
+      int workers,
+      long fingerprintBytes,
+      PrintBuffer printed,
+      SearchExtensions extras) {
+    this.spec = spec;
+    this.tool = spec.tool();
+    this.metaDirectory = metaDirectory;
+    this.workers = workers;
+    this.fingerprintBytes = fingerprintBytes;
+    this.printed = printed;
+    this.extras = extras;
+  }
+
+  /** Loads the model for a plain check; programs written against the release may call this. */
+  public static ModelChecker.Run load(
+      SpecSource source, Path metaDirectory, int workers, long fingerprintBytes)
+      throws SpecException {
+    return load(source, metaDirectory, workers, fingerprintBytes, Search.PLAIN);
+  }
+
+  /** Loads the model. */
+  public static ModelChecker.Run load(
+      SpecSource source, Path metaDirectory, int workers, long fingerprintBytes, Search search)
+      throws SpecException {
+    PrintBuffer printed = new PrintBuffer();
+    TlcCompatibility.printTo(printed);
+    Search.Exhaustive plan = (Search.Exhaustive) search;
+    plan.checkpoints().ifPresent(Checkpointer::prepare);
+    LoadedSpec spec = LoadedSpec.forSearch(source);
+    LivenessUnderReduction.prepare(spec);
+    SearchExtensions extras = new SearchExtensions(spec, source, plan, workers, printed);
+    return new ExhaustiveCheck(
+        spec,
+        extras.keeper().map(Checkpointer::directory).orElse(metaDirectory),
+        extras.keeper().map(Checkpointer::workers).orElse(workers),
+        fingerprintBytes,
+        printed,
+        extras);
+  }
+
+  @Override
+  public Result check() throws SpecException {
+    boolean decided = false;
+    try {
+      Result result = decide();
+      decided = result.verdict() != Verdict.INCONCLUSIVE;
+      return result;
+    } finally {
+      if (extras.keeper().isPresent()) {
+        extras.keeper().get().close(decided);
+      }
+    }
+  }
+
+  private Result decide() throws SpecException {
+    TLCGlobals.setNumWorkers(workers);
+    TLCGlobals.lnCheck = "final";
+    TLCGlobals.chkptDuration = 0;
+    RandomEnumerableValues.setSeed(0);
+    TlcCompatibility.listen(recorder);
+    ToolIO.out = new TlcWarnings(OutputStream.nullOutputStream(), spec.diagnosis()::warn);
+    TlcExit.onExit(this::cancel);
+    try {
+      int code;
+      try {
+        code = checkModel();
+        if (code == EC.TLC_LIVE_FORMULA_TAUTOLOGY) {
+          // TLC stops there, before it looks at a state, and says nothing about the rest.
+          LivenessUnderReduction.leaveTemporalPropertiesOut(spec);
+          code = checkModel();
+        }
+      } finally {
+        // What is evaluated from now on is evaluated to explain, not to check.
+        TlcCompatibility.printTo(new PrintBuffer());
+      }
+      CancellableChecker checked = Objects.requireNonNull(model);
+      return result(checked, code);
+    } catch (OutOfMemoryError e) {
+      return counts().inconclusive("memory ran out");
+    } catch (StackOverflowError e) {
+      throw new SpecException(spec.module(), 0, 0, EvaluationFailure.ENDLESS, e);
+    } catch (TlcExit e) {
+      if (recorder.outOfMemory()) {
+        return counts().inconclusive("memory ran out");
+      }
+      return failed(recorder.errors(), e);
+    } catch (SpecException e) {
+      throw e;
+    } catch (Exception e) {
+      return failed(List.of(String.valueOf(e.getMessage())), e);
+    }
+  }
+
+  /** Has TLC check, and returns its exit code. */
+  private int checkModel() throws Exception {
+    CancellableChecker checked =
+        new CancellableChecker(
+            tool,
+            metaDirectory.toString(),
+            tool.getModelConfig().getCheckDeadlock(),
+            fingerprints(),
+            extras);
+    recorder.forgetErrors();
+    model = checked;
+    TLCGlobals.mainChecker = checked;
+    if (cancelled) {
+      checked.cancel();
+    }
+    try {
+      return checked.modelCheck();
+    } finally {
+      checked.endQueue();
+    }
+  }
+
+  @Override
+  public Progress progress() {
+    CancellableChecker checked = model;
+    if (checked == null) {
+      return NOTHING;
+    }
+    // Workers go on meanwhile, so the smaller number is read first.
+    long distinct = checked.getDistinctStatesGenerated();
+    return new Progress(
+        checked.getStatesGenerated(),
+        distinct,
+        checked.getStateQueueSize(),
+        checked.depth(),
+        recorder.checksLiveness(),
+        Duration.ZERO);
+  }
+
+  @Override
+  public void cancel() {
+    cancelled = true;
+    CancellableChecker checked = model;
+    if (checked != null) {
+      checked.cancel();
+    }
+  }
+
+  @Override
+  public Optional<Result> found() {
+    return Optional.ofNullable(unexplained).or(this::reported);
+  }
+
+  /**
+   * Returns the violation that TLC has reported, while it has not come to its end: it evaluates the
+   * steps of the run anew, and waits for all its workers. Either may take for ever.
+   */
+  private Optional<Result> reported() {
+    CancellableChecker checked = model;
+    if (checked == null) {
+      return Optional.empty();
+    }
+    return recorder
+        .finding()
+        .flatMap(finding -> new ViolatedProperties(tool).unevaluated(finding))
+        .or(() -> checked.errorState() == null ? Optional.empty() : assertion())
+        .filter(
+            violation ->
+                violation.kind() == Kind.TEMPORAL_PROPERTY || new SafetyConjuncts(spec).areAbsent())
+        .map(
+            violation ->
+                checked.hasPrintedError()
+                    ? violated(
+                        violation, plain(checked.whole(recorder.states())), OptionalInt.empty())
+                    : StepChecker.withoutRun(violation, progress()));
+  }
+
+  private Optional<Violation> assertion() {
+    return EvaluationFailure.asserted(recorder.errors())
+        .map(said -> new Violation(Kind.ASSERTION, "Assert", said));
+  }
+
+  @Override
+  public List<String> warnings() {
+    return spec.diagnosis().warnings();
+  }
+
+  @Override
+  public Printed printed() {
+    return printed.printed();
+  }
+
+  @Override
+  public void look() {
+    keeperInUse().ifPresent(Checkpointer::look);
+  }
+
+  @Override
+  public void keep() throws InterruptedException {
+    Optional<Checkpointer> keeper = keeperInUse();
+    if (keeper.isPresent()) {
+      keeper.get().keep();
+    }
+  }
+
+  /** After a finding, a checkpoint is of no use, and TLC may not get to it. */
+  private Optional<Checkpointer> keeperInUse() {
+    return extras.keeper().filter(keeper -> recorder.finding().isEmpty());
+  }
+
+  @Override
+  public SearchResult with(Result result) {
+    return extras.with(result);
+  }
+
+  private FPSetConfiguration fingerprints() {
+    double share = (double) fingerprintBytes / Runtime.getRuntime().maxMemory();
+    return new FPSetConfiguration(Math.min(1, share), MSBDiskFPSet.class.getName());
+  }
+
+  private Result result(CancellableChecker checked, int code) throws SpecException {
+    Optional<MessageRecorder.Finding> finding = recorder.finding();
+    boolean erred = checked.errorState() != null;
+    if (checked.getStateQueueSize() > 0 && !erred && !cancelled && recorder.cameToItsEnd()) {
+      // As with a constraint, this is what the model asks for: trace specs end so at the first fit.
+      spec.diagnosis()
+          .warn(
+              "the spec ended the check with TLCSet(\"exit\", TRUE) before all states were looked"
+                  + " at");
+    }
+    // TLC evaluates a postcondition however the search has ended, also if it broke off.
+    boolean premature =
+        finding.filter(found -> found.code() == TlcCompatibility.POSTCONDITION_FALSE).isPresent()
+            && (cancelled || erred);
+    if (finding.isPresent() && !premature) {
+      return violated(finding.get(), checked);
+    }
+    if (recorder.outOfMemory()) {
+      return counts().inconclusive("memory ran out");
+    }
+    if (cancelled) {
+      return counts().inconclusive("it was ended early");
+    }
+    if (code != EC.NO_ERROR || !recorder.succeeded()) {
+      return failed(recorder.errors(), null);
+    }
+    LivenessUnderReduction.afterwards(spec);
+    LivenessUnderReduction.warnOfNoState(spec, progress());
+    return counts();
+  }
+
+  private Result violated(MessageRecorder.Finding finding, CancellableChecker checked)
+      throws SpecException {
+    ViolatedProperties properties = new ViolatedProperties(tool);
+    List<TLCStateInfo> shown = AliasedStates.shown(spec, recorder.states(), checked);
+    OptionalInt loop = recorder.loopsBackTo();
+    if (recorder.stutters() && loop.getAsInt() < shown.size() - 1) {
+      // A loop that TLC wrote out in full: its first state comes twice.
+      shown.removeLast();
+    }
+    List<TLCState> states = shown.stream().map(TlcCompatibility::state).toList();
+    if (finding.code() != EC.TLC_TEMPORAL_PROPERTY_VIOLATED) {
+      new SafetyConjuncts(spec).confirm(states);
+    }
+    Violation violation =
+        switch (finding.code()) {
+          case EC.TLC_INVARIANT_VIOLATED_INITIAL, EC.TLC_INVARIANT_VIOLATED_BEHAVIOR ->
+              properties.invariant(finding.name(), states.getLast());
+          case EC.TLC_PROPERTY_VIOLATED_INITIAL ->
+              properties.firstState(finding.name(), states.getLast());
+          case EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR ->
+              properties.step(
+                  finding.name(), states.get(Math.max(0, states.size() - 2)), states.getLast());
+          case EC.TLC_TEMPORAL_PROPERTY_VIOLATED ->
+              properties.run(states, loop.orElse(states.size() - 1));
+          case EC.TLC_ASSUMPTION_FALSE -> properties.assumption(finding.name());
+          case TlcCompatibility.POSTCONDITION_FALSE ->
+              new Violation(Kind.POSTCONDITION, finding.name(), "");
+          case EC.TLC_DEADLOCK_REACHED -> ViolatedProperties.deadlock();
+          default -> throw new IllegalStateException("not a violation: " + finding);
+        };
+    if (finding.code() == EC.TLC_TEMPORAL_PROPERTY_VIOLATED
+        && tool.getViewSpec() == null
+        && !properties.breaksAny(states, loop.orElse(states.size() - 1))) {
+      spec.diagnosis()
+          .warn(
+              "the run that is shown does not break the property: TLC found states among which a"
+                  + " run that does goes on for ever, but closed the loop too early when it wrote"
+                  + " one down");
+    }
+    List<TraceStep> plain = plain(shown);
+    loop.ifPresent(index -> LivenessUnderReduction.comesBack(spec, index + 1, plain.size()));
+    unexplained = violated(violation, plain, loop);
+    return violated(violation, explained(plain, shown, loop), loop);
+  }
+
+  private Result violated(Violation violation, List<TraceStep> trace, OptionalInt loop) {
+    Result counts = counts();
+    return new Result(
+        Verdict.VIOLATED,
+        Optional.of(violation),
+        trace,
+        loop,
+        "",
+        counts.generated(),
+        counts.distinct(),
+        counts.depth(),
+        Duration.ZERO);
+  }
+
+  /** Returns a run as TLC has printed it: of an action it knows only the name, or not even that. */
+  private List<TraceStep> plain(List<TLCStateInfo> printed) {
+    List<TraceStep> trace = new ArrayList<>();
+    for (TLCStateInfo info : printed) {
+      Matcher name = ACTION.matcher(String.valueOf(info.info));
+      Optional<ActionCall> action =
+          !trace.isEmpty() && name.find()
+              ? Optional.of(new ActionCall(name.group(1), List.of()))
+              : Optional.empty();
+      Map<String, TlaValue> alias =
+          TlcCompatibility.alias(info).map(shown -> Alias.fields(shown, spec.values())).orElse(Map.of());
+      trace.add(new TraceStep(action, values(info), alias));
+    }
+    return trace;
+  }
+
+  /** Names the actions as everybody else here does, with their arguments, and adds the alias. */
+  private List<TraceStep> explained(
+      List<TraceStep> plain, List<TLCStateInfo> printed, OptionalInt loop) {
+    ActionNames names = new ActionNames(spec);
+    List<TraceStep> trace = new ArrayList<>();
+    for (TraceStep step : plain) {
+      Optional<ActionCall> action =
+          trace.isEmpty()
+              ? Optional.empty()
+              : names.of(
+                  spec.state(trace.getLast().state()), to -> to.values().equals(step.state()));
+      trace.add(new TraceStep(action.or(step::action), step.state(), step.alias()));
+    }
+    return TlcCompatibility.keywords().contains("ALIAS")
+        ? trace
+        : spec.aliased(trace, printed.stream().map(TlcCompatibility::state).toList(), loop);
+  }
+
+  private Map<String, TlaValue> values(TLCStateInfo info) {
+    Map<String, TlaValue> values = new LinkedHashMap<>();
+    TLCState state = TlcCompatibility.state(info);
+    for (String variable : spec.variables()) {
+      values.put(variable, spec.values().fromTlc(state.lookup(variable)));
+    }
+    return values;
+  }
+
+  private Result counts() {
+    Progress progress = progress();
+    return new Result(
+        Verdict.HOLDS,
+        Optional.empty(),
+        List.of(),
+        OptionalInt.empty(),
+        "",
+        progress.generated(),
+        progress.distinct(),
+        progress.depth(),
+        Duration.ZERO);
+  }
+
+  /** What cannot be evaluated has no verdict, but a false {@code Assert} is a violation. */
+  private Result failed(List<String> errors, @Nullable Throwable cause) throws SpecException {
+    if (EvaluationFailure.isOfMemory(errors)) {
+      return counts().inconclusive("memory ran out");
+    }
+    SpecException failure = failure(errors, cause);
+    Optional<String> asserted = EvaluationFailure.asserted(errors);
+    if (asserted.isPresent() && failure instanceof CheckException known) {
+      new SafetyConjuncts(spec).confirm(recorder.states().stream().map(TlcCompatibility::state).toList());
+      String place = new Place(known.file(), known.line(), known.column()).toString();
+      return violated(
+          new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place),
+          known.run(),
+          OptionalInt.empty());
+    }
+    throw failure;
+  }
+
+  private SpecException failure(List<String> errors, @Nullable Throwable cause) {
+    List<TLCStateInfo> run = new ArrayList<>(recorder.states());
+    CancellableChecker checked = model;
+    if (run.isEmpty() && checked != null) {
+      run.addAll(checked.runToError());
+      TLCState initial = checked.errorState();
+      if (run.isEmpty() && initial != null) {
+        if (!initial.allAssigned()) {
+          return spec.diagnosis().incomplete("an initial state", initial);
+        }
+        if (!initial.isInitial()) {
+          spec.diagnosis().warn(EvaluationFailure.ONLY_THE_END);
+        }
+        shown(initial).ifPresent(run::add);
+      }
+    }
+    // The last may lack what could not be evaluated.
+    run.removeIf(info -> !TlcCompatibility.state(info).allAssigned());
+    List<Place> evaluating = EvaluationFailure.places(spec.diagnosis(), recorder.callStack());
+    // TLC 1.8 says nothing about what it cannot evaluate in a temporal property.
+    List<String> reasons = new ArrayList<>();
+    if (run.isEmpty() || evaluating.isEmpty()) {
+      List<TLCState> states = new ArrayList<>(run.stream().map(TlcCompatibility::state).toList());
+      List<Place> again =
+          EvaluationFailure.places(spec.diagnosis(), EvaluationFailure.callStack(tool, states, reasons::add));
+      evaluating = again.isEmpty() ? evaluating : again;
+      if (run.isEmpty() && !states.isEmpty()) {
+        shown(states.getFirst()).ifPresent(run::add);
+      }
+    }
+    return new CheckException(
+        EvaluationFailure.of(
+            spec.diagnosis(),
+            spec.module(),
+            errors.isEmpty() ? reasons : errors,
+            evaluating,
+            cause),
+        explained(plain(run), run, OptionalInt.empty()),
+        evaluating,
+        warnings(),
+        printed());
+  }
+
+  /** Returns a state as a step of a run, unless what fails is to list one of its values. */
+  private Optional<TLCStateInfo> shown(TLCState state) {
+    try {
+      TLCStateInfo info = new TLCStateInfo(state);
+      if (state.allAssigned()) {
+        values(info);
+      }
+      return Optional.of(info);
+    } catch (RuntimeException cannotBeListed) {
+      return Optional.empty();
+    }
+  }
+}

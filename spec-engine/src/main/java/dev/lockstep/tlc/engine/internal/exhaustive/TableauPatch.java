@@ -1,0 +1,160 @@
+package dev.lockstep.tlc.engine.internal.exhaustive;
+
+import java.io.IOException;
+import java.lang.reflect.Array;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import tla2sany.semantic.LevelConstants;
+import tlc2.tool.ITool;
+import tlc2.tool.TLCState;
+import tlc2.tool.liveness.ILiveCheck;
+import tlc2.tool.liveness.ILiveChecker;
+import tlc2.tool.liveness.LiveCheck;
+import tlc2.tool.liveness.LiveExprNode;
+import tlc2.tool.liveness.OrderOfSolution;
+import tlc2.tool.liveness.TBGraph;
+import tlc2.tool.liveness.TBGraphNode;
+import tlc2.tool.liveness.TBPar;
+import tlc2.util.NoopStateWriter;
+
+/**
+ * The tableaux of temporal properties, without two faults of TLC 1.7 that make it find runs which
+ * break nothing. Decision 0017 has more.
+ *
+ * <ul>
+ *   <li>A tableau is made for formulas with negations only in front of states. One in front of an
+ *       implication can leave others deeper inside, as in {@code <>~(<>P => []Q)}, and what is
+ *       negated there is not looked at.
+ *   <li>A node of the tableau is asked only for its formulas about variables, so that a state fits
+ *       one where {@code FALSE} would have to be true, as for {@code <>TRUE} or {@code FALSE ~> P}.
+ * </ul>
+ */
+final class TableauPatch {
+
+  /** A node that takes the place of another one and fits no state. */
+  private static final class Never extends TBGraphNode {
+    Never(TBGraphNode node) {
+      super(node.getPar());
+      setIndex(node.getIndex());
+    }
+
+    @Override
+    public boolean isConsistent(TLCState state, ITool tool) {
+      return false;
+    }
+  }
+
+  private TableauPatch() {}
+
+  /** Mends the tableaux of a check that has not begun. */
+  static void mend(ILiveCheck check, ITool tool) throws IOException {
+    try {
+      pushNegations(check, tool);
+    } catch (InvocationTargetException e) {
+      throw new IllegalStateException("TLC cannot make a tableau", e.getCause());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this is not the TLC that this class was written for", e);
+    }
+    for (int i = 0; i < check.getNumChecker(); i++) {
+      if (check.getChecker(i).getSolution().hasTableau()) {
+        close(check.getChecker(i).getSolution().getTableau(), tool);
+      }
+    }
+  }
+
+  /** Makes the tableaux once more whose formulas have negations in front of temporal operators. */
+  private static void pushNegations(ILiveCheck check, ITool tool)
+      throws ReflectiveOperationException, IOException {
+    OrderOfSolution[] solutions = new OrderOfSolution[check.getNumChecker()];
+    boolean changed = false;
+    for (int i = 0; i < solutions.length; i++) {
+      solutions[i] = check.getChecker(i).getSolution();
+      if (solutions[i].hasTableau()) {
+        LiveExprNode formula = solutions[i].getTableau().tf;
+        // Pushing joins conjunctions in conjunctions, and a tableau takes two parts of each.
+        LiveExprNode pushed = formula.pushNeg(/* hasNeg= */ false).makeBinary();
+        if (!pushed.equals(formula)) {
+          solutions[i] = solution(pushed, solutions[i]);
+          changed = true;
+        }
+      }
+    }
+    if (!changed) {
+      return;
+    }
+    for (int i = 0; i < solutions.length; i++) {
+      check.getChecker(i).close();
+    }
+    LiveCheck mended =
+        new LiveCheck(
+            tool,
+            solutions,
+            check.getMetaDir(),
+            check.getOutDegreeStatistics(),
+            new NoopStateWriter());
+    Field field = LiveCheck.class.getDeclaredField("checker");
+    field.setAccessible(true);
+    ILiveChecker[] checkers = (ILiveChecker[]) field.get(check);
+    for (int i = 0; i < checkers.length; i++) {
+      checkers[i] = mended.getChecker(i);
+    }
+  }
+
+  /** Returns a solution for {@code formula} that is otherwise as {@code before}. */
+  private static OrderOfSolution solution(LiveExprNode formula, OrderOfSolution before)
+      throws ReflectiveOperationException {
+    TBPar found = new TBPar(10);
+    formula.extractPromises(found);
+    // The class of a promise is not public.
+    Method promises = OrderOfSolution.class.getMethod("getPromises");
+    Object array = Array.newInstance(promises.getReturnType().getComponentType(), found.size());
+    for (int i = 0; i < found.size(); i++) {
+      Array.set(array, i, found.exprAt(i));
+    }
+    Constructor<OrderOfSolution> constructor =
+        OrderOfSolution.class.getConstructor(TBGraph.class, promises.getReturnType());
+    OrderOfSolution solution = constructor.newInstance(new TBGraph(formula), array);
+    for (String part : new String[] {"CheckState", "CheckAction", "Pems"}) {
+      Method get = OrderOfSolution.class.getMethod("get" + part);
+      Method set = OrderOfSolution.class.getDeclaredMethod("set" + part, get.getReturnType());
+      set.setAccessible(true);
+      set.invoke(solution, get.invoke(before));
+    }
+    return solution;
+  }
+
+  private static void close(TBGraph tableau, ITool tool) {
+    for (int i = 0; i < tableau.size(); i++) {
+      TBGraphNode node = tableau.getNode(i);
+      if (isFalse(node.getPar(), tool)) {
+        TBGraphNode never = new Never(node);
+        for (int from = 0; from < tableau.size(); from++) {
+          replace(tableau.getNode(from), node, never);
+        }
+        tableau.setElementAt(never, i);
+      }
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // the same node, not one that is alike
+  private static void replace(TBGraphNode from, TBGraphNode node, TBGraphNode by) {
+    for (int i = 0; i < from.nextSize(); i++) {
+      if (from.nextAt(i) == node) {
+        from.nexts.setElementAt(by, i);
+      }
+    }
+  }
+
+  private static boolean isFalse(TBPar formulas, ITool tool) {
+    for (int i = 0; i < formulas.size(); i++) {
+      LiveExprNode formula = formulas.exprAt(i);
+      if (formula.getLevel() == LevelConstants.ConstantLevel
+          && !formula.eval(tool, TLCState.Empty, TLCState.Empty)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,317 @@
+package dev.lockstep.tlc.engine.internal.explanation;
+
+import dev.lockstep.tlc.engine.internal.syntax.Branch;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.ToolGlobals;
+import tlc2.util.Context;
+
+/**
+ * Finds the smallest formulas because of which a compound one is false: the first false conjunct of
+ * each of its alternatives. Below a negation, conjunctions and disjunctions change places.
+ *
+ * <p>It descends only into formulas that are known to be false, in the order in which TLC evaluates
+ * them. So each cause is false, and nothing is evaluated that a guard before it protects. A formula
+ * about the next state is false if no next state satisfies it and the conjuncts before it.
+ *
+ * <p>One instance serves one formula, and visits a bounded number of its parts.
+ */
+final class Causes {
+
+  private static final int MAX_CAUSES = 8;
+
+  /** The elements of a set are mostly messages, and all but a few are far off. */
+  private static final int MAX_PER_QUANTIFIER = 4;
+
+  private static final int MAX_VISITS = 50_000;
+  private static final int MAX_DEPTH = 120;
+
+  /**
+   * A false formula, and the way to it.
+   *
+   * @param negated whether it is the negation of {@code formula} that is false
+   * @param before the conjuncts about the next state that stand before it
+   * @param way the operators, bindings and conditions that lead to it, outermost first; few of them
+   *     are ever written
+   */
+  record Cause(
+      Bound formula,
+      boolean negated,
+      List<Bound> before,
+      List<Supplier<String>> way,
+      GuardScore progress) {
+
+    private Cause at(SemanticNode part) {
+      return at(new Bound(part, formula.context()));
+    }
+
+    private Cause at(Bound part) {
+      return new Cause(part, negated, before, way, progress);
+    }
+
+    private Cause opposite() {
+      return new Cause(formula, !negated, before, way, progress);
+    }
+
+    private Cause by(Supplier<String> step) {
+      return new Cause(formula, negated, before, with(way, step), progress);
+    }
+
+    private Cause after(List<Bound> conjuncts, GuardScore further) {
+      return new Cause(formula, negated, conjuncts, way, further);
+    }
+  }
+
+  /**
+   * The causes of a formula.
+   *
+   * @param nearest some of them, the nearest first
+   * @param count how many were found
+   */
+  record Found(List<Cause> nearest, int count) {}
+
+  private static final Comparator<Cause> NEAREST_FIRST = Comparator.comparing(Cause::progress);
+
+  private final FormulaEvaluator formulas;
+  private final GuardScorer guards;
+  private int visits;
+
+  Causes(FormulaEvaluator formulas) {
+    this.formulas = formulas;
+    this.guards = new GuardScorer(formulas);
+  }
+
+  /**
+   * Returns the causes of a false formula: itself, if it has no smaller parts that are formulas.
+   *
+   * @param progress how far the action has come before it
+   */
+  Found of(Bound formula, List<Bound> before, GuardScore progress) {
+    Cause whole = new Cause(formula, false, before, List.of(), progress);
+    return isCompound(formula, 0) ? find(whole, 0) : itself(whole);
+  }
+
+  /** Says whether there are alternatives that were not looked at. */
+  boolean gaveUp() {
+    return visits > MAX_VISITS;
+  }
+
+  private boolean isCompound(Bound formula, int depth) {
+    Bound opened = depth < MAX_DEPTH ? formulas.opened(formula) : null;
+    if (opened != null) {
+      return isCompound(opened, depth + 1);
+    }
+    return formula.node() instanceof OpApplNode application
+        && switch (ReadScope.opcode(application)) {
+          case ToolGlobals.OPCODE_lnot ->
+              isCompound(new Bound(application.getArgs()[0], formula.context()), depth + 1);
+          case ToolGlobals.OPCODE_cl,
+              ToolGlobals.OPCODE_land,
+              ToolGlobals.OPCODE_dl,
+              ToolGlobals.OPCODE_lor,
+              ToolGlobals.OPCODE_implies,
+              ToolGlobals.OPCODE_be,
+              ToolGlobals.OPCODE_bf,
+              ToolGlobals.OPCODE_ite,
+              ToolGlobals.OPCODE_case ->
+              true;
+          default -> false;
+        };
+  }
+
+  private boolean isAtom(Bound formula) {
+    return formulas.opened(formula) == null
+        && !isCompound(formula, 0)
+        && !(formula.node() instanceof OpApplNode application
+            && ReadScope.opcode(application) == ToolGlobals.OPCODE_lnot);
+  }
+
+  private Found find(Cause cause, int depth) {
+    if (++visits <= MAX_VISITS && depth < MAX_DEPTH) {
+      try {
+        Found found = inParts(cause, depth + 1);
+        if (found != null) {
+          return found;
+        }
+      } catch (RuntimeException | StackOverflowError e) {
+        // The whole is false all the same.
+      }
+    }
+    return itself(cause);
+  }
+
+  private Found itself(Cause cause) {
+    GuardScore progress = cause.progress().off(guards.distance(cause.formula(), cause.negated()));
+    return new Found(List.of(cause.after(cause.before(), progress)), 1);
+  }
+
+  private @Nullable Found inParts(Cause cause, int depth) {
+    SemanticNode node = cause.formula().node();
+    Bound opened = formulas.opened(cause.formula());
+    if (opened != null) {
+      boolean named = depth > 1 && node instanceof OpApplNode;
+      return find((named ? cause.by(() -> "in " + FormulaNotes.text(node)) : cause).at(opened), depth);
+    }
+    if (!(node instanceof OpApplNode formula)) {
+      return null;
+    }
+    boolean negated = cause.negated();
+    return switch (ReadScope.opcode(formula)) {
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
+          negated ? each(parts(cause), depth) : first(cause, parts(cause), depth);
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->
+          negated ? first(cause, parts(cause), depth) : each(parts(cause), depth);
+      case ToolGlobals.OPCODE_be ->
+          negated ? firstBinding(cause, formula, depth) : eachBinding(cause, formula, depth);
+      case ToolGlobals.OPCODE_bf ->
+          negated ? eachBinding(cause, formula, depth) : firstBinding(cause, formula, depth);
+      case ToolGlobals.OPCODE_implies -> implication(cause, formula, depth);
+      case ToolGlobals.OPCODE_ite, ToolGlobals.OPCODE_case -> branch(cause, formula, depth);
+      case ToolGlobals.OPCODE_lnot -> {
+        Cause inner = cause.at(formula.getArgs()[0]).opposite();
+        boolean smallest = !negated && isAtom(inner.formula());
+        if (smallest || formulas.speaksOfNext(inner.formula())) {
+          yield null;
+        }
+        yield find(inner, depth);
+      }
+      default -> null;
+    };
+  }
+
+  private static List<Cause> parts(Cause whole) {
+    return Stream.of(((OpApplNode) whole.formula().node()).getArgs()).map(whole::at).toList();
+  }
+
+  /** All the parts have to hold: returns the causes of the first that does not. */
+  private @Nullable Found first(Cause whole, List<Cause> parts, int depth) {
+    List<Bound> before = whole.before();
+    GuardScore progress = whole.progress();
+    for (int index = 0; index < parts.size(); index++) {
+      Cause part = parts.get(index);
+      if (!holds(part, before)) {
+        for (Cause later : parts.subList(index + 1, parts.size())) {
+          progress = guards.later(later.formula(), later.negated(), progress);
+        }
+        return find(part.after(before, progress), depth);
+      }
+      before = passed(part, before);
+      progress = progress.past(guards.count(part.formula()));
+    }
+    return null;
+  }
+
+  private boolean holds(Cause part, List<Bound> before) {
+    Bound formula = part.formula();
+    return formulas.speaksOfNext(formula)
+        ? formulas.satisfying(with(before, formula)) != null
+        : formulas.truth(formula.node(), formula.context()) != part.negated();
+  }
+
+  private List<Bound> passed(Cause part, List<Bound> before) {
+    return formulas.speaksOfNext(part.formula()) ? with(before, part.formula()) : before;
+  }
+
+  /** One part would do: returns causes of each, and no second one before each has its first. */
+  private Found each(List<Cause> parts, int depth) {
+    List<Found> all = parts.stream().map(part -> find(part, depth)).toList();
+    List<Cause> kept = new ArrayList<>();
+    for (int rank = 0; rank < MAX_CAUSES; rank++) {
+      int index = rank;
+      all.stream()
+          .filter(found -> index < found.nearest().size())
+          .map(found -> found.nearest().get(index))
+          .sorted(NEAREST_FIRST)
+          .limit(MAX_CAUSES - kept.size())
+          .forEachOrdered(kept::add);
+    }
+    kept.sort(NEAREST_FIRST);
+    return new Found(kept, all.stream().mapToInt(Found::count).sum());
+  }
+
+  private @Nullable Found eachBinding(Cause cause, OpApplNode quantifier, int depth) {
+    List<Cause> kept = new ArrayList<>();
+    int count = 0;
+    IContextEnumerator bindings = formulas.bindings(quantifier, cause.formula().context());
+    for (Context binding = bindings.nextElement();
+        binding != null && !gaveUp();
+        binding = bindings.nextElement()) {
+      Found found = find(body(cause, quantifier, binding), depth);
+      count += found.count();
+      kept.addAll(found.nearest());
+      kept.sort(NEAREST_FIRST);
+      kept.subList(Math.min(kept.size(), MAX_PER_QUANTIFIER), kept.size()).clear();
+    }
+    return kept.isEmpty() ? null : new Found(kept, count);
+  }
+
+  private @Nullable Found firstBinding(Cause cause, OpApplNode quantifier, int depth) {
+    List<Bound> before = cause.before();
+    IContextEnumerator bindings = formulas.bindings(quantifier, cause.formula().context());
+    for (Context binding = bindings.nextElement();
+        binding != null && before.size() < MAX_DEPTH && ++visits <= MAX_VISITS;
+        binding = bindings.nextElement()) {
+      Cause body = body(cause, quantifier, binding);
+      if (!holds(body, before)) {
+        return find(body.after(before, cause.progress()), depth);
+      }
+      before = passed(body, before);
+    }
+    return null;
+  }
+
+  private Cause body(Cause cause, OpApplNode quantifier, Context binding) {
+    return cause
+        .by(() -> "for " + FormulaNotes.bound(formulas, quantifier, binding))
+        .at(new Bound(quantifier.getArgs()[0], binding));
+  }
+
+  private @Nullable Found implication(Cause cause, OpApplNode formula, int depth) {
+    Cause premise = cause.at(formula.getArgs()[0]);
+    Cause conclusion = cause.at(formula.getArgs()[1]);
+    if (formulas.speaksOfNext(premise.formula())) {
+      return null;
+    }
+    return cause.negated()
+        ? first(cause, List.of(premise.opposite(), conclusion), depth)
+        : find(conclusion.by(() -> since(formula.getArgs()[0], true)), depth);
+  }
+
+  private @Nullable Found branch(Cause cause, OpApplNode choice, int depth) {
+    List<Branch> branches = Branch.of(choice);
+    for (Branch branch : branches) {
+      SemanticNode condition = branch.condition();
+      if (condition == null) {
+        SemanticNode only = branches.size() == 2 ? branches.getFirst().condition() : null;
+        Supplier<String> step = () -> only == null ? "since no case applies" : since(only, false);
+        return find(cause.by(step).at(branch.body()), depth);
+      }
+      if (formulas.speaksOfNext(cause.at(condition).formula())) {
+        return null;
+      }
+      if (formulas.truth(condition, cause.formula().context())) {
+        return find(cause.by(() -> since(condition, true)).at(branch.body()), depth);
+      }
+    }
+    return null;
+  }
+
+  private static String since(SemanticNode condition, boolean truth) {
+    return "since " + FormulaNotes.text(condition) + (truth ? " holds" : " does not hold");
+  }
+
+  private static <T> List<T> with(List<T> list, T last) {
+    List<T> longer = new ArrayList<>(list);
+    longer.add(last);
+    return longer;
+  }
+}

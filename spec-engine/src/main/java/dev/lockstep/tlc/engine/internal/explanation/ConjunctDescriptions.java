@@ -1,0 +1,145 @@
+package dev.lockstep.tlc.engine.internal.explanation;
+
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope;
+import dev.lockstep.tlc.Conjunct;
+import dev.lockstep.tlc.engine.internal.explanation.Causes.Cause;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.st.Location;
+import tlc2.tool.ToolGlobals;
+
+/** Describes formulas as {@link Conjunct}s: place, text, values, notes, and causes. */
+final class ConjunctDescriptions {
+
+  /** A formula up to this length can be read at a glance. */
+  private static final int MAX_SUMMARY = 72;
+
+  /** The end of a long way says most about the formula that it leads to. */
+  private static final int MAX_WAY = 5;
+
+  private final FormulaEvaluator formulas;
+  private final FormulaNotes notes;
+
+  ConjunctDescriptions(FormulaEvaluator formulas) {
+    this.formulas = formulas;
+    this.notes = new FormulaNotes(formulas);
+  }
+
+  /** Describes a formula of which no more is known than {@code truth} and {@code said}. */
+  Conjunct plain(Bound formula, boolean truth, List<String> said, GuardScore progress) {
+    String text = SourceText.of(formula.node());
+    return conjunct(formula, text, truth, named(formula), said, text, progress, List.of());
+  }
+
+  /**
+   * Describes a formula that is false.
+   *
+   * @param before the conjuncts about the next state that stand before it
+   * @param progress how far the action has come before it
+   */
+  Conjunct falseOne(Bound formula, List<Bound> before, GuardScore progress) {
+    Causes search = new Causes(formulas);
+    Causes.Found found = search.of(formula, before, progress);
+    List<Cause> causes = found.nearest();
+    if (causes.getFirst().formula().equals(formula)) {
+      return plain(formula, false, notes.of(formula, false, before), causes.getFirst().progress());
+    }
+    List<String> said = new ArrayList<>(notes.ofQuantifier(formula));
+    if (search.gaveUp()) {
+      said.add("the nearest of the first %d alternatives:".formatted(found.count()));
+    } else if (found.count() > causes.size()) {
+      said.add("the nearest %d of %d alternatives:".formatted(causes.size(), found.count()));
+    }
+    return conjunct(
+        formula,
+        SourceText.of(formula.node()),
+        false,
+        named(formula),
+        said,
+        summary(formula.node()),
+        causes.getFirst().progress(),
+        causes.stream().map(this::cause).toList());
+  }
+
+  private Conjunct cause(Cause cause) {
+    Bound formula = cause.formula();
+    List<String> said = new ArrayList<>();
+    List<Supplier<String>> way = cause.way();
+    if (!way.isEmpty()) {
+      said.add(
+          way.stream()
+              .skip(Math.max(0, way.size() - MAX_WAY))
+              .map(Supplier::get)
+              .collect(Collectors.joining(", ", way.size() > MAX_WAY ? "…, " : "", "")));
+    }
+    said.addAll(notes.of(formula, cause.negated(), cause.before()));
+    String form = cause.negated() ? "~(%s)" : "%s";
+    return conjunct(
+        formula,
+        form.replace("%s", SourceText.of(formula.node())),
+        false,
+        NamedValues.operands(formulas, formula),
+        said,
+        form.replace("%s", FormulaNotes.text(formula.node())),
+        cause.progress(),
+        List.of());
+  }
+
+  private SortedMap<String, TlaValue> named(Bound formula) {
+    return NamedValues.all(formulas, formula);
+  }
+
+  /** The causes say what matters of a formula that is long or has assignments. */
+  private static String summary(SemanticNode formula) {
+    String text = SourceText.of(formula);
+    if (text.length() <= MAX_SUMMARY && !text.contains("'") && !text.contains("UNCHANGED")) {
+      return text;
+    }
+    if (!(formula instanceof OpApplNode application)) {
+      return "LET … IN …";
+    }
+    SemanticNode[] parts = application.getArgs();
+    return switch (ReadScope.opcode(application)) {
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> "each alternative of a disjunction";
+      case ToolGlobals.OPCODE_be, ToolGlobals.OPCODE_bf ->
+          text.substring(0, Math.max(0, text.lastIndexOf(SourceText.of(parts[0])))) + "…";
+      case ToolGlobals.OPCODE_implies -> FormulaNotes.text(parts[0]) + " => …";
+      case ToolGlobals.OPCODE_ite -> "IF " + FormulaNotes.text(parts[0]) + " THEN … ELSE …";
+      case ToolGlobals.OPCODE_case -> "CASE …";
+      default -> FormulaNotes.text(formula);
+    };
+  }
+
+  private static Conjunct conjunct(
+      Bound formula,
+      String text,
+      boolean truth,
+      SortedMap<String, TlaValue> values,
+      List<String> said,
+      String summary,
+      GuardScore progress,
+      List<Conjunct> causes) {
+    Location place = formula.node().getLocation();
+    return new Conjunct(
+        String.valueOf(place.source()),
+        place.beginLine(),
+        place.beginColumn(),
+        text,
+        truth,
+        Collections.unmodifiableSortedMap(values),
+        said,
+        summary,
+        progress.held(),
+        progress.remainder(),
+        causes);
+  }
+}

@@ -1,0 +1,136 @@
+package dev.lockstep.tlc.engine.internal.explanation;
+
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
+import dev.lockstep.value.TlaValue;
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tlc2.tool.EvalControl;
+import tlc2.tool.IActionItemList;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateFun;
+import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+import tlc2.value.IValue;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.SetCapValue;
+import tlc2.value.impl.SetCupValue;
+import tlc2.value.impl.SetDiffValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SetPredValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.UnionValue;
+import tlc2.value.impl.Value;
+
+/**
+ * Evaluates the parts of an action in one state, in order to explain it. What TLC cannot evaluate
+ * throws TLC's unchecked exceptions.
+ */
+final class FormulaEvaluator {
+
+  private static final int MAX_INTERVAL = 1 << 14;
+
+  private final FastTool tool;
+  private final TlcValues values;
+  private final TLCState state;
+  private final ReadScope scope;
+
+  FormulaEvaluator(FastTool tool, TlcValues values, TLCState state) {
+    this.tool = tool;
+    this.values = values;
+    this.state = state;
+    this.scope = new ReadScope(tool, values, state, TLCState.Empty);
+  }
+
+  boolean speaksOfNext(Bound formula) {
+    return scope.speaksOfNext(formula.node(), formula.context());
+  }
+
+  /** Returns what a label, LET, instance, parameter or defined operator stands for, or null. */
+  @Nullable Bound opened(Bound formula) {
+    return scope.opened(formula.node(), formula.context());
+  }
+
+  /** Returns the truth value of a formula about the state alone. */
+  boolean truth(SemanticNode formula, Context context) {
+    return ((BoolValue) tool.eval(formula, context, state)).val;
+  }
+
+  /** Returns the value of an expression, unless it is too large to be listed. */
+  TlaValue value(SemanticNode expression, Context context) {
+    return listed(tool.eval(expression, context, state));
+  }
+
+  /** Returns the value of an expression in the step to {@code next}. */
+  TlaValue value(SemanticNode expression, Context context, TLCState next) {
+    return listed(tool.eval(expression, context, state, next, EvalControl.Clear));
+  }
+
+  /** Returns the value as one of ours, unless it is too large to be listed. */
+  TlaValue listed(IValue value) {
+    if (isTooLarge((Value) value)) {
+      throw new IllegalArgumentException("the value is too large to be shown");
+    }
+    return values.fromTlc(value);
+  }
+
+  /** TLC tests membership in such sets without listing them, so a spec may well have them. */
+  private static boolean isTooLarge(Value value) {
+    return switch (value) {
+      case IntervalValue interval -> (long) interval.high - interval.low >= MAX_INTERVAL;
+      case SetPredValue set -> isTooLarge(set.inVal);
+      case SetCupValue set -> isTooLarge(set.set1) || isTooLarge(set.set2);
+      case SetCapValue set -> isTooLarge(set.set1);
+      case SetDiffValue set -> isTooLarge(set.set1);
+      case UnionValue set -> isTooLarge(set.set);
+      case SetEnumValue set -> anyTooLarge(set.elems.toArray());
+      case TupleValue tuple -> anyTooLarge(tuple.elems);
+      case RecordValue record -> anyTooLarge(record.values);
+      case FcnRcdValue function -> anyTooLarge(function.values);
+      default -> TlcValues.isTooLarge(value);
+    };
+  }
+
+  private static boolean anyTooLarge(Value[] parts) {
+    return Stream.of(parts).anyMatch(FormulaEvaluator::isTooLarge);
+  }
+
+  IContextEnumerator bindings(OpApplNode quantifier, Context context) {
+    return tool.contexts(quantifier, context, state, TLCState.Empty, EvalControl.Clear);
+  }
+
+  /**
+   * Returns a next state, perhaps a partial one, that satisfies all of {@code conjuncts}, each with
+   * its own names; null if there is none.
+   */
+  @Nullable TLCState satisfying(List<Bound> conjuncts) {
+    IActionItemList rest = nothingMore();
+    for (Bound later : conjuncts.subList(1, conjuncts.size()).reversed()) {
+      rest =
+          rest.cons(later.node(), later.context(), CostModel.DO_NOT_RECORD, IActionItemList.PRED);
+    }
+    Bound first = conjuncts.getFirst();
+    return tool.enabled(first.node(), rest, first.context(), state, TLCStateFun.Empty);
+  }
+
+  /** TLC takes such a list in a public method, but the class of the empty one is not public. */
+  private static IActionItemList nothingMore() {
+    try {
+      Field empty = Class.forName("tlc2.tool.impl.ActionItemList").getField("Empty");
+      empty.setAccessible(true);
+      return (IActionItemList) empty.get(null);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this TLC has no empty list of conjuncts", e);
+    }
+  }
+}

@@ -1,0 +1,411 @@
+package dev.lockstep.tlc.engine.internal.explanation;
+
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
+import dev.lockstep.tlc.internal.explanation.ValueDistance;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SubstInNode;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.TLCState;
+import tlc2.tool.ToolGlobals;
+import tlc2.util.Context;
+import tlc2.value.IValue;
+
+/** What is worth saying about a formula that is false in a state. */
+final class FormulaNotes {
+
+  /** The comparisons of numbers, by the names that the parser gives them. */
+  static final Set<String> ORDERINGS = Set.of("<", ">", "\\leq", "\\geq");
+
+  private static final int MAX_NAMED = 5;
+  private static final int MAX_LENGTH = 160;
+  private static final int MAX_DEPTH = 12;
+
+  /** TLC stops at the first element for which a formula is false; we look at this many. */
+  private static final int MAX_TRIED = 10_000;
+
+  private final FormulaEvaluator formulas;
+
+  FormulaNotes(FormulaEvaluator formulas) {
+    this.formulas = formulas;
+  }
+
+  /**
+   * Returns the notes on a formula.
+   *
+   * @param negated whether it is its negation that is false
+   * @param before the conjuncts about the next state that stand before it
+   */
+  List<String> of(Bound formula, boolean negated, List<Bound> before) {
+    try {
+      return formulas.speaksOfNext(formula) && !isQuantifier(formula.node())
+          ? ofNext(formula, before)
+          : of(formula, negated, 0);
+    } catch (RuntimeException | StackOverflowError e) {
+      return List.of();
+    }
+  }
+
+  /** Returns the notes on a false formula whose causes say the rest. */
+  List<String> ofQuantifier(Bound formula) {
+    return isQuantifier(formula.node()) ? of(formula, false, List.of()) : List.of();
+  }
+
+  private static boolean isQuantifier(SemanticNode formula) {
+    return formula instanceof OpApplNode application
+        && (ReadScope.opcode(application) == ToolGlobals.OPCODE_be
+            || ReadScope.opcode(application) == ToolGlobals.OPCODE_bf);
+  }
+
+  /** The conjuncts before it may allow several next states: one of them is an example. */
+  private List<String> ofNext(Bound formula, List<Bound> before) {
+    TLCState next = before.isEmpty() ? null : formulas.satisfying(before);
+    if (next == null
+        || !(formula.node() instanceof OpApplNode comparison)
+        || comparison.getArgs().length != 2) {
+      return List.of();
+    }
+    List<String> notes = new ArrayList<>();
+    for (SemanticNode side : comparison.getArgs()) {
+      if (formulas.speaksOfNext(new Bound(side, formula.context()))) {
+        String value = shortened(formulas.value(side, formula.context(), next));
+        notes.add("by the conjuncts before it, %s can be %s".formatted(text(side), value));
+      }
+    }
+    return notes;
+  }
+
+  private List<String> of(Bound formula, boolean negated, int depth) {
+    Bound opened = depth < MAX_DEPTH ? formulas.opened(formula) : null;
+    if (opened == null) {
+      return formula.node() instanceof OpApplNode application
+          ? new About(formula.context(), depth).of(application, negated)
+          : List.of();
+    }
+    List<String> notes = new ArrayList<>();
+    if (formula.node() instanceof OpApplNode application) {
+      notes.add(application.getOperator().getName() + " says " + text(body(opened.node())));
+    }
+    notes.addAll(of(opened, negated, depth + 1));
+    return notes;
+  }
+
+  private static SemanticNode body(SemanticNode definition) {
+    return definition instanceof SubstInNode instance ? body(instance.getBody()) : definition;
+  }
+
+  private final class About {
+    private final Context context;
+    private final int depth;
+
+    About(Context context, int depth) {
+      this.context = context;
+      this.depth = depth;
+    }
+
+    private TlaValue value(SemanticNode expression) {
+      return formulas.value(expression, context);
+    }
+
+    List<String> of(OpApplNode formula, boolean negated) {
+      ExprOrOpArgNode[] sides = formula.getArgs();
+      return switch (BuiltInOPs.getOpCode(formula.getOperator().getName())) {
+        case ToolGlobals.OPCODE_eq -> negated ? same(sides[0]) : different(sides[0], sides[1]);
+        case ToolGlobals.OPCODE_noteq -> negated ? different(sides[0], sides[1]) : same(sides[0]);
+        case ToolGlobals.OPCODE_in -> member(sides[0], sides[1], negated);
+        case ToolGlobals.OPCODE_notin -> member(sides[0], sides[1], !negated);
+        case ToolGlobals.OPCODE_subseteq -> negated ? List.of() : notIncluded(sides[0], sides[1]);
+        case ToolGlobals.OPCODE_lnot ->
+            FormulaNotes.this.of(new Bound(sides[0], context), !negated, depth + 1);
+        case ToolGlobals.OPCODE_be -> negated ? List.of() : exists(formula);
+        case ToolGlobals.OPCODE_bf -> negated ? List.of() : forAll(formula);
+        case 0 -> applied(formula, negated);
+        default -> List.of();
+      };
+    }
+
+    private List<String> same(SemanticNode side) {
+      return isLiteral(side)
+          ? List.of()
+          : List.of("%s is %s".formatted(SourceText.of(side), shortened(value(side))));
+    }
+
+    private List<String> different(SemanticNode left, SemanticNode right) {
+      TlaValue one = value(left);
+      TlaValue other = value(right);
+      String name = SourceText.of(left);
+      if (one instanceof TlaValue.SetOf has && other instanceof TlaValue.SetOf wants) {
+        return compared(name, has.elements(), wants.elements());
+      }
+      if (!isLiteral(right)) {
+        SortedMap<TlaValue, TlaValue> has = mappings(one);
+        SortedMap<TlaValue, TlaValue> wants = mappings(other);
+        if (has != null && wants != null && has.keySet().equals(wants.keySet())) {
+          return has.entrySet().stream()
+              .filter(mapping -> !mapping.getValue().equals(wants.get(mapping.getKey())))
+              .limit(MAX_NAMED)
+              .map(
+                  mapping ->
+                      "%s[%s] is %s, not %s"
+                          .formatted(
+                              name,
+                              mapping.getKey(),
+                              shortened(mapping.getValue()),
+                              shortened(Objects.requireNonNull(wants.get(mapping.getKey())))))
+              .toList();
+        }
+      }
+      return isLiteral(left)
+          ? List.of("%s is %s, not %s".formatted(SourceText.of(right), shortened(other), one))
+          : List.of("%s is %s, not %s".formatted(name, shortened(one), shortened(other)));
+    }
+
+    private List<String> compared(String name, SortedSet<TlaValue> has, SortedSet<TlaValue> wants) {
+      List<String> notes = new ArrayList<>();
+      SortedSet<TlaValue> missing = without(wants, has);
+      if (!missing.isEmpty()) {
+        notes.add("%s lacks %s".formatted(name, listed(missing)));
+      }
+      SortedSet<TlaValue> extra = without(has, wants);
+      if (!extra.isEmpty()) {
+        notes.add("%s has %s besides".formatted(name, listed(extra)));
+      }
+      return notes;
+    }
+
+    private List<String> member(SemanticNode element, SemanticNode set, boolean negated) {
+      List<String> notes = new ArrayList<>(membership(element, set, negated));
+      if (!negated) {
+        notes.addAll(nearestIn(set, FormulaNotes::elements, value(element)));
+      }
+      return notes;
+    }
+
+    /** A message is too long to see at a glance why it is none of those in flight. */
+    private List<String> nearestIn(
+        SemanticNode network, Function<TlaValue, Collection<TlaValue>> contents, TlaValue wanted) {
+      if (!(wanted instanceof TlaValue.RecordOf || wanted instanceof TlaValue.SequenceOf)) {
+        return List.of();
+      }
+      Collection<TlaValue> there;
+      try {
+        there = contents.apply(value(network));
+      } catch (RuntimeException | StackOverflowError e) {
+        // A set such as Seq(S) cannot be listed.
+        return List.of();
+      }
+      return there.stream()
+          .min(Comparator.comparingLong(one -> ValueDistance.between(one, wanted)))
+          .filter(nearest -> !nearest.equals(wanted))
+          .map(
+              nearest ->
+                  List.of(
+                      "the nearest in %s is %s".formatted(text(network), shortened(nearest)),
+                      "in the nearest, " + ValueDistance.differences("", nearest, wanted)))
+          .orElse(List.of());
+    }
+
+    private List<String> membership(SemanticNode element, SemanticNode set, boolean negated) {
+      String name = SourceText.of(set);
+      String shown = shortened(value(element));
+      boolean varies = ((ExprOrOpArgNode) set).getLevel() > LevelConstants.ConstantLevel;
+      if (varies && name.matches("[\\w!]+(\\[\\w+\\])?")) {
+        return List.of("%s %s %s".formatted(name, negated ? "has" : "lacks", shown));
+      }
+      return List.of(
+          isLiteral(element)
+              ? "%s %s %s".formatted(name, negated ? "has" : "lacks", shown)
+              : "%s is %s, which is %s %s"
+                  .formatted(SourceText.of(element), shown, negated ? "in" : "not in", name));
+    }
+
+    private List<String> notIncluded(SemanticNode left, SemanticNode right) {
+      if (value(left) instanceof TlaValue.SetOf has
+          && value(right) instanceof TlaValue.SetOf wants) {
+        SortedSet<TlaValue> missing = without(has.elements(), wants.elements());
+        List<String> notes = new ArrayList<>();
+        notes.add(
+            "%s has %s, which %s lacks"
+                .formatted(SourceText.of(left), listed(missing), SourceText.of(right)));
+        if (missing.size() == 1) {
+          notes.addAll(nearestIn(right, FormulaNotes::elements, missing.first()));
+        }
+        return notes;
+      }
+      return List.of();
+    }
+
+    private List<String> exists(OpApplNode quantifier) {
+      int count = 0;
+      IContextEnumerator bindings = formulas.bindings(quantifier, context);
+      while (bindings.nextElement() != null) {
+        count++;
+      }
+      String domains = domains(quantifier);
+      return List.of(
+          count == 0
+              ? domains + " has no element"
+              : count == 1
+                  ? "the only element of %s does not fit".formatted(domains)
+                  : "none of the %d elements of %s fits".formatted(count, domains));
+    }
+
+    private List<String> forAll(OpApplNode quantifier) {
+      SemanticNode body = quantifier.getArgs()[0];
+      if (formulas.speaksOfNext(new Bound(body, context))) {
+        return List.of();
+      }
+      List<String> failing = new ArrayList<>();
+      int count = 0;
+      IContextEnumerator bindings = formulas.bindings(quantifier, context);
+      Context binding = bindings.nextElement();
+      for (int tried = 0; binding != null && (count == 0 || tried < MAX_TRIED); tried++) {
+        if (!formulas.truth(body, binding) && ++count <= MAX_NAMED) {
+          failing.add(bound(formulas, quantifier, binding));
+        }
+        binding = bindings.nextElement();
+      }
+      String more = count > MAX_NAMED ? " and %d more".formatted(count - MAX_NAMED) : "";
+      return List.of(
+          "false for "
+              + String.join("; ", failing)
+              + (binding == null ? more : " and perhaps more"));
+    }
+
+    private List<String> applied(OpApplNode formula, boolean negated) {
+      String operator = formula.getOperator().getName().toString();
+      ExprOrOpArgNode[] sides = formula.getArgs();
+      List<String> notes = new ArrayList<>();
+      if (sides.length == 2 && ORDERINGS.contains(operator)) {
+        List<String> both = new ArrayList<>(same(sides[0]));
+        both.addAll(same(sides[1]));
+        if (!both.isEmpty()) {
+          notes.add(String.join(", ", both));
+        }
+        if (!negated && sides[0] instanceof OpApplNode copies) {
+          notes.addAll(nearestCounted(copies));
+        }
+      } else if (sides.length == 2 && operator.equals("BagIn") && !negated) {
+        notes.addAll(nearestIn(sides[1], FormulaNotes::inBag, value(sides[0])));
+      }
+      return notes;
+    }
+
+    /** A bag is asked for a message with {@code bag[m] > 0} or {@code CopiesIn(m, bag) > 0}. */
+    private List<String> nearestCounted(OpApplNode copies) {
+      ExprOrOpArgNode[] operands = copies.getArgs();
+      boolean applied = ReadScope.opcode(copies) == ToolGlobals.OPCODE_fa;
+      boolean counted = operands.length == 2 && copies.getOperator().getName().equals("CopiesIn");
+      return (applied || counted) && value(copies).equals(TlaValue.of(0))
+          ? nearestIn(operands[applied ? 0 : 1], FormulaNotes::inBag, value(operands[applied ? 1 : 0]))
+          : List.of();
+    }
+  }
+
+  private static Collection<TlaValue> elements(TlaValue set) {
+    return set instanceof TlaValue.SetOf listed ? listed.elements() : List.of();
+  }
+
+  private static Collection<TlaValue> inBag(TlaValue bag) {
+    return bag instanceof TlaValue.FunctionOf function
+        ? function.mappings().entrySet().stream()
+            .filter(copies -> copies.getValue() instanceof TlaValue.Int count && count.value() > 0)
+            .map(Map.Entry::getKey)
+            .toList()
+        : List.of();
+  }
+
+  /** Returns the names that a quantifier binds, with their values. */
+  static String bound(FormulaEvaluator formulas, OpApplNode quantifier, Context binding) {
+    List<String> names = new ArrayList<>();
+    for (FormalParamNode[] formals : quantifier.getBdedQuantSymbolLists()) {
+      for (FormalParamNode formal : formals) {
+        try {
+          if (binding.lookup(formal) instanceof IValue value) {
+            names.add(formal.getName() + " = " + shortened(formulas.listed(value)));
+          }
+        } catch (RuntimeException | StackOverflowError e) {
+          names.add(formal.getName() + " = …");
+        }
+      }
+    }
+    return String.join(", ", names);
+  }
+
+  /** Returns the text of a formula, shortened to what a note has room for. */
+  static String text(SemanticNode formula) {
+    return cut(SourceText.of(formula));
+  }
+
+  private static String domains(OpApplNode quantifier) {
+    List<String> texts = new ArrayList<>();
+    for (ExprNode domain : quantifier.getBdedQuantBounds()) {
+      texts.add(SourceText.of(domain));
+    }
+    return String.join(" \\X ", texts);
+  }
+
+  /** Says whether the text of an expression is its value: a number, a string, a truth value. */
+  private static boolean isLiteral(SemanticNode expression) {
+    return SourceText.of(expression).matches("\\d+|\"[^\"]*\"|TRUE|FALSE|\\{\\}|<<>>");
+  }
+
+  private static @Nullable SortedMap<TlaValue, TlaValue> mappings(TlaValue value) {
+    return switch (value) {
+      case TlaValue.FunctionOf function -> function.mappings();
+      case TlaValue.RecordOf record -> {
+        SortedMap<TlaValue, TlaValue> mappings = new TreeMap<>(TlaValue.ORDER);
+        for (Map.Entry<String, TlaValue> field : record.fields().entrySet()) {
+          mappings.put(TlaValue.of(field.getKey()), field.getValue());
+        }
+        yield mappings;
+      }
+      default -> null;
+    };
+  }
+
+  private static SortedSet<TlaValue> without(
+      SortedSet<TlaValue> elements, Collection<TlaValue> others) {
+    SortedSet<TlaValue> rest = new TreeSet<>(elements);
+    rest.removeAll(others);
+    return rest;
+  }
+
+  private static String listed(SortedSet<TlaValue> elements) {
+    String some =
+        elements.stream().limit(MAX_NAMED).map(FormulaNotes::shortened).collect(Collectors.joining(", "));
+    return elements.size() > MAX_NAMED
+        ? some + " and %d more".formatted(elements.size() - MAX_NAMED)
+        : some;
+  }
+
+  private static String shortened(TlaValue value) {
+    return cut(value.toString());
+  }
+
+  private static String cut(String text) {
+    return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text;
+  }
+}

@@ -1,0 +1,168 @@
+package dev.lockstep.tlc.engine.internal.explanation;
+
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
+import dev.lockstep.value.TlaValue;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.ToolGlobals;
+import tlc2.util.Context;
+
+/** Collects the values of the variables, constants and parameters that a formula names. */
+final class NamedValues {
+
+  private static final int MAX_DEPTH = 60;
+
+  /** The value of a definition is shown up to this length; it can be found in the module. */
+  private static final int MAX_LENGTH = 200;
+
+  private final FormulaEvaluator formulas;
+  private final Context context;
+  private final SortedMap<String, TlaValue> found = new TreeMap<>();
+  private final Set<SymbolNode> seen = new HashSet<>();
+
+  /** A variable of an instantiated module is not the one of that name in the state. */
+  private final Map<SymbolNode, SemanticNode> substituted = new HashMap<>();
+
+  private NamedValues(FormulaEvaluator formulas, Context context) {
+    this.formulas = formulas;
+    this.context = context;
+  }
+
+  /** Returns the whole value of each name in a formula and in the definitions that it uses. */
+  static SortedMap<String, TlaValue> all(FormulaEvaluator formulas, Bound formula) {
+    NamedValues values = new NamedValues(formulas, formula.context());
+    values.collect(formula.node(), 0);
+    return values.found;
+  }
+
+  /** Returns only what a formula selects, such as {@code m.term}, by its text. */
+  static SortedMap<String, TlaValue> operands(FormulaEvaluator formulas, Bound formula) {
+    NamedValues values = new NamedValues(formulas, formula.context());
+    values.collectOperands(formula.node());
+    return values.found;
+  }
+
+  private void collectOperands(SemanticNode expression) {
+    if (!(expression instanceof OpApplNode application)) {
+      return;
+    }
+    if (isSelection(application) && !formulas.speaksOfNext(new Bound(application, context))) {
+      try {
+        TlaValue value = formulas.value(application, context);
+        String text = SourceText.of(application);
+        if (!text.equals(value.toString())) {
+          found.put(text, value);
+        }
+      } catch (RuntimeException | StackOverflowError e) {
+        // Without a value there is nothing to show.
+      }
+      return;
+    }
+    SemanticNode[] domains = application.getBdedQuantBounds();
+    if (domains != null && domains.length > 0) {
+      Stream.of(domains).forEach(this::collectOperands);
+    } else {
+      switch (ReadScope.opcode(application)) {
+        case ToolGlobals.OPCODE_prime, ToolGlobals.OPCODE_unchanged, ToolGlobals.OPCODE_case -> {}
+        // Only one of the branches was evaluated.
+        case ToolGlobals.OPCODE_ite -> collectOperands(application.getArgs()[0]);
+        default -> Stream.of(application.getArgs()).forEach(this::collectOperands);
+      }
+    }
+  }
+
+  /** Says whether an expression is a name, or a field or an element of one. */
+  private static boolean isSelection(OpApplNode expression) {
+    return switch (ReadScope.opcode(expression)) {
+      case ToolGlobals.OPCODE_rs, ToolGlobals.OPCODE_fa -> true;
+      case 0 -> expression.getArgs().length == 0;
+      default -> false;
+    };
+  }
+
+  private void collect(SemanticNode formula, int depth) {
+    if (formula == null || depth > MAX_DEPTH) {
+      return;
+    }
+    if (formula instanceof SubstInNode instance) {
+      for (Subst substitution : instance.getSubsts()) {
+        substituted.put(substitution.getOp(), substitution.getExpr());
+      }
+      collect(instance.getBody(), depth + 1);
+      return;
+    }
+    if (formula instanceof OpApplNode application) {
+      collect(application, depth);
+    }
+    SemanticNode[] children = formula.getChildren();
+    if (children != null) {
+      for (SemanticNode child : children) {
+        collect(child, depth + 1);
+      }
+    }
+  }
+
+  private void collect(OpApplNode application, int depth) {
+    SymbolNode operator = application.getOperator();
+    SemanticNode meaning = substituted.remove(operator);
+    if (meaning != null) {
+      collect(meaning, depth + 1);
+      substituted.put(operator, meaning);
+      return;
+    }
+    if (BuiltInOPs.getOpCode(operator.getName()) != 0 || !seen.add(operator)) {
+      return;
+    }
+    switch (operator.getKind()) {
+      case ASTConstants.VariableDeclKind, ASTConstants.ConstantDeclKind -> put(application);
+      case ASTConstants.FormalParamKind -> {
+        if (context.lookup(operator) != null) {
+          put(application);
+        }
+      }
+      case ASTConstants.UserDefinedOpKind -> {
+        if (operator instanceof OpDefNode definition && !definition.isStandardModule()) {
+          if (definition.getLevel() == LevelConstants.ConstantLevel) {
+            put(application);
+          }
+          // Its own text is elsewhere: what it speaks of is what the reader wants to know.
+          collect(definition.getBody(), depth + 1);
+        }
+      }
+      default -> {
+        // Nothing that has a value.
+      }
+    }
+  }
+
+  private void put(OpApplNode application) {
+    if (application.getArgs().length > 0) {
+      return;
+    }
+    try {
+      TlaValue shown = formulas.value(application, context);
+      if (application.getOperator().getKind() != ASTConstants.UserDefinedOpKind
+          || shown.toString().length() <= MAX_LENGTH) {
+        found.put(application.getOperator().getName().toString(), shown);
+      }
+    } catch (RuntimeException | StackOverflowError e) {
+      // Without a value there is nothing to show.
+    }
+  }
+}

@@ -1,0 +1,251 @@
+package dev.lockstep.tlc.engine.internal.loading;
+
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tla2sany.parser.Token;
+import tlc2.output.EC;
+import tlc2.tool.ConfigFileException;
+import util.Assert.TLCRuntimeException;
+
+/** What TLC finds wrong with a configuration, as sentences for a person and with a place. */
+final class ConfigErrors {
+
+  private static final String NO_KEYWORD = "It was expecting a keyword";
+
+  private static final Pattern AT_LINE = Pattern.compile("at line (\\d+)");
+
+  /** What TLC learned after release 1.7. */
+  private static final Set<String> NEWER_KEYWORDS =
+      Set.of("POSTCONDITION", "POSTCONDITIONS", "ALIAS", "_PERIODIC", "_POSSIBLE", "_RL_REWARD");
+
+  private final SpecSource source;
+  private final ConfigTokens text;
+
+  ConfigErrors(SpecSource source) {
+    this.source = source;
+    this.text = new ConfigTokens(source.config());
+  }
+
+  /** Refuses a text that TLC would read only in part. */
+  void check() throws SpecException {
+    Optional<ConfigTokens.Stop> stop = text.stop();
+    if (stop.isPresent()) {
+      throw at(
+          stop.get().line(),
+          stop.get().column(),
+          "this is not the text of a configuration: TLC would stop reading at %s and ignore what"
+                  .formatted(stop.get().what())
+              + " follows",
+          null);
+    }
+  }
+
+  /** Returns a sentence for each constant of which it is not clear which value is meant. */
+  List<String> warnings() {
+    return text.ambiguous().stream()
+        .map(
+            name ->
+                "%s gives %s several values: TLC takes the last with <- or, without any, the last with ="
+                    .formatted(source.configName(), name))
+        .toList();
+  }
+
+  SpecException at(int line, int column, String message, @Nullable Throwable cause) {
+    return new SpecException(source.configName(), line, column, message, cause);
+  }
+
+  /** An error where {@code word} stands for the first time. */
+  private SpecException at(String word, String message, @Nullable Throwable cause) {
+    int[] place = text.find(word);
+    return at(place[0], place[1], message, cause);
+  }
+
+  SpecException ofParsing(ConfigFileException failure) {
+    Optional<Token> newer = text.section(unknownKeywords());
+    if (newer.isPresent()) {
+      return newerKeyword(newer.get().image, failure);
+    }
+    Optional<ConfigTokens.Formula> formula = text.formula();
+    if (formula.isPresent()) {
+      Token value = formula.get().value();
+      String constant = formula.get().constant();
+      return at(
+          value.beginLine,
+          value.beginColumn,
+          formula.get().word().map("if %1$s is a text, write \"%1$s\"; "::formatted).orElse("")
+              + ("the value of %s is a formula, but a configuration has only numbers from 0 on,"
+                      + " strings, names and sets of them: write MC%s == … in a module and %s <-"
+                      + " MC%s here")
+                  .formatted(constant, constant, constant, constant),
+          failure);
+    }
+    String message = String.valueOf(failure.getMessage());
+    Optional<Token> stray = text.stray();
+    if (message.contains(NO_KEYWORD) && stray.isPresent()) {
+      Token word = stray.get();
+      return at(
+          word.beginLine,
+          word.beginColumn,
+          ("the configuration does not parse: found %s where only a keyword can stand, such as"
+                  + " INVARIANT or CONSTANT in capital letters; a comment begins with \\*")
+              .formatted(word.image),
+          failure);
+    }
+    Matcher line = AT_LINE.matcher(message);
+    return at(
+        line.find() ? Integer.parseInt(line.group(1)) : 0,
+        0,
+        "the configuration does not parse: " + message.substring(message.lastIndexOf('\n') + 1),
+        failure);
+  }
+
+  SpecException tooLarge(NumberFormatException failure) {
+    String number = String.valueOf(failure.getMessage()).replaceAll("[^0-9]", "");
+    return at(
+        number,
+        "%s is too large: TLC's integers go up to %d".formatted(number, Integer.MAX_VALUE),
+        failure);
+  }
+
+  /** Returns what does not fit the spec, if it is the configuration that does not. */
+  Optional<SpecException> ofTlc(TLCRuntimeException failure) {
+    String[] about = failure.parameters == null ? new String[0] : failure.parameters;
+    String first = about.length > 0 ? about[0] : "";
+    String second = about.length > 1 ? about[1] : "";
+    String third = about.length > 2 ? about[2] : "";
+    return Optional.ofNullable(ofTlc(failure, first, second, third));
+  }
+
+  private @Nullable SpecException ofTlc(
+      TLCRuntimeException failure, String first, String second, String third) {
+    String config = source.configName();
+    String module = source.module();
+    return switch (failure.errorCode) {
+      case EC.TLC_CONFIG_VALUE_NOT_ASSIGNED_TO_CONSTANT_PARAM ->
+          at(
+              0,
+              0,
+              "constant %s of module %s has no value: give it one, such as CONSTANT %s = …,"
+                      .formatted(first, module, first)
+                  + " or <- … if it has parameters, in "
+                  + config,
+              failure);
+      case EC.TLC_CONFIG_WRONG_SUBSTITUTION -> wrongSubstitution(first, second, failure);
+      case EC.TLC_CONFIG_WRONG_SUBSTITUTION_NUMBER_OF_ARGS ->
+          at(
+              second,
+              "%s replaces %s by %s, which has another number of parameters"
+                  .formatted(config, first, second),
+              failure);
+      case EC.TLC_CONFIG_ID_DOES_NOT_APPEAR_IN_SPEC ->
+          at(
+              first,
+              "%s replaces %s, but module %s has no constant and no definition of that name"
+                  .formatted(config, first, module),
+              failure);
+      case EC.TLC_CONFIG_SPECIFIED_NOT_DEFINED -> notDefined(first, second, failure);
+      case EC.TLC_CONFIG_OP_NOT_IN_SPEC ->
+          at(
+              first,
+              "%s names %s, but module %s has no such definition".formatted(config, first, module),
+              failure);
+      case EC.TLC_CONFIG_ID_REQUIRES_NO_ARG ->
+          at(
+              second.isEmpty() ? first : second,
+              "%s has parameters and cannot be the %s in %s"
+                  .formatted(second.isEmpty() ? first : second, first, config),
+              failure);
+      case EC.TLC_INVARIANT_VIOLATED_LEVEL ->
+          at(
+              first,
+              "%s cannot be an invariant in %s: it speaks of more than one state"
+                  .formatted(first, config),
+              failure);
+      case EC.TLC_CONFIG_ID_HAS_VALUE ->
+          at(
+              second,
+              "%s names %s as %s, but it %s"
+                  .formatted(
+                      config,
+                      second,
+                      first.equals("value") ? "the specification" : article(first),
+                      third.equals("TRUE") || third.equals("FALSE")
+                          ? "does not depend on any variable and is %s from the start"
+                              .formatted(third)
+                          : "is %s, neither TRUE nor FALSE".formatted(third)),
+              failure);
+      case EC.TLC_CONFIG_MISSING_INIT, EC.TLC_CONFIG_MISSING_NEXT ->
+          at(
+              0,
+              0,
+              "%s does not say which behaviours are meant: add SPECIFICATION, or INIT and NEXT"
+                  .formatted(config),
+              failure);
+      case EC.TLC_CONFIG_NOT_BOTH_SPEC_AND_INIT ->
+          at(
+              "SPECIFICATION",
+              "%s has both SPECIFICATION and INIT or NEXT: keep one of them".formatted(config),
+              failure);
+      default -> null;
+    };
+  }
+
+  private SpecException wrongSubstitution(String replaced, String by, Throwable failure) {
+    if (!by.isEmpty() && !Character.isLetter(by.charAt(0)) && by.charAt(0) != '_') {
+      return at(
+          by,
+          "%s replaces %s by %s, which is no name of a definition: a value comes after =, as in"
+                  .formatted(source.configName(), replaced, by)
+              + " %s = %s".formatted(replaced, by),
+          failure);
+    }
+    return at(
+        by,
+        "%s replaces %s by %s, but module %s has no definition %s"
+            .formatted(source.configName(), replaced, by, source.module(), by),
+        failure);
+  }
+
+  private SpecException notDefined(String kind, String name, Throwable failure) {
+    if (unknownKeywords().contains(name)) {
+      return newerKeyword(name, failure);
+    }
+    return at(
+        name,
+        "%s names %s as %s, but module %s has no such definition"
+            .formatted(source.configName(), name, article(kind), source.module()),
+        failure);
+  }
+
+  private static Set<String> unknownKeywords() {
+    Set<String> unknown = new HashSet<>(NEWER_KEYWORDS);
+    unknown.removeAll(TlcCompatibility.keywords());
+    return unknown;
+  }
+
+  /** A trace spec needs such words; whoever has one has a log, which can be validated without. */
+  private SpecException newerKeyword(String keyword, Throwable failure) {
+    if (keyword.equals("ALIAS")) {
+      return at(keyword, "a configuration has one ALIAS, with one name behind it", failure);
+    }
+    return at(
+        keyword,
+        ("this version of TLC does not know %s: remove it, or %s. If this is a trace spec, which"
+             + " reads a log, then `lockstep validate` needs only the spec below it: --spec names"
+             + " that one, and the log is an argument")
+            .formatted(keyword, InstallationHints.NEWER_TLC),
+        failure);
+  }
+
+  private static String article(String noun) {
+    return ("aeiou".indexOf(noun.charAt(0)) >= 0 ? "an " : "a ") + noun;
+  }
+}

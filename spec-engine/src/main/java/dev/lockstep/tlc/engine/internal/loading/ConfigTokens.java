@@ -1,0 +1,316 @@
+package dev.lockstep.tlc.engine.internal.loading;
+
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import static java.util.stream.Collectors.joining;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tla2sany.parser.SimpleCharStream;
+import tla2sany.parser.TLAplusParserConstants;
+import tla2sany.parser.TLAplusParserTokenManager;
+import tla2sany.parser.Token;
+import tla2sany.parser.TokenMgrError;
+
+/**
+ * The words of a configuration, as TLC's own parser cuts them, with their places. What they mean is
+ * for {@link tlc2.tool.impl.ModelConfig} to say; these are for messages.
+ */
+public final class ConfigTokens {
+
+  /** The state of the parser in which it knows the words of a spec. */
+  static final int WORDS = 2;
+
+  private static final Pattern LEXICAL =
+      Pattern.compile(
+          "line (\\d+), column (\\d+)\\.\\s*Encountered: "
+              + "(<EOF>|\"(?:\\\\.|[^\"])*\").*?after : \"(\\\\\")?",
+          Pattern.DOTALL);
+
+  /** Keywords with one word behind them. */
+  private static final Set<String> ONE_NAME =
+      Set.of(
+          "SPECIFICATION",
+          "INIT",
+          "NEXT",
+          "VIEW",
+          "SYMMETRY",
+          "TYPE",
+          "TYPE_CONSTRAINT",
+          "CHECK_DEADLOCK",
+          "ALIAS",
+          "_PERIODIC",
+          "_RL_REWARD");
+
+  /** Keywords with any number of words behind them. */
+  private static final Set<String> SEVERAL_NAMES =
+      Set.of(
+          "CONSTANT",
+          "CONSTANTS",
+          "CONSTRAINT",
+          "CONSTRAINTS",
+          "ACTION_CONSTRAINT",
+          "ACTION_CONSTRAINTS",
+          "INVARIANT",
+          "INVARIANTS",
+          "PROPERTY",
+          "PROPERTIES",
+          "POSTCONDITION",
+          "POSTCONDITIONS",
+          "_POSSIBLE");
+
+  /** What stands around words, not in them. */
+  private static final Set<String> BRACKETS =
+      Set.of("{", "}", ",", "=", "<-", "(", ")", "[", "]", "<<", ">>");
+
+  /**
+   * Where TLC stops reading.
+   *
+   * @param what the character that it does not know
+   */
+  record Stop(int line, int column, String what) {}
+
+  /**
+   * What a constant is given although a configuration has no words for it.
+   *
+   * @param constant the name of the constant
+   * @param value the token that begins it
+   * @param word what looks in it like a text without its quotation marks, such as {@code mail-1}
+   */
+  record Formula(String constant, Token value, Optional<String> word) {}
+
+  private final List<Token> tokens = new ArrayList<>();
+  private final @Nullable Stop stop;
+
+  public ConfigTokens(String config) {
+    // A tab would count for up to eight columns.
+    String text = config.replace('\t', ' ');
+    stop = read(text);
+  }
+
+  /**
+   * Reads all words. TLC takes a character that it does not know for the end of the file; that does
+   * no harm if only a comment without an end comes to an end there, or if nothing follows.
+   */
+  private @Nullable Stop read(String text) {
+    TLAplusParserTokenManager words = words(text);
+    try {
+      for (Token token = words.getNextToken();
+          token.kind != TLAplusParserConstants.EOF;
+          token = words.getNextToken()) {
+        tokens.add(token);
+      }
+      return null;
+    } catch (TokenMgrError e) {
+      Matcher place = LEXICAL.matcher(String.valueOf(e.getMessage()));
+      if (!place.find()) {
+        return new Stop(0, 0, String.valueOf(e.getMessage()));
+      }
+      int line = Integer.parseInt(place.group(1));
+      int column = Integer.parseInt(place.group(2));
+      if (place.group(3).equals("<EOF>")) {
+        boolean inString = place.group(4) != null;
+        return inString ? new Stop(line, column, "the end of the file in a string") : null;
+      }
+      return followed(text, line, column) ? new Stop(line, column, place.group(3)) : null;
+    }
+  }
+
+  /** Says whether any word, or anything else unknown, stands behind a place. */
+  private static boolean followed(String text, int line, int column) {
+    String[] lines = text.split("\\r\\n|\\r|\\n", -1);
+    StringBuilder rest = new StringBuilder(lines[line - 1].substring(column));
+    for (int i = line; i < lines.length; i++) {
+      rest.append('\n').append(lines[i]);
+    }
+    try {
+      return words(rest.toString()).getNextToken().kind != TLAplusParserConstants.EOF;
+    } catch (TokenMgrError e) {
+      return !String.valueOf(e.getMessage()).contains("<EOF>");
+    }
+  }
+
+  private static TLAplusParserTokenManager words(String text) {
+    return new TLAplusParserTokenManager(
+        new SimpleCharStream(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), 1, 1),
+        WORDS);
+  }
+
+  /** Returns where TLC stops reading although something follows. */
+  Optional<Stop> stop() {
+    return Optional.ofNullable(stop);
+  }
+
+  /** Returns line and column of the first {@code word}, zeros if there is none. */
+  int[] find(String word) {
+    return tokens.stream()
+        .filter(token -> token.image.equals(word))
+        .findFirst()
+        .map(token -> new int[] {token.beginLine, token.beginColumn})
+        .orElse(new int[2]);
+  }
+
+  /** Returns the first of {@code words} that is not given a value, as a constant would be. */
+  Optional<Token> section(Set<String> words) {
+    for (int i = 0; i < tokens.size(); i++) {
+      String next = i + 1 < tokens.size() ? tokens.get(i + 1).image : "";
+      if (words.contains(tokens.get(i).image) && !next.equals("=") && !next.equals("<-")) {
+        return Optional.of(tokens.get(i));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the name behind {@code ALIAS}. */
+  public Optional<Token> alias() {
+    return section(Set.of("ALIAS"))
+        .map(keyword -> tokens.indexOf(keyword) + 1)
+        .filter(name -> name < tokens.size() && !isKeyword(tokens.get(name).image))
+        .map(tokens::get);
+  }
+
+  /** Returns a configuration as TLC gets it: with blanks for an {@code ALIAS} if it knows none. */
+  static String forTlc(String config) {
+    if (!config.contains("ALIAS") || TlcCompatibility.keywords().contains("ALIAS")) {
+      return config;
+    }
+    ConfigTokens text = new ConfigTokens(config);
+    String[] lines = config.split("(?<=\\n)|(?<=\\r)(?!\\n)", -1);
+    text.alias()
+        .ifPresent(
+            name -> {
+              for (Token word : List.of(text.tokens.get(text.tokens.indexOf(name) - 1), name)) {
+                lines[word.beginLine - 1] =
+                    new StringBuilder(lines[word.beginLine - 1])
+                        .replace(
+                            word.beginColumn - 1, word.endColumn, " ".repeat(word.image.length()))
+                        .toString();
+              }
+            });
+    return String.join("", lines);
+  }
+
+  /** Returns the constants that are given several values that differ. */
+  SortedSet<String> ambiguous() {
+    Map<String, String> given = new HashMap<>();
+    SortedSet<String> ambiguous = new TreeSet<>();
+    for (int i = 1; i + 1 < tokens.size(); i++) {
+      String sign = tokens.get(i).image;
+      int end = endOfValue(i + 1);
+      // Behind <- there may be a module in brackets, with a value that counts only there.
+      if (end > 0 && (sign.equals("=") || sign.equals("<-")) && isName(tokens.get(i - 1))) {
+        String name = tokens.get(i - 1).image;
+        String value =
+            tokens.subList(i, end).stream().map(token -> token.image).collect(joining(" "));
+        if (!value.equals(given.getOrDefault(name, value))) {
+          ambiguous.add(name);
+        }
+        given.put(name, value);
+      }
+    }
+    return ambiguous;
+  }
+
+  /** Returns the first word that stands where only a keyword can. */
+  Optional<Token> stray() {
+    int at = 0;
+    while (at < tokens.size()) {
+      String word = tokens.get(at).image;
+      if (ONE_NAME.contains(word)) {
+        at += 2;
+      } else if (SEVERAL_NAMES.contains(word)) {
+        at++;
+        while (at < tokens.size() && !isKeyword(tokens.get(at).image)) {
+          at++;
+        }
+      } else {
+        return Optional.of(tokens.get(at));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isKeyword(String word) {
+    return ONE_NAME.contains(word) || SEVERAL_NAMES.contains(word);
+  }
+
+  /** Returns the first constant that is given more than a number, a string, a name or a set. */
+  Optional<Formula> formula() {
+    for (int i = 1; i + 1 < tokens.size(); i++) {
+      if (!tokens.get(i).image.equals("=")) {
+        continue;
+      }
+      Token value = tokens.get(i + 1);
+      int end = endOfValue(i + 1);
+      if (end < 0 || (end < tokens.size() && !isName(tokens.get(end)))) {
+        return Optional.of(new Formula(tokens.get(i - 1).image, value, unquoted(i + 1)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the first name behind {@code from} to which signs are joined without a blank. */
+  private Optional<String> unquoted(int from) {
+    for (int i = from; i < tokens.size() && !isKeyword(tokens.get(i).image); i++) {
+      StringBuilder word = new StringBuilder(tokens.get(i).image);
+      int end = i + 1;
+      while (end < tokens.size() && isJoined(tokens.get(end - 1), tokens.get(end))) {
+        word.append(tokens.get(end).image);
+        end++;
+      }
+      if (end > i + 1 && Character.isLetter(word.charAt(0))) {
+        return Optional.of(word.toString());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isJoined(Token left, Token right) {
+    return left.endLine == right.beginLine
+        && left.endColumn + 1 == right.beginColumn
+        && !BRACKETS.contains(left.image)
+        && !BRACKETS.contains(right.image);
+  }
+
+  /** Returns the index after the value that begins at {@code from}, or -1 if none does. */
+  private int endOfValue(int from) {
+    if (from >= tokens.size()) {
+      return -1;
+    }
+    Token first = tokens.get(from);
+    if (!first.image.equals("{")) {
+      return isValue(first) ? from + 1 : -1;
+    }
+    int at = from + 1;
+    while (at < tokens.size() && !tokens.get(at).image.equals("}")) {
+      at = endOfValue(at);
+      if (at < 0 || at >= tokens.size()) {
+        return -1;
+      }
+      if (tokens.get(at).image.equals(",")) {
+        at++;
+      } else if (!tokens.get(at).image.equals("}")) {
+        return -1;
+      }
+    }
+    return at < tokens.size() ? at + 1 : -1;
+  }
+
+  private static boolean isValue(Token token) {
+    return TlcCompatibility.isLiteral(token) || isName(token);
+  }
+
+  private static boolean isName(Token token) {
+    return Character.isLetterOrDigit(token.image.charAt(0)) || token.image.charAt(0) == '_';
+  }
+}

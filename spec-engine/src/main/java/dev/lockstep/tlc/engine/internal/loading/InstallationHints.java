@@ -1,0 +1,71 @@
+package dev.lockstep.tlc.engine.internal.loading;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Where the modules come from that specs of other people need and neither TLC nor Lockstep brings.
+ */
+public final class InstallationHints {
+
+  /** What to do about something that only TLC 1.8 has, as the end of a sentence. */
+  public static final String NEWER_TLC = "name the tla2tools.jar of release 1.8 with --tlc";
+
+  private static final String COMMUNITY =
+      "the CommunityModules (github.com/tlaplus/CommunityModules)";
+  private static final String PROOFS =
+      "the library of the TLA+ Proof System (github.com/tlaplus/tlapm, library/)";
+  private static final String APALACHE = "Apalache (github.com/apalache-mc/apalache, src/tla/)";
+
+  private static final Map<String, Set<String>> MODULES =
+      Map.of(
+          COMMUNITY,
+          Set.of(
+              "Bitwise",
+              "CSV",
+              "Combinatorics",
+              "DifferentialEquations",
+              "DyadicRationals",
+              "FiniteSetsExtTheorems",
+              "FoldsTheorems",
+              "GraphTheorems",
+              "GraphViz",
+              "Graphs",
+              "HTML",
+              "IOUtils",
+              "Json",
+              "Quorum",
+              "QuorumTheorems",
+              "Relation",
+              "SVG",
+              "SequencesExtTheorems",
+              "ShiViz",
+              "Statistics",
+              "UndirectedGraphs",
+              "VectorClocks",
+              "XMLUtils"),
+          PROOFS,
+          Set.of("BagsTheorems", "FunctionTheorems", "JectionThm"),
+          APALACHE,
+          Set.of("Apalache", "Option", "Variants", "typedefs"));
+
+  private InstallationHints() {}
+
+  /** Returns what to do if {@code module} is missing, as the end of a sentence. */
+  static String advice(String module) {
+    if (module.equals("TLCExt")) {
+      return "only TLC 1.8 brings it, and this is 1.7: " + NEWER_TLC;
+    }
+    if (MODULES.getOrDefault(COMMUNITY, Set.of()).contains(module)) {
+      return "it comes with %s, most of which need TLC 1.8: name both with --tlc tla2tools.jar:CommunityModules-deps.jar, or the directory or the jar that has it with --path"
+          .formatted(COMMUNITY);
+    }
+    String origin =
+        MODULES.entrySet().stream()
+            .filter(library -> library.getValue().contains(module))
+            .map(library -> "it comes with " + library.getKey() + ": ")
+            .findFirst()
+            .orElse("");
+    return origin + "name the directory or the jar that has it with --path";
+  }
+}

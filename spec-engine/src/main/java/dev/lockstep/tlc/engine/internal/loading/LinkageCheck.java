@@ -1,0 +1,155 @@
+package dev.lockstep.tlc.engine.internal.loading;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.invoke.MethodType;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether a class of the user fits this version of TLC. The JVM would say so only when it
+ * comes to the place, in the middle of a check.
+ */
+public final class LinkageCheck {
+
+  private static final List<String> OF_TLC = List.of("tlc2/", "tla2sany/", "util/");
+
+  private static final int UTF8 = 1;
+  private static final int CLASS = 7;
+  private static final int METHOD = 10;
+  private static final int INTERFACE_METHOD = 11;
+  private static final int NAME_AND_TYPE = 12;
+
+  private final ClassLoader loader;
+  private final Object[] constants;
+
+  private LinkageCheck(ClassLoader loader, Object[] constants) {
+    this.loader = loader;
+    this.constants = constants;
+  }
+
+  /** Returns the first thing that {@code type} needs and that is not there. */
+  public static Optional<String> missing(Class<?> type) throws IOException {
+    try {
+      if (type.getDeclaredMethods().length == 0) {
+        return Optional.empty();
+      }
+    } catch (LinkageError e) {
+      return Optional.of(plain(String.valueOf(e.getMessage())));
+    }
+    String file = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
+    try (InputStream bytes = type.getResourceAsStream(file)) {
+      return bytes == null
+          ? Optional.empty()
+          : new LinkageCheck(type.getClassLoader(), constants(new DataInputStream(bytes))).missing();
+    }
+  }
+
+  /** The table of constants: texts, and pairs of numbers that lead to others. */
+  private static Object[] constants(DataInputStream in) throws IOException {
+    in.skipNBytes(8);
+    Object[] constants = new Object[in.readUnsignedShort()];
+    for (int i = 1; i < constants.length; i++) {
+      int tag = in.readUnsignedByte();
+      switch (tag) {
+        case UTF8 -> constants[i] = in.readUTF();
+        case CLASS -> constants[i] = new int[] {tag, in.readUnsignedShort()};
+        case METHOD, INTERFACE_METHOD, NAME_AND_TYPE ->
+            constants[i] = new int[] {tag, in.readUnsignedShort(), in.readUnsignedShort()};
+        case 8, 16, 19, 20 -> in.skipNBytes(2);
+        case 15 -> in.skipNBytes(3);
+        case 5, 6 -> {
+          in.skipNBytes(8);
+          // A long or a double takes two places.
+          i++;
+        }
+        default -> in.skipNBytes(4);
+      }
+    }
+    return constants;
+  }
+
+  private Optional<String> missing() {
+    return Arrays.stream(constants)
+        .filter(int[].class::isInstance)
+        .map(constant -> missing((int[]) constant))
+        .flatMap(Optional::stream)
+        .findFirst();
+  }
+
+  private Optional<String> missing(int[] constant) {
+    return switch (constant[0]) {
+      case CLASS -> {
+        String name = text(constant[1]);
+        yield isOfTlc(name) && type(name) == null ? Optional.of(plain(name)) : Optional.empty();
+      }
+      case METHOD, INTERFACE_METHOD -> {
+        String owner = text(((int[]) constants[constant[1]])[1]);
+        int[] named = (int[]) constants[constant[2]];
+        yield missing(owner, text(named[1]), text(named[2]));
+      }
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<String> missing(String owner, String method, String descriptor) {
+    Class<?> type = isOfTlc(owner) ? type(owner) : null;
+    if (type == null || !LinkageCheck.class.getClassLoader().equals(type.getClassLoader())) {
+      // Of the user, or missing itself, which its own constant says.
+      return Optional.empty();
+    }
+    try {
+      Class<?>[] parameters =
+          MethodType.fromMethodDescriptorString(descriptor, loader).parameterArray();
+      boolean known =
+          method.equals("<init>")
+              ? Arrays.stream(type.getDeclaredConstructors())
+                  .anyMatch(made -> Arrays.equals(made.getParameterTypes(), parameters))
+              : supertypes(type)
+                  .flatMap(above -> Arrays.stream(above.getDeclaredMethods()))
+                  .anyMatch(
+                      there ->
+                          there.getName().equals(method)
+                              && Arrays.equals(there.getParameterTypes(), parameters));
+      return known ? Optional.empty() : Optional.of(plain(owner) + "." + method);
+    } catch (TypeNotPresentException e) {
+      return Optional.of(e.typeName());
+    } catch (LinkageError e) {
+      return Optional.of(plain(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private static Stream<Class<?>> supertypes(@Nullable Class<?> type) {
+    return type == null
+        ? Stream.of(Object.class)
+        : Stream.concat(
+            Stream.of(type),
+            Stream.concat(
+                supertypes(type.getSuperclass()),
+                Arrays.stream(type.getInterfaces()).flatMap(LinkageCheck::supertypes)));
+  }
+
+  private String text(int index) {
+    return (String) constants[index];
+  }
+
+  private static boolean isOfTlc(String name) {
+    return OF_TLC.stream().anyMatch(name::startsWith);
+  }
+
+  private @Nullable Class<?> type(String name) {
+    try {
+      return Class.forName(name.replace('/', '.'), /* initialize= */ false, loader);
+    } catch (ClassNotFoundException | LinkageError e) {
+      return null;
+    }
+  }
+
+  private static String plain(String name) {
+    return name.replace('/', '.');
+  }
+}

@@ -1,0 +1,329 @@
+package dev.lockstep.tlc.engine.internal.loading;
+
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.PackedFile;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.internal.Loading;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+import tla2sany.drivers.FrontEndException;
+import tla2sany.drivers.SANY;
+import tla2sany.modanalyzer.SpecObj;
+import util.FilenameToStream;
+import util.ToolIO;
+
+/**
+ * Finds modules and the configuration for TLC, which insists on files. What is in a jar, the
+ * standard modules first of all, is unpacked to a folder of this spec's own: TLC's own resolver
+ * puts it into the common temporary folder, where two processes would write over each other.
+ */
+public final class ModuleResolver implements FilenameToStream, Loading, AutoCloseable {
+
+  private static final String STANDARD_MODULES = "tla2sany/StandardModules/";
+
+  private static final String MODULE = ".tla";
+
+  private final List<Path> path;
+  private final TemporaryDirectory temporary;
+  private final Path scratch;
+  private final Path config;
+  private final boolean isForSearch;
+  private final ConcurrentMap<String, Path> found = new ConcurrentHashMap<>();
+  private final ConcurrentMap<String, Path> read = new ConcurrentHashMap<>();
+  private final Map<Path, PlusCalTranslation.Translation> translated = new ConcurrentHashMap<>();
+
+  private final Set<String> resolved = ConcurrentHashMap.newKeySet();
+  private final BundledModules bundled = new BundledModules();
+  private final Map<String, Path> bundledCopies = new ConcurrentHashMap<>();
+  private final Set<String> notInJava = new ConcurrentSkipListSet<>();
+
+  public ModuleResolver(SpecSource source, boolean isForSearch) throws IOException {
+    this.isForSearch = isForSearch;
+    this.path = source.directories();
+    this.temporary = TemporaryDirectory.create("lockstep-spec-");
+    this.scratch = temporary.path();
+    this.config = scratch.resolve(configFile(source));
+    // TLC does not end a comment at the end of the file.
+    Files.writeString(config, ConfigTokens.forTlc(source.config()) + "\n");
+  }
+
+  @Override
+  public boolean isForSearch() {
+    return isForSearch;
+  }
+
+  /** Returns how TLC is told to call the configuration; it appends {@code .cfg} to it. */
+  public static String configBaseName(SpecSource source) {
+    return source.module();
+  }
+
+  private static String configFile(SpecSource source) {
+    return configBaseName(source) + ".cfg";
+  }
+
+  /** Returns the file of a module that was resolved, or its name if there is none. */
+  String fileOf(String module) {
+    Path file = found.get(module + MODULE);
+    return file == null ? module + MODULE : file.toString();
+  }
+
+  /** Returns what TLC read of a module that was resolved and is of no library. */
+  Optional<Path> moduleFile(String module) {
+    return Optional.ofNullable(read.get(module + MODULE));
+  }
+
+  /** Returns what TLC read of the modules that were resolved and are of no library, by name. */
+  List<Path> modules() {
+    return read.entrySet().stream()
+        .filter(module -> module.getKey().endsWith(MODULE))
+        .sorted(Map.Entry.comparingByKey())
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  /**
+   * Notes that the operators of a module are not evaluated in Java, since its class does not fit.
+   */
+  public void notInJava(String module) {
+    notInJava.add(module);
+  }
+
+  /** Returns the modules of the spec whose operators are not evaluated in Java. */
+  List<String> notInJava() {
+    return notInJava.stream().filter(resolved::contains).toList();
+  }
+
+  /** Returns the modules of the spec that have only names of theorems and provers. */
+  List<String> standIns() {
+    return bundled.standIns();
+  }
+
+  /** Returns the classes for those of the spec's modules that Lockstep evaluates in Java. */
+  public List<Class<?>> bundledClasses() {
+    return resolved.stream()
+        .map(name -> name.replace(MODULE, ""))
+        .distinct()
+        .sorted()
+        .filter(BundledModules.IN_JAVA::containsKey)
+        .<Class<?>>map(BundledModules.IN_JAVA::get)
+        .toList();
+  }
+
+  /** Returns files with the modules of the spec that Lockstep has and another TLC would lack. */
+  List<Path> bundledModules() {
+    return bundled.withOperators().stream()
+        .map(
+            module ->
+                bundledCopies.computeIfAbsent(
+                    module, name -> lastingCopy(Path.of(name + MODULE), bundled.text(name))))
+        .toList();
+  }
+
+  /**
+   * Fits the modules of Lockstep to a spec that could not be loaded.
+   *
+   * @return whether it parses only now, so that it is worth loading again
+   */
+  public boolean adaptBundled(String root) throws IOException {
+    if (bundled.withOperators().isEmpty()) {
+      return false;
+    }
+    boolean adapted = false;
+    Optional<String> refusal = refusal(root);
+    while (refusal.isPresent() && bundled.adapt(refusal.get())) {
+      adapted = true;
+      unpackBundled();
+      refusal = refusal(root);
+    }
+    if (refusal.isPresent()) {
+      bundled.restoreIfMissed(refusal.get());
+      unpackBundled();
+    }
+    return adapted && refusal.isEmpty();
+  }
+
+  private void unpackBundled() throws IOException {
+    for (String module : bundled.withOperators()) {
+      Files.writeString(standardModule(module + MODULE), bundled.text(module));
+    }
+  }
+
+  /** Returns all that the parser says, if it refuses the spec. */
+  private Optional<String> refusal(String root) {
+    SpecObj spec = new SpecObj(root, this);
+    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    PrintStream before = ToolIO.out;
+    try (PrintStream listening = new PrintStream(said, true, StandardCharsets.UTF_8)) {
+      ToolIO.out = listening;
+      SANY.frontEndMain(spec, root, listening);
+      if (TlcCompatibility.errors(spec).isEmpty()) {
+        return Optional.empty();
+      }
+    } catch (FrontEndException | RuntimeException e) {
+      // The parser has said why.
+    } finally {
+      ToolIO.out = before;
+    }
+    return Optional.of(said.toString(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the directories and jars in which operators written in Java may be. */
+  public URL[] classPath() {
+    return path.stream().map(ModuleResolver::url).toArray(URL[]::new);
+  }
+
+  private static URL url(Path place) {
+    try {
+      return place.toUri().toURL();
+    } catch (MalformedURLException e) {
+      throw new IllegalArgumentException(place + " has no address", e);
+    }
+  }
+
+  @Override
+  public File resolve(String name, boolean isModule) {
+    if (isModule) {
+      resolved.add(name);
+    }
+    String fileName = isModule && !name.endsWith(MODULE) ? name + MODULE : name;
+    if (fileName.equals(config.getFileName().toString())) {
+      return config.toFile();
+    }
+    for (Path place : path) {
+      Path file = place.resolve(fileName);
+      if (Files.isRegularFile(file)) {
+        found.put(fileName, file);
+        return new TLAFile(
+            read.computeIfAbsent(fileName, unread -> readable(file)).toString(), false, this);
+      }
+      if (SpecSource.isJar(place)) {
+        Path unpacked = unpacked(fileName, place);
+        if (unpacked != null) {
+          return new TLAFile(unpacked.toString(), true, this);
+        }
+      }
+    }
+    return new TLAFile(standardModule(fileName).toString(), true, this);
+  }
+
+  /** Returns a module, or a copy of it that TLC can read: with a translation, and in UTF-8. */
+  private Path readable(Path module) {
+    if (!module.toString().endsWith(MODULE)) {
+      return module;
+    }
+    try {
+      String text = SpecSource.text(module);
+      boolean translates = PlusCalTranslation.untranslated(text).isPresent();
+      if (!translates && SpecSource.isUtf8(module)) {
+        return module;
+      }
+      if (translates) {
+        PlusCalTranslation.Translation translation = PlusCalTranslation.translate(module, text);
+        text = translation.text();
+        translated.put(module, translation);
+      }
+      return lastingCopy(module, text);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot copy " + module + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Who asks the spec later on reads its modules again. */
+  private static Path lastingCopy(Path module, String text) {
+    try {
+      Path copies = Files.createTempDirectory("lockstep-module-");
+      Path copy = Files.writeString(copies.resolve(module.getFileName()), text);
+      copies.toFile().deleteOnExit();
+      copy.toFile().deleteOnExit();
+      return copy;
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot copy " + module + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the modules whose algorithms had no translation. */
+  Map<Path, PlusCalTranslation.Translation> translated() {
+    return translated;
+  }
+
+  /** Returns a copy of a module in a jar, if it is there. */
+  private @Nullable Path unpacked(String fileName, Path jar) {
+    Path file = scratch.resolve("library").resolve(fileName);
+    if (!fileName.endsWith(MODULE) || Files.exists(file)) {
+      return Files.exists(file) ? file : null;
+    }
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      ZipEntry entry = zip.getEntry(fileName);
+      if (entry == null) {
+        return null;
+      }
+      try (InputStream stream = zip.getInputStream(entry)) {
+        return copy(stream, file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + jar + ": " + e.getMessage(), e);
+    }
+  }
+
+  private Path standardModule(String fileName) {
+    Path file = scratch.resolve("standard").resolve(fileName);
+    if (!fileName.endsWith(MODULE) || Files.exists(file)) {
+      return file;
+    }
+    String name = fileName.substring(0, fileName.length() - MODULE.length());
+    try {
+      Optional<byte[]> module =
+          PackedFile.read(ModuleResolver.class.getClassLoader(), STANDARD_MODULES + fileName)
+              .or(() -> bundled.use(name).map(text -> text.getBytes(StandardCharsets.UTF_8)));
+      if (module.isPresent()) {
+        copy(new ByteArrayInputStream(module.get()), file);
+      }
+      return file;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Path copy(InputStream stream, Path file) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.copy(stream, file);
+    return file;
+  }
+
+  @Override
+  public String getFullPath() {
+    return String.join(File.pathSeparator, path.stream().map(Path::toString).toList());
+  }
+
+  @Override
+  public boolean isStandardModule(String moduleName) {
+    return ((TLAFile) resolve(moduleName, true)).isLibraryModule();
+  }
+
+  /** Deletes what was unpacked; TLC has read it by then. */
+  @Override
+  public void close() throws IOException {
+    temporary.close();
+  }
+}

@@ -1,0 +1,211 @@
+package dev.lockstep.tlc.engine.internal.loading;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Set;
+import tla2sany.parser.SimpleCharStream;
+import tla2sany.parser.TLAplusParserConstants;
+import tla2sany.parser.TLAplusParserTokenManager;
+import tla2sany.parser.Token;
+
+/**
+ * Definitions of TLA+ on one line. Nothing in them depends on lines but the lists of conjuncts and
+ * disjuncts, which get parentheses.
+ */
+final class SingleLineFormatter {
+
+  private static final Set<String> OPENING = Set.of("(", "[", "{", "<<");
+  private static final Set<String> CLOSING = Set.of(")", "]", "}", ">>", "]_", ">>_");
+
+  /** Before names, commas and a colon. */
+  private static final Set<String> BINDING =
+      Set.of("\\E", "\\A", "\\EE", "\\AA", "\\exists", "\\forall", "CHOOSE", "LAMBDA");
+
+  private static final Set<String> CLOSE_TO_WORDS = Set.of("'", ",", ")");
+
+  private static final Set<String> BEFORE_OPERAND =
+      Set.of(
+          "IF",
+          "THEN",
+          "ELSE",
+          "LET",
+          "IN",
+          "CASE",
+          "OTHER",
+          "EXCEPT",
+          "UNION",
+          "SUBSET",
+          "DOMAIN",
+          "UNCHANGED",
+          "ENABLED",
+          "CHOOSE",
+          "LAMBDA");
+
+  /**
+   * What is open.
+   *
+   * @param opener a bracket, IF, LET, CASE, a quantifier, or the operator of a list
+   * @param column where the operators of a list stand; 0 for anything else
+   */
+  private record Open(String opener, int column) {
+    boolean isList() {
+      return column > 0;
+    }
+  }
+
+  private final Deque<Open> open = new ArrayDeque<>();
+  private final StringBuilder text = new StringBuilder();
+  private boolean afterOperand;
+
+  private SingleLineFormatter() {}
+
+  static String of(String definitions) {
+    TLAplusParserTokenManager words =
+        new TLAplusParserTokenManager(
+            new SimpleCharStream(
+                new ByteArrayInputStream(definitions.getBytes(StandardCharsets.UTF_8)), 1, 1),
+            ConfigTokens.WORDS);
+    SingleLineFormatter line = new SingleLineFormatter();
+    for (Token word = words.getNextToken();
+        word.kind != TLAplusParserConstants.EOF;
+        word = words.getNextToken()) {
+      line.add(word.image, word.beginColumn);
+    }
+    line.closeUntil(0);
+    return line.text.toString();
+  }
+
+  private void add(String word, int column) {
+    if (isNextItem(word, column)) {
+      append(")").append(word).append(" (");
+      afterOperand = false;
+      return;
+    }
+    closeUntil(column);
+    if (isJunction(word) && !afterOperand) {
+      open.push(new Open(word, column));
+      append("((");
+      return;
+    }
+    closeParts(word);
+    if (OPENING.contains(word)
+        || BINDING.contains(word)
+        || word.equals("IF")
+        || word.equals("LET")
+        || word.equals("CASE")) {
+      open.push(new Open(word, 0));
+    }
+    append(word);
+    afterOperand = endsOperand(word);
+  }
+
+  /** Ends what ends with {@code word}, whichever its column. */
+  private void closeParts(String word) {
+    if (CLOSING.contains(word)) {
+      closeTo(OPENING);
+      open.poll();
+    } else {
+      switch (word) {
+        case "THEN" -> closeTo(Set.of("IF"));
+        case "ELSE" -> {
+          closeTo(Set.of("IF"));
+          open.poll();
+        }
+        case "IN" -> {
+          closeTo(Set.of("LET"));
+          open.poll();
+        }
+        case "[]" -> {
+          if (afterOperand) {
+            closeTo(Set.of("CASE"));
+          }
+        }
+        case ":" -> {
+          if (isBinding()) {
+            open.poll();
+          }
+        }
+        case "," -> {
+          if (!isBinding()) {
+            closeTo(OPENING);
+          }
+        }
+        default -> {}
+      }
+    }
+  }
+
+  private boolean isBinding() {
+    return !open.isEmpty() && BINDING.contains(open.peek().opener());
+  }
+
+  private static boolean endsOperand(String word) {
+    char last = word.charAt(word.length() - 1);
+    return CLOSING.contains(word)
+        || word.equals("@")
+        || (word.length() == 2 && word.charAt(0) == '^')
+        || (!BEFORE_OPERAND.contains(word)
+            && !word.startsWith("\\")
+            && (Character.isLetterOrDigit(last) || "_'\"".indexOf(last) >= 0));
+  }
+
+  private StringBuilder append(String word) {
+    if (!text.isEmpty() && !CLOSE_TO_WORDS.contains(word)) {
+      text.append(' ');
+    }
+    return text.append(word);
+  }
+
+  private static boolean isJunction(String word) {
+    return word.equals("/\\") || word.equals("\\/");
+  }
+
+  /** Says whether a word is the operator before the next item of a list, and ends what is in it. */
+  private boolean isNextItem(String word, int column) {
+    Open list = new Open(word, column);
+    if (!isJunction(word) || !lists().contains(list)) {
+      return false;
+    }
+    while (!list.equals(open.peek())) {
+      close();
+    }
+    return true;
+  }
+
+  /** The open lists that nothing open encloses from within. */
+  private Deque<Open> lists() {
+    Deque<Open> lists = new ArrayDeque<>();
+    for (Open each : open) {
+      if (OPENING.contains(each.opener())) {
+        break;
+      }
+      lists.add(each);
+    }
+    return lists;
+  }
+
+  /** Ends the lists to which a word at {@code column} no longer belongs. */
+  private void closeUntil(int column) {
+    while (lists().stream().anyMatch(each -> each.isList() && column <= each.column())) {
+      close();
+    }
+  }
+
+  /** Ends what began since the last of {@code openers}, if one is open. */
+  private void closeTo(Set<String> openers) {
+    if (open.stream().anyMatch(each -> openers.contains(each.opener()))) {
+      while (!openers.contains(open.element().opener())) {
+        close();
+      }
+    }
+  }
+
+  private void close() {
+    if (open.pop().isList()) {
+      append("))");
+      afterOperand = true;
+    }
+  }
+}

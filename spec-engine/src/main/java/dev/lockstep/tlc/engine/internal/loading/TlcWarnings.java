@@ -1,0 +1,104 @@
+package dev.lockstep.tlc.engine.internal.loading;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Listens to all that TLC prints for its warnings, and says each in a sentence. There is no other
+ * way: warnings and errors have the same codes.
+ */
+public final class TlcWarnings extends PrintStream {
+
+  public static final String WITHIN_CONSTRAINTS =
+      "temporal properties were only checked for runs that never leave the constraints of the"
+          + " configuration; if every fair run has to leave them, anything holds (Specifying"
+          + " Systems, section 14.3.5)";
+
+  private static final String OF_CHECKER = "Warning: ";
+  private static final String HOW_TO_DISABLE =
+      "(Use the -nowarning option to disable this warning.)";
+
+  /** Of a PlusCal algorithm and its translation. */
+  private static final String OF_TRANSLATION = "!! WARNING: ";
+
+  /** Of the parser: how many, then each below its place, in one message or in one each. */
+  private static final String OF_PARSER = "*** Warnings: ";
+
+  private static final Pattern PLACED =
+      Pattern.compile(
+          "line (\\d+), col (\\d+) to line \\d+, col \\d+ of module (\\w+)\\R\\R((?:.+\\R?)+)");
+
+  /** Of the parser, about a module as a whole. */
+  private static final Pattern OF_MODULE = Pattern.compile("In module \\w+\\R\\R((?:.+\\R?)+)");
+
+  /** What TLC says about constraints is which book to read. */
+  private static final String CONSTRAINTS = "Declaring state or action constraints during liveness";
+
+  private final Consumer<String> listener;
+
+  /**
+   * Listens.
+   *
+   * @param copy gets all that is printed
+   * @param listener told each warning, by any thread, maybe several times
+   */
+  public TlcWarnings(OutputStream copy, Consumer<String> listener) {
+    super(copy, true, StandardCharsets.UTF_8);
+    this.listener = listener;
+  }
+
+  /** Called by TLC once for each message; also by {@code println}, as in every subclass. */
+  @Override
+  public void print(@Nullable String message) {
+    super.print(message);
+    if (message == null) {
+      return;
+    }
+    if (message.startsWith(OF_CHECKER)) {
+      listener.accept(ofChecker(message.substring(OF_CHECKER.length())));
+    } else if (message.startsWith(OF_TRANSLATION)) {
+      listener.accept(
+          message
+              .substring(OF_TRANSLATION.length())
+              .replace(" filename since the last", " have both changed since the last")
+              .strip());
+    } else if (message.contains(OF_PARSER)) {
+      placed(message.substring(message.indexOf(OF_PARSER)));
+    } else if (PLACED.matcher(message).lookingAt()) {
+      placed(message);
+    } else {
+      Matcher ofModule = OF_MODULE.matcher(message);
+      if (ofModule.lookingAt()) {
+        listener.accept(folded(ofModule.group(1)));
+      }
+    }
+  }
+
+  private void placed(String warnings) {
+    Matcher warning = PLACED.matcher(warnings);
+    while (warning.find()) {
+      listener.accept(
+          "module %s, line %s, column %s: %s"
+              .formatted(
+                  warning.group(3),
+                  warning.group(1),
+                  warning.group(2),
+                  folded(warning.group(4).replaceFirst("^" + OF_CHECKER, ""))));
+    }
+  }
+
+  private static String ofChecker(String message) {
+    return message.startsWith(CONSTRAINTS)
+        ? WITHIN_CONSTRAINTS
+        : folded(message.replace(HOW_TO_DISABLE, ""));
+  }
+
+  private static String folded(String text) {
+    return text.strip().replaceAll("\\s+", " ");
+  }
+}

@@ -1,0 +1,249 @@
+package dev.lockstep.tlc.engine.internal.operators;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiPredicate;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tlc2.overrides.Evaluation;
+import tlc2.overrides.TLAPlusOperator;
+import tlc2.tool.TLCState;
+import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
+
+/** The operators of the module {@code LockstepSequences}: loops over sequences and strings. */
+public final class SequenceOperators {
+
+  /** The name of the module. */
+  public static final String MODULE = "LockstepSequences";
+
+  /**
+   * Up to so many elements are sorted by insertion, as {@code SortSeq} does it. For an order in
+   * which any two elements compare, merging gives the same.
+   */
+  private static final int INSERTED = 100;
+
+  private SequenceOperators() {}
+
+  @TLAPlusOperator(identifier = "javaReversed", module = MODULE, warn = false)
+  public static Value reversed(Value sequence) {
+    return new TupleValue(
+        Arrays.asList(Operands.sequence(sequence)).reversed().toArray(Value[]::new));
+  }
+
+  @Evaluation(definition = "javaFirstIndex", module = MODULE, warn = false)
+  public static Value firstIndex(
+      Tool tool,
+      ExprOrOpArgNode[] args,
+      Context c,
+      TLCState s0,
+      TLCState s1,
+      int control,
+      CostModel cm) {
+    return new Call(tool, args, c, s0, s1, control, cm).evaluate(SequenceOperators::firstIndex);
+  }
+
+  private static Value firstIndex(Call call) {
+    return search(call, /* forwards= */ true);
+  }
+
+  @Evaluation(definition = "javaLastIndex", module = MODULE, warn = false)
+  public static Value lastIndex(
+      Tool tool,
+      ExprOrOpArgNode[] args,
+      Context c,
+      TLCState s0,
+      TLCState s1,
+      int control,
+      CostModel cm) {
+    return new Call(tool, args, c, s0, s1, control, cm).evaluate(SequenceOperators::lastIndex);
+  }
+
+  private static Value lastIndex(Call call) {
+    return search(call, /* forwards= */ false);
+  }
+
+  private static Value search(Call call, boolean forwards) {
+    Value[] elements = Operands.sequence(call.argument(1));
+    int low = Operands.integer(call.argument(2));
+    int high = Operands.integer(call.argument(3));
+    if (low > high) {
+      return IntValue.gen(0);
+    }
+    if (low < 1 || high > elements.length) {
+      throw Operands.error(
+          "expected indices in 1..%d, not %d..%d".formatted(elements.length, low, high));
+    }
+    for (int passed = 0; passed <= high - low; passed++) {
+      int index = forwards ? low + passed : high - passed;
+      if (Operands.truth(call.apply(elements[index - 1]))) {
+        return IntValue.gen(index);
+      }
+    }
+    return IntValue.gen(0);
+  }
+
+  @TLAPlusOperator(identifier = "javaIndexOf", module = MODULE, warn = false)
+  public static Value indexOf(Value element, Value sequence) {
+    Value[] elements = Operands.sequence(sequence);
+    for (int i = 0; i < elements.length; i++) {
+      if (elements[i].equals(element)) {
+        return IntValue.gen(i + 1);
+      }
+    }
+    return IntValue.gen(0);
+  }
+
+  @Evaluation(definition = "javaSorted", module = MODULE, warn = false)
+  public static Value sorted(
+      Tool tool,
+      ExprOrOpArgNode[] args,
+      Context c,
+      TLCState s0,
+      TLCState s1,
+      int control,
+      CostModel cm) {
+    return new Call(tool, args, c, s0, s1, control, cm).evaluate(SequenceOperators::sorted);
+  }
+
+  private static Value sorted(Call call) {
+    Value[] elements = Operands.sequence(call.argument(1)).clone();
+    sort(elements, 0, elements.length, (one, other) -> Operands.truth(call.apply(one, other)));
+    return new TupleValue(elements);
+  }
+
+  /** Java's sort refuses an operator like {@code <=}, and one that is no order at all. */
+  private static void sort(Value[] elements, int from, int to, BiPredicate<Value, Value> before) {
+    if (elements.length <= INSERTED || to - from < 2) {
+      for (int i = from + 1; i < to; i++) {
+        Value inserted = elements[i];
+        int place = i;
+        while (place > from && before.test(inserted, elements[place - 1])) {
+          elements[place] = elements[place - 1];
+          place--;
+        }
+        elements[place] = inserted;
+      }
+      return;
+    }
+    int middle = (from + to) >>> 1;
+    sort(elements, from, middle, before);
+    sort(elements, middle, to, before);
+    Value[] left = Arrays.copyOfRange(elements, from, middle);
+    int ofLeft = 0;
+    int ofRight = middle;
+    for (int place = from; ofLeft < left.length; place++) {
+      boolean takesRight = ofRight < to && before.test(elements[ofRight], left[ofLeft]);
+      elements[place] = takesRight ? elements[ofRight++] : left[ofLeft++];
+    }
+  }
+
+  @TLAPlusOperator(identifier = "javaIsPrefix", module = MODULE, warn = false)
+  public static Value isPrefix(Value prefix, Value whole) {
+    Value[] start = elements(prefix, whole);
+    Value[] all = elements(whole, whole);
+    return Operands.of(start.length <= all.length && shared(start, all) == start.length);
+  }
+
+  @TLAPlusOperator(identifier = "javaCommonPrefix", module = MODULE, warn = false)
+  public static Value commonPrefix(Value set) {
+    Value[] sequences = Operands.set(set);
+    if (sequences.length == 0) {
+      throw Operands.expected("a set with a sequence for LongestCommonPrefix", set);
+    }
+    Value[] prefix = elements(sequences[0], sequences[0]);
+    for (Value other : sequences) {
+      prefix = Arrays.copyOf(prefix, shared(prefix, elements(other, sequences[0])));
+    }
+    return part(sequences[0], prefix, 0, prefix.length);
+  }
+
+  private static int shared(Value[] one, Value[] other) {
+    int length = 0;
+    while (length < Math.min(one.length, other.length) && one[length].equals(other[length])) {
+      length++;
+    }
+    return length;
+  }
+
+  @TLAPlusOperator(identifier = "javaFlattened", module = MODULE, warn = false)
+  public static Value flattened(Value sequence) {
+    Value[] parts = Operands.sequence(sequence);
+    if (parts.length == 1) {
+      return parts[0];
+    }
+    if (parts.length > 0 && parts[0] instanceof StringValue) {
+      StringBuilder all = new StringBuilder();
+      for (Value part : parts) {
+        all.append(Operands.string(part));
+      }
+      return new StringValue(all.toString());
+    }
+    List<Value> all = new ArrayList<>();
+    for (Value part : parts) {
+      all.addAll(Arrays.asList(Operands.sequence(part)));
+    }
+    return new TupleValue(all.toArray(Value[]::new));
+  }
+
+  /** Finds the occurrences in one pass, as Knuth, Morris and Pratt do. */
+  @TLAPlusOperator(identifier = "javaSplit", module = MODULE, warn = false)
+  public static Value split(Value separator, Value sequence) {
+    Value[] wanted = elements(separator, sequence);
+    Value[] elements = elements(sequence, sequence);
+    // For each number of matched elements, how many still match once the first is given up.
+    int[] fallback = new int[wanted.length + 1];
+    for (int i = 1; i < wanted.length; i++) {
+      fallback[i + 1] = matched(wanted, fallback, fallback[i], wanted[i]);
+    }
+    List<Value> pieces = new ArrayList<>();
+    int start = 0;
+    int matched = 0;
+    for (int i = 0; i < elements.length; i++) {
+      matched = matched(wanted, fallback, matched, elements[i]);
+      if (matched == wanted.length) {
+        pieces.add(part(sequence, elements, start, i + 1 - matched));
+        start = i + 1;
+        matched = 0;
+      }
+    }
+    pieces.add(part(sequence, elements, start, elements.length));
+    return new TupleValue(pieces.toArray(Value[]::new));
+  }
+
+  /** Returns how many elements of {@code wanted} match after one more, if {@code before} did. */
+  private static int matched(Value[] wanted, int[] fallback, int before, Value next) {
+    int matched = before;
+    while (!wanted[matched].equals(next)) {
+      if (matched == 0) {
+        return 0;
+      }
+      matched = fallback[matched];
+    }
+    return matched + 1;
+  }
+
+  /**
+   * Returns the elements of a sequence, or the codes of the letters of a string. TLC would keep a
+   * string for each letter, which changes the order in which it chooses among strings.
+   *
+   * @param like says which of the two it has to be
+   */
+  private static Value[] elements(Value sequence, Value like) {
+    return like instanceof StringValue
+        ? Operands.string(sequence).chars().mapToObj(IntValue::gen).toArray(Value[]::new)
+        : Operands.sequence(sequence);
+  }
+
+  /** Returns a part of a sequence with these elements: a string, if it is one. */
+  private static Value part(Value sequence, Value[] elements, int from, int to) {
+    return sequence instanceof StringValue
+        ? new StringValue(Operands.string(sequence).substring(from, to))
+        : new TupleValue(Arrays.copyOfRange(elements, from, to));
+  }
+}

@@ -1,0 +1,274 @@
+package dev.lockstep.tlc.engine.internal.operators;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tlc2.overrides.Evaluation;
+import tlc2.overrides.TLAPlusOperator;
+import tlc2.tool.TLCState;
+import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.FcnLambdaValue;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
+
+/** The operators of the module {@code LockstepSets}: loops over sets and functions. */
+public final class SetOperators {
+
+  /** The name of the module. */
+  public static final String MODULE = "LockstepSets";
+
+  /** Up to this size TLC sorts a set quickly, and only if it has to; beyond, in quadratic time. */
+  private static final int SMALL_SET = 256;
+
+  private SetOperators() {}
+
+  @TLAPlusOperator(identifier = "javaSize", module = MODULE, warn = false)
+  public static Value size(Value set) {
+    return IntValue.gen(Operands.set(set).length);
+  }
+
+  @Evaluation(definition = "javaFold", module = MODULE, warn = false)
+  public static Value fold(
+      Tool tool,
+      ExprOrOpArgNode[] args,
+      Context c,
+      TLCState s0,
+      TLCState s1,
+      int control,
+      CostModel cm) {
+    return new Call(tool, args, c, s0, s1, control, cm).evaluate(SetOperators::fold);
+  }
+
+  private static Value fold(Call call) {
+    Value result = call.argument(1);
+    for (Value element : Operands.sequence(call.argument(2))) {
+      result = call.apply(result, element);
+    }
+    return result;
+  }
+
+  @Evaluation(definition = "javaPicked", module = MODULE, warn = false)
+  public static Value picked(
+      Tool tool,
+      ExprOrOpArgNode[] args,
+      Context c,
+      TLCState s0,
+      TLCState s1,
+      int control,
+      CostModel cm) {
+    return new Call(tool, args, c, s0, s1, control, cm).evaluate(SetOperators::picked);
+  }
+
+  private static Value picked(Call call) {
+    Value[] left = Operands.set(call.argument(1));
+    Value[] taken = new Value[left.length];
+    while (left.length > 0) {
+      Value set = new SetEnumValue(left, true);
+      Value element = call.apply(set);
+      int index = Arrays.binarySearch(left, element, Value::compareTo);
+      if (index < 0) {
+        throw Operands.expected("the choice of an element of " + Operands.shown(set), element);
+      }
+      Value[] rest = Arrays.copyOf(left, left.length - 1);
+      System.arraycopy(left, index + 1, rest, index, rest.length - index);
+      taken[rest.length] = element;
+      left = rest;
+    }
+    return new TupleValue(taken);
+  }
+
+  @TLAPlusOperator(identifier = "javaListed", module = MODULE, warn = false)
+  public static Value listed(Value set) {
+    return new TupleValue(Operands.set(set));
+  }
+
+  @TLAPlusOperator(identifier = "javaUnordered", module = MODULE, warn = false)
+  public static Value unordered(Value set) {
+    return listed(set);
+  }
+
+  @TLAPlusOperator(identifier = "javaValuesAt", module = MODULE, warn = false)
+  public static Value valuesAt(Value function, Value keys) {
+    // One that is still a formula may have infinitely many keys; any other is sorted for the
+    // search.
+    boolean asItIs = function instanceof FcnLambdaValue || function instanceof TupleValue;
+    Value table = asItIs ? function : Operands.function(function);
+    Value[] values = Operands.sequence(keys).clone();
+    for (int i = 0; i < values.length; i++) {
+      Value value = table.select(new Value[] {values[i]});
+      if (value == null) {
+        throw Operands.expected("a key of " + Operands.shown(function), values[i]);
+      }
+      values[i] = value;
+    }
+    return new TupleValue(values);
+  }
+
+  @TLAPlusOperator(identifier = "javaCopies", module = MODULE, warn = false)
+  public static Value copies(Value bag, Value keys) {
+    Value[] elements = Operands.sequence(keys);
+    Value[] counts = Operands.sequence(valuesAt(bag, keys));
+    long total = 0;
+    for (Value count : counts) {
+      if (!(count instanceof IntValue number) || number.val <= 0) {
+        throw Operands.expected("a bag, with a positive number for each element", bag);
+      }
+      total += number.val;
+    }
+    Value[] copies = new Value[Operands.limited(total, "copies in the bag")];
+    int filled = 0;
+    for (int i = 0; i < elements.length; i++) {
+      int end = filled + Operands.integer(counts[i]);
+      Arrays.fill(copies, filled, end, elements[i]);
+      filled = end;
+    }
+    return new TupleValue(copies);
+  }
+
+  @TLAPlusOperator(identifier = "javaImage", module = MODULE, warn = false)
+  public static Value image(Value function) {
+    Value[] values = Operands.function(function).values.clone();
+    return values.length <= SMALL_SET
+        ? new SetEnumValue(values, false)
+        : new SetEnumValue(distinct(values), true);
+  }
+
+  @TLAPlusOperator(identifier = "javaIsInjective", module = MODULE, warn = false)
+  public static Value isInjective(Value function) {
+    Value[] values = Operands.function(function).values.clone();
+    return Operands.of(distinct(values).length == values.length);
+  }
+
+  /** Sorts the values in place, and returns each of them once. */
+  private static Value[] distinct(Value[] values) {
+    Arrays.sort(values, Value::compareTo);
+    int count = 0;
+    for (Value value : values) {
+      if (count == 0 || values[count - 1].compareTo(value) != 0) {
+        values[count++] = value;
+      }
+    }
+    return Arrays.copyOf(values, count);
+  }
+
+  @TLAPlusOperator(identifier = "javaFirstKeys", module = MODULE, warn = false)
+  public static Value firstKeys(Value function) {
+    return byValue(function, (firstKey, count) -> firstKey);
+  }
+
+  @TLAPlusOperator(identifier = "javaTally", module = MODULE, warn = false)
+  public static Value tally(Value function) {
+    return byValue(function, (firstKey, count) -> IntValue.gen(count));
+  }
+
+  /** Maps each value of a function to a summary of the first key that has it, and how many do. */
+  private static Value byValue(Value function, BiFunction<Value, Integer, Value> summary) {
+    FcnRcdValue table = Operands.function(function);
+    Value[] keys = table.getDomainAsValues();
+    Value[] values = table.values;
+    Integer[] order = new Integer[values.length];
+    Arrays.setAll(order, index -> index);
+    Arrays.sort(order, (one, other) -> values[one].compareTo(values[other]));
+    List<Value> distinct = new ArrayList<>();
+    List<Value> summaries = new ArrayList<>();
+    int start = 0;
+    for (int end = 1; end <= order.length; end++) {
+      if (end == order.length || values[order[start]].compareTo(values[order[end]]) != 0) {
+        distinct.add(values[order[start]]);
+        summaries.add(summary.apply(keys[order[start]], end - start));
+        start = end;
+      }
+    }
+    return new FcnRcdValue(distinct.toArray(Value[]::new), summaries.toArray(Value[]::new), true);
+  }
+
+  @TLAPlusOperator(identifier = "javaGreatest", module = MODULE, warn = false)
+  public static Value greatest(Value set) {
+    return IntValue.gen(integers(set, "Max").max().orElseThrow());
+  }
+
+  @TLAPlusOperator(identifier = "javaLeast", module = MODULE, warn = false)
+  public static Value least(Value set) {
+    return IntValue.gen(integers(set, "Min").min().orElseThrow());
+  }
+
+  /** Returns integers of a set, among them its least and its greatest. */
+  private static IntStream integers(Value set, String operator) {
+    if (set instanceof IntervalValue interval && interval.low <= interval.high) {
+      return IntStream.of(interval.low, interval.high);
+    }
+    if (!(set.toSetEnum() instanceof SetEnumValue listed) || listed.elems.size() == 0) {
+      throw Operands.expected("a finite set with an element for " + operator, set);
+    }
+    return IntStream.range(0, listed.elems.size())
+        .map(index -> Operands.integer(listed.elems.elementAt(index)));
+  }
+
+  @TLAPlusOperator(identifier = "javaSubsets", module = MODULE, warn = false)
+  public static Value subsets(Value size, Value set) {
+    Value[] elements = Operands.set(set);
+    int n = elements.length;
+    int k = Operands.integer(size);
+    if (k < 0 || k > n) {
+      return SetEnumValue.EmptySet;
+    }
+    int count = 1;
+    for (int i = 1; i <= Math.min(k, n - k); i++) {
+      count = Operands.limited((long) count * (n + 1 - i) / i, "subsets of that size");
+    }
+    // In the order of a dictionary, which is TLC's for sets of one size.
+    Value[] subsets = new Value[count];
+    int[] chosen = IntStream.range(0, k).toArray();
+    for (int made = 0; made < count; made++) {
+      subsets[made] = new SetEnumValue(at(elements, chosen), true);
+      int moved = k - 1;
+      while (moved >= 0 && chosen[moved] == n - k + moved) {
+        moved--;
+      }
+      for (int i = moved; moved >= 0 && i < k; i++) {
+        chosen[i] = 1 + chosen[i == moved ? i : i - 1];
+      }
+    }
+    return new SetEnumValue(subsets, true);
+  }
+
+  @TLAPlusOperator(identifier = "javaOrderings", module = MODULE, warn = false)
+  public static Value orderings(Value set) {
+    Value[] elements = Operands.set(set);
+    int count = 1;
+    for (int n = 2; n <= elements.length; n++) {
+      count = Operands.limited((long) count * n, "orders of the set");
+    }
+    // Written in the factorial number system, each number names one, in TLC's order.
+    Value[] orderings = new Value[count];
+    for (int number = 0; number < count; number++) {
+      Value[] ordering = elements.clone();
+      int weight = count;
+      for (int i = 0; i < ordering.length; i++) {
+        int digits = ordering.length - i;
+        weight /= digits;
+        int skipped = number / weight % digits;
+        Value next = ordering[i + skipped];
+        System.arraycopy(ordering, i, ordering, i + 1, skipped);
+        ordering[i] = next;
+      }
+      orderings[number] = new TupleValue(ordering);
+    }
+    return new SetEnumValue(orderings, true);
+  }
+
+  private static Value[] at(Value[] elements, int[] indices) {
+    Value[] selected = new Value[indices.length];
+    Arrays.setAll(selected, i -> elements[indices[i]]);
+    return selected;
+  }
+}

@@ -1,0 +1,147 @@
+package dev.lockstep.tlc.engine.internal.reads;
+
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.ToolGlobals;
+import tlc2.util.Context;
+
+/**
+ * What an expression that binds names reads of the sets that it ranges over. Of {@code \E m \in
+ * msgs : P(m)} that is one witness; if there is none, it is the set without the messages that fail
+ * by their own content, for these make no difference.
+ */
+final class QuantifierReads {
+
+  /**
+   * A set that is ranged over.
+   *
+   * @param name what stands for its element; null for a tuple of names
+   */
+  record Range(@Nullable SymbolNode name, SemanticNode set) {
+
+    static List<Range> of(OpApplNode quantifier) {
+      List<Range> ranges = new ArrayList<>();
+      SemanticNode[] sets = quantifier.getBdedQuantBounds();
+      for (int i = 0; i < sets.length; i++) {
+        if (quantifier.isBdedQuantATuple()[i]) {
+          ranges.add(new Range(null, sets[i]));
+        } else {
+          for (SymbolNode name : quantifier.getBdedQuantSymbolLists()[i]) {
+            ranges.add(new Range(name, sets[i]));
+          }
+        }
+      }
+      return ranges;
+    }
+  }
+
+  private final ReadScope scope;
+  private final ReadTracer trace;
+
+  QuantifierReads(ReadScope scope, ReadTracer trace) {
+    this.scope = scope;
+    this.trace = trace;
+  }
+
+  void visit(OpApplNode quantifier, Context context, ReadDemand demand) {
+    List<Range> ranges = Range.of(quantifier);
+    List<Context> bindings = scope.bindings(quantifier, context);
+    SemanticNode body = quantifier.getArgs()[0];
+    int opcode = ReadScope.opcode(quantifier);
+    SymbolNode only = ranges.size() == 1 ? ranges.getFirst().name() : null;
+    boolean isFilter = opcode == ToolGlobals.OPCODE_sso;
+    boolean isFunction = opcode == ToolGlobals.OPCODE_fc;
+    if (opcode == ToolGlobals.OPCODE_be || opcode == ToolGlobals.OPCODE_bf) {
+      quantified(ranges, context, bindings, body, opcode == ToolGlobals.OPCODE_be);
+    } else if ((isFilter || isFunction) && only != null && !demand.path().isEmpty()) {
+      TlaValue wanted = demand.path().getFirst();
+      trace.visit(ranges.getFirst().set(), context, ReadDemand.only(wanted));
+      bindings.stream()
+          .filter(binding -> scope.valueOf(only, binding).equals(wanted))
+          .forEach(binding -> trace.visit(body, binding));
+    } else if (isFunction && only != null) {
+      trace.visit(ranges.getFirst().set(), context);
+      for (Context binding : bindings) {
+        trace.visit(body, binding, demand.entry(List.of(scope.valueOf(only, binding))));
+      }
+    } else {
+      boolean selects = isFilter || opcode == ToolGlobals.OPCODE_bc;
+      each(
+          ranges,
+          context,
+          bindings,
+          isFilter && only != null ? demand : ReadDemand.ALL,
+          binding -> {
+            trace.visit(body, binding);
+            return selects && scope.is(false, body, binding);
+          });
+    }
+  }
+
+  private void quantified(
+      List<Range> ranges,
+      Context context,
+      List<Context> bindings,
+      SemanticNode body,
+      boolean decisive) {
+    for (Context binding : bindings) {
+      if (scope.is(decisive, body, binding)) {
+        witness(ranges, context, binding);
+        trace.visit(body, binding);
+        return;
+      }
+    }
+    each(
+        ranges,
+        context,
+        bindings,
+        ReadDemand.ALL,
+        binding -> {
+          trace.visit(body, binding);
+          return true;
+        });
+  }
+
+  /** Reads that the sets have the elements of {@code binding}. */
+  void witness(List<Range> ranges, Context context, Context binding) {
+    for (Range range : ranges) {
+      SymbolNode name = range.name();
+      trace.visit(
+          range.set(),
+          context,
+          name == null ? ReadDemand.ALL : ReadDemand.only(scope.valueOf(name, binding)));
+    }
+  }
+
+  /**
+   * Reads the sets, but for the elements that drop out whatever the state is.
+   *
+   * @param dropsOut reads what a binding needs, and says whether it adds nothing to the result
+   */
+  void each(
+      List<Range> ranges,
+      Context context,
+      List<Context> bindings,
+      ReadDemand demand,
+      Predicate<Context> dropsOut) {
+    SymbolNode only = ranges.size() == 1 ? ranges.getFirst().name() : null;
+    Set<TlaValue> idle = new HashSet<>();
+    for (Context binding : bindings) {
+      int before = scope.found().size();
+      if (dropsOut.test(binding) && scope.found().size() == before && only != null) {
+        idle.add(scope.valueOf(only, binding));
+      }
+    }
+    for (Range range : ranges) {
+      trace.visit(range.set(), context, demand.butNot(idle));
+    }
+  }
+}

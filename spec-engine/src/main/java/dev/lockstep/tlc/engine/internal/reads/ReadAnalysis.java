@@ -1,0 +1,106 @@
+package dev.lockstep.tlc.engine.internal.reads;
+
+import dev.lockstep.tlc.engine.internal.evaluation.EvaluationLock;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.Read;
+import dev.lockstep.tlc.Reads;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.value.TlaValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tlc2.tool.Action;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+
+/** Answers what formulas read by following them. What cannot be followed reads all variables. */
+public final class ReadAnalysis implements Reads {
+
+  private final LoadedSpec spec;
+  private final FastTool tool;
+  private final NextRelation next;
+  private final EvaluationLock guard;
+
+  public ReadAnalysis(LoadedSpec spec) {
+    this.spec = spec;
+    this.tool = spec.tool();
+    this.next = spec.next();
+    this.guard = spec.guard();
+  }
+
+  @Override
+  public List<Read> ofStep(SpecState from, ActionCall call, SpecState to) throws SpecException {
+    List<Optional<Predicate<TlaValue>>> arguments =
+        call.arguments().stream()
+            .map(argument -> Optional.<Predicate<TlaValue>>of(argument::equals))
+            .toList();
+    return ask(
+        from,
+        spec.own(to).state(),
+        scope -> {
+          NextRelation.Node root = next.root();
+          return root != null
+              && new ActionReads(scope, next.numberOf(call.name()), arguments)
+                  .taken(root, tool.getNextStateSpec().con, next.isRoot(call.name()));
+        });
+  }
+
+  @Override
+  public List<Read> ofFalseGuards(
+      SpecState state, String action, List<Optional<Predicate<TlaValue>>> arguments)
+      throws SpecException {
+    return ask(
+        state,
+        TLCState.Empty,
+        scope -> {
+          NextRelation.Node root = next.root();
+          if (root != null) {
+            new ActionReads(scope, next.numberOf(action), arguments)
+                .refused(root, tool.getNextStateSpec().con, next.isRoot(action));
+          }
+          return true;
+        });
+  }
+
+  @Override
+  public List<Read> ofInvariant(String name, SpecState state) throws SpecException {
+    return ask(
+        state,
+        TLCState.Empty,
+        scope -> {
+          for (int i = 0; i < tool.getInvNames().length; i++) {
+            if (tool.getInvNames()[i].equals(name)) {
+              Action part = tool.getInvariants()[i];
+              new ReadTracer(scope).visit(part.pred, part.con);
+            }
+          }
+          return true;
+        });
+  }
+
+  private List<Read> ask(SpecState from, TLCState to, Predicate<ReadScope> follow)
+      throws SpecException {
+    ReadScope scope = new ReadScope(tool, spec.values(), spec.own(from).state(), to);
+    return guard.ask(
+        () -> {
+          try {
+            // The text of an instantiated module names variables that this spec does not have.
+            return follow.test(scope)
+                ? scope.found().stream()
+                    .filter(read -> spec.variables().contains(read.variable()))
+                    .distinct()
+                    .toList()
+                : everything();
+          } catch (RuntimeException | StackOverflowError e) {
+            return everything();
+          }
+        });
+  }
+
+  private List<Read> everything() {
+    return spec.variables().stream().map(name -> Read.of(name, List.of())).toList();
+  }
+}

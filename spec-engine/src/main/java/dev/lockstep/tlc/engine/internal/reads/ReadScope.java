@@ -1,0 +1,170 @@
+package dev.lockstep.tlc.engine.internal.reads;
+
+import dev.lockstep.tlc.engine.internal.syntax.Definitions;
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
+import dev.lockstep.tlc.Read;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.EvalControl;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.Value;
+
+/** The state or the step in which formulas are followed, and what they have read there so far. */
+public final class ReadScope {
+
+  private static final int MAX_BINDINGS = 200_000;
+
+  /** An expression, and where its names are bound. */
+  public record Bound(SemanticNode node, Context context) {}
+
+  private final FastTool tool;
+  private final TlcValues values;
+  private final TLCState from;
+  private final TLCState to;
+  private final List<Read> found = new ArrayList<>();
+
+  public ReadScope(FastTool tool, TlcValues values, TLCState from, TLCState to) {
+    this.tool = tool;
+    this.values = values;
+    this.from = from;
+    this.to = to;
+  }
+
+  /** Returns what was read, as often as it was. */
+  List<Read> found() {
+    return found;
+  }
+
+  /** Counts every variable that the text of {@code node} names. */
+  void readWhole(SemanticNode node, Context context) {
+    new WholeVariableReads(tool, name -> found.add(Read.of(name, List.of()))).visit(node, context);
+  }
+
+  Value evaluated(SemanticNode expression, Context context) {
+    return (Value) tool.eval(expression, context, from, to, EvalControl.Clear);
+  }
+
+  TlaValue value(SemanticNode expression, Context context) {
+    return values.fromTlc(evaluated(expression, context));
+  }
+
+  /** Returns the domain of a function. */
+  List<TlaValue> keys(SemanticNode function, Context context) {
+    return switch (value(function, context)) {
+      case TlaValue.FunctionOf plain -> List.copyOf(plain.mappings().keySet());
+      case TlaValue.RecordOf record -> record.fields().keySet().stream().map(TlaValue::of).toList();
+      case TlaValue.SequenceOf sequence ->
+          IntStream.rangeClosed(1, sequence.elements().size()).mapToObj(TlaValue::of).toList();
+      default -> List.of();
+    };
+  }
+
+  /** Returns the value of a name that a quantifier binds. */
+  TlaValue valueOf(SymbolNode name, Context binding) {
+    return values.fromTlc((Value) binding.lookup(name));
+  }
+
+  /** Says whether {@code formula} has this value; what cannot be evaluated has neither. */
+  boolean is(boolean truth, SemanticNode formula, Context context) {
+    try {
+      return evaluated(formula, context) instanceof BoolValue value && value.val == truth;
+    } catch (RuntimeException | StackOverflowError e) {
+      return false;
+    }
+  }
+
+  public boolean speaksOfNext(SemanticNode formula, Context context) {
+    return speaksOfNext(tool, formula, context);
+  }
+
+  public static boolean speaksOfNext(FastTool tool, SemanticNode formula, Context context) {
+    // TLC's bound knows what the parameters stand for, but does not look into a LAMBDA.
+    return tool.getLevelBound(formula, context, tool.getId()) > LevelConstants.VariableLevel
+        || (formula instanceof LevelNode node && node.getLevel() > LevelConstants.VariableLevel);
+  }
+
+  List<Context> bindings(OpApplNode quantifier, Context context) {
+    List<Context> all = new ArrayList<>();
+    IContextEnumerator each = tool.contexts(quantifier, context, from, to, EvalControl.Clear);
+    for (Context binding = each.nextElement(); binding != null; binding = each.nextElement()) {
+      if (all.size() == MAX_BINDINGS) {
+        throw new IllegalStateException("too many bindings to say what each of them reads");
+      }
+      all.add(binding);
+    }
+    return all;
+  }
+
+  Context bind(Context inner, SymbolNode name, ExprOrOpArgNode meaning, Context outer) {
+    return inner.cons(name, tool.getVal(meaning, outer, false));
+  }
+
+  Context substituted(List<Subst> substitutions, Context context) {
+    Context inner = context;
+    for (Subst substitution : substitutions) {
+      inner = bind(inner, substitution.getOp(), substitution.getExpr(), context);
+    }
+    return inner;
+  }
+
+  /** Returns what a label, LET, instance, parameter or defined operator stands for, or null. */
+  public @Nullable Bound opened(SemanticNode node, Context context) {
+    return switch (node) {
+      case LabelNode label -> new Bound(label.getBody(), context);
+      case LetInNode let -> new Bound(let.getBody(), context);
+      case SubstInNode instance ->
+          new Bound(instance.getBody(), substituted(List.of(instance.getSubsts()), context));
+      case OpApplNode application when opcode(application) == 0 -> {
+        Object meaning = tool.lookup(application.getOperator(), context, false);
+        if (meaning instanceof LazyValue lazy) {
+          yield new Bound(lazy.expr, lazy.con);
+        }
+        yield meaning instanceof OpDefNode definition && Definitions.isExpandable(definition)
+            ? new Bound(
+                definition.getBody(),
+                tool.getOpContext(definition, application.getArgs(), context, true))
+            : null;
+      }
+      default -> null;
+    };
+  }
+
+  /** Returns the expression that is left when {@code node} is opened as far as it can be. */
+  Bound innermost(SemanticNode node, Context context) {
+    Bound inner = opened(node, context);
+    return inner == null ? new Bound(node, context) : innermost(inner.node(), inner.context());
+  }
+
+  /** Returns the name of the variable that {@code node} stands for, or null. */
+  @Nullable String variable(SemanticNode node, Context context) {
+    return innermost(node, context).node() instanceof OpApplNode name
+            && name.getOperator().getKind() == ASTConstants.VariableDeclKind
+        ? name.getOperator().getName().toString()
+        : null;
+  }
+
+  public static int opcode(OpApplNode application) {
+    return BuiltInOPs.getOpCode(application.getOperator().getName());
+  }
+}

@@ -1,0 +1,269 @@
+package dev.lockstep.tlc.engine.internal.simulation;
+
+import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
+import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.loading.InstallationHints;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.ModelChecker.Printed;
+import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SearchResult;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker.Finding;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.TLCState;
+import tlc2.value.RandomEnumerableValues;
+
+/**
+ * Random behaviours of a model, evaluated by TLC. TLC's own simulator gives each worker a
+ * generator, so that what a seed finds depends on which worker is faster. Here behaviours have
+ * numbers, each has a generator of its own, and the finding is that of the lowest number.
+ */
+public final class RandomSimulation implements ModelChecker.Run {
+
+  private record Found(long number, RandomBehaviour behaviour, Finding finding) {}
+
+  private final LoadedSpec spec;
+  private final Search.Simulation plan;
+  private final int workers;
+  private final PrintBuffer printed;
+  private final StepChecker steps;
+  private final ActionCoverage coverage;
+  private final SimulatorAdapter simulator;
+  private final List<TLCState> initial = new ArrayList<>();
+  private final AtomicLong begun = new AtomicLong();
+  private final LongAdder ended = new LongAdder();
+  private final LongAdder generated = new LongAdder();
+  private final AtomicInteger depth = new AtomicInteger();
+  private volatile @Nullable Found found;
+  private volatile boolean cancelled;
+
+  private RandomSimulation(
+      LoadedSpec spec, Search.Simulation plan, int workers, PrintBuffer printed) {
+    this.spec = spec;
+    this.plan = plan;
+    // Registers belong to a worker, and only the first one evaluates what sets them up.
+    this.workers = new SideEffects(spec).writes().isPresent() ? 1 : workers;
+    this.printed = printed;
+    this.steps = new StepChecker(spec);
+    this.coverage = new ActionCoverage(spec);
+    this.simulator = SimulatorAdapter.install(spec.tool(), plan, this.workers);
+  }
+
+  /** Loads the model. */
+  public static ModelChecker.Run load(
+      SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
+      throws SpecException {
+    PrintBuffer printed = new PrintBuffer();
+    TlcCompatibility.printTo(printed);
+    LoadedSpec spec = LoadedSpec.forSearch(source);
+    if (!TlcCompatibility.simulatorAnswers()) {
+      SideEffects uses = new SideEffects(spec);
+      uses.refuse(
+          uses.exits(),
+          "which does not end a simulation in TLC 1.7: take it out, or " + InstallationHints.NEWER_TLC);
+    }
+    Stream.of(spec.tool().getImpliedTemporalNames())
+        .map(name -> "a simulation does not check the temporal property " + name)
+        .forEach(spec.diagnosis()::warn);
+    TlcCompatibility.names(
+            spec.tool().getModelConfig(), "getPostCondition", "getPostConditions", "getPossible")
+        .forEach(
+            name ->
+                spec.diagnosis()
+                    .warn(
+                        "a simulation does not check %s, which is about all states"
+                            .formatted(name)));
+    return new RandomSimulation(spec, (Search.Simulation) search, workers, printed);
+  }
+
+  @Override
+  public Result check() throws SpecException {
+    try {
+      return start(0, this::simulate).get();
+    } catch (InterruptedException e) {
+      cancel();
+      return StepChecker.nothing(progress()).inconclusive("it was ended early");
+    } catch (ExecutionException e) {
+      cancel();
+      Throwable cause = e;
+      while (cause instanceof ExecutionException) {
+        cause = cause.getCause();
+      }
+      return switch (cause) {
+        case OutOfMemoryError ignored ->
+            StepChecker.nothing(progress()).inconclusive("memory ran out");
+        case SpecException exception -> throw exception;
+        case null, default -> throw new IllegalStateException(cause);
+      };
+    }
+  }
+
+  private static <T> Future<T> start(int number, Callable<T> work) {
+    FutureTask<T> task = new FutureTask<>(work);
+    new BehaviourThread(task, number).start();
+    return task;
+  }
+
+  private Result simulate() throws SpecException, InterruptedException, ExecutionException {
+    RandomEnumerableValues.setSeed(plan.seed());
+    try {
+      steps.begin(
+          (state, inside) -> {
+            generated.increment();
+            depth.set(1);
+            if (inside) {
+              initial.add(spec.settled(state).state());
+            }
+          });
+    } catch (Finding finding) {
+      return result(finding, List.of(), null);
+    }
+    if (initial.isEmpty()) {
+      return StepChecker.nothing(progress())
+          .inconclusive("there is no initial state within the constraints");
+    }
+    List<Future<Boolean>> others = new ArrayList<>();
+    for (int number = 1; number < workers; number++) {
+      others.add(start(number, this::work));
+    }
+    boolean all = work();
+    for (Future<Boolean> other : others) {
+      all &= other.get();
+    }
+    Found first = found;
+    if (first != null) {
+      return result(first.finding(), first.behaviour().states(), first.behaviour());
+    }
+    if (simulator.isStopped()) {
+      spec.diagnosis().warn("the spec ended the simulation with TLCSet(\"exit\", TRUE)");
+    }
+    return StepChecker.nothing(progress())
+        .inconclusive(
+            all
+                ? String.format(
+                    Locale.ROOT,
+                    "no violation in %,d random behaviour%s, which proves nothing about others",
+                    ended.sum(),
+                    ended.sum() == 1 ? "" : "s")
+                : "it was ended early");
+  }
+
+  private Result result(Finding finding, List<TLCState> run, @Nullable RandomBehaviour behaviour)
+      throws SpecException {
+    // What is evaluated from now on is evaluated to explain, not to check.
+    TlcCompatibility.printTo(new PrintBuffer());
+    depth.accumulateAndGet(finding.after(run).size(), Math::max);
+    return steps.result(
+        finding,
+        run,
+        index -> Optional.ofNullable(behaviour).map(known -> known.action(index)),
+        progress(),
+        printed());
+  }
+
+  /** Goes through behaviours; returns whether it went on until there were no more. */
+  private boolean work() {
+    while (true) {
+      long number = begun.incrementAndGet();
+      if (number > plan.behaviours().orElse(Long.MAX_VALUE) || simulator.isStopped()) {
+        return true;
+      }
+      BehaviourThread.begin(number);
+      SplittableRandom random =
+          new SplittableRandom(new SplittableRandom(plan.seed()).nextLong() + number);
+      RandomEnumerableValues.get().setSeed(random.nextLong());
+      RandomBehaviour behaviour =
+          new RandomBehaviour(spec, steps, coverage, random, initial.get(random.nextInt(initial.size())));
+      try {
+        do {
+          if (isNeedless(number)) {
+            return false;
+          }
+        } while (behaviour.states().size() < plan.depth()
+            && !simulator.isStopped()
+            && behaviour.grow(generated));
+        ended.increment();
+      } catch (SpecException | RuntimeException | StackOverflowError e) {
+        note(new Found(number, behaviour, Finding.of(e)));
+        return false;
+      } finally {
+        depth.accumulateAndGet(behaviour.states().size(), Math::max);
+      }
+    }
+  }
+
+  private boolean isNeedless(long number) {
+    Found known = found;
+    return cancelled || (known != null && known.number() < number);
+  }
+
+  private synchronized void note(Found another) {
+    Found known = found;
+    if (known == null || another.number() < known.number()) {
+      found = another;
+    }
+  }
+
+  @Override
+  public Progress progress() {
+    return new Progress(generated.sum(), 0, 0, depth.get(), false, Duration.ZERO);
+  }
+
+  @Override
+  public void cancel() {
+    cancelled = true;
+  }
+
+  @Override
+  public Optional<Result> found() {
+    return Optional.ofNullable(found)
+        .flatMap(first -> steps.withoutRun(first.finding(), progress()));
+  }
+
+  @Override
+  public boolean cameToItsEnd() {
+    return !cancelled;
+  }
+
+  @Override
+  public List<String> warnings() {
+    return spec.diagnosis().warnings();
+  }
+
+  @Override
+  public Printed printed() {
+    return printed.printed();
+  }
+
+  @Override
+  public SearchResult with(Result result) {
+    Found first = found;
+    long behaviours = first == null ? ended.sum() : first.number();
+    return new SearchResult(
+        result,
+        plan.coverage() ? coverage.counts() : List.of(),
+        Optional.of(new SearchResult.Simulated(plan.seed(), behaviours)));
+  }
+}

@@ -1,0 +1,70 @@
+package dev.lockstep.tlc.engine.internal.simulation;
+
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import tlc2.TLCGlobals;
+import tlc2.tool.Simulator;
+import tlc2.tool.impl.FastTool;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.Value;
+import util.UniqueString;
+
+/**
+ * Stands where TLC's simulator would, for the operators that ask it or stop it: {@code
+ * TLCGet("config")} and {@code TLCSet("exit", TRUE)}. It simulates nothing.
+ */
+final class SimulatorAdapter extends Simulator {
+
+  private volatile boolean stopped;
+
+  /** Never called, for TLC's constructor would load the spec once more. */
+  private SimulatorAdapter() throws IOException {
+    super("", "", "", false, 0, 0, null, 0, null, 0);
+  }
+
+  /** Makes one, and tells TLC of it if its operators would ask. */
+  static SimulatorAdapter install(FastTool tool, Search.Simulation plan, int workers) {
+    SimulatorAdapter simulator = TlcInternals.allocate(SimulatorAdapter.class);
+    if (!TlcCompatibility.simulatorAnswers()) {
+      return simulator;
+    }
+    TlcInternals.set(Simulator.class, "tool", simulator, tool);
+    long behaviours = Math.min(plan.behaviours().orElse(-1), Integer.MAX_VALUE);
+    Map<String, Value> config = new LinkedHashMap<>();
+    config.put("mode", new StringValue("simulate"));
+    config.put("depth", IntValue.gen(plan.depth()));
+    config.put("traces", IntValue.gen((int) behaviours));
+    config.put(
+        "deadlock",
+        tool.getModelConfig().getCheckDeadlock() ? BoolValue.ValTrue : BoolValue.ValFalse);
+    config.put("seed", new StringValue(Long.toString(plan.seed())));
+    config.put("worker", IntValue.gen(workers));
+    RecordValue record =
+        new RecordValue(
+            config.keySet().stream().map(UniqueString::uniqueStringOf).toArray(UniqueString[]::new),
+            config.values().toArray(Value[]::new),
+            /* isNorm= */ false);
+    // Now, for it sorts itself in place, and all workers read it.
+    record.normalize();
+    TlcInternals.set(Simulator.class, "config", simulator, record);
+    TLCGlobals.simulator = simulator;
+    return simulator;
+  }
+
+  @Override
+  public void stop() {
+    stopped = true;
+  }
+
+  /** Says whether the spec has asked for the end. */
+  boolean isStopped() {
+    return stopped;
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * The operators of the modules {@code LockstepSets} and {@code LockstepSequences} in Java. What
- * each yields is defined there, in TLA+. The classes are public only because TLC calls them.
- */
-@NullMarked
-package dev.lockstep.tlc.engine.modules.internal;
-
-import org.jspecify.annotations.NullMarked;
