@@ -87,6 +87,6 @@ public final class CheckWorker {
 
   /** Works in a world, which is of no use afterwards: its strings are numbered by the server. */
   static Outcome work(Job job, TlcWorld world) throws SpecException, InterruptedException {
-    return ((Run) world.load("internal.distributed.DistributedWorker", List.of(Job.class), job)).work();
+    return ((Run) world.load("WorkerRun", List.of(Job.class), job)).work();
   }
 }

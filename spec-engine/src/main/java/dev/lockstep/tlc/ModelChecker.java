@@ -470,9 +470,9 @@ public final class ModelChecker {
 
   private static String bridge(Search search) {
     return switch (search) {
-      case Search.Exhaustive ignored -> "internal.exhaustive.ExhaustiveCheck";
-      case Search.Distributed ignored -> "internal.distributed.DistributedCheck";
-      case Search.Simulation ignored -> "internal.simulation.RandomSimulation";
+      case Search.Exhaustive ignored -> "CheckRun";
+      case Search.Distributed ignored -> "ServerRun";
+      case Search.Simulation ignored -> "SimulationRun";
     };
   }
 

@@ -136,7 +136,7 @@ final class TlcClassLoader extends ClassLoader {
   private byte[] read(String name) throws ClassNotFoundException {
     try {
       return PackedFile.read(this, file(name))
-          .map(bytes -> Doors.close(name, Patches.apply(name, bytes, tlc)))
+          .map(bytes -> Remappings.apply(name, Patches.apply(name, bytes, tlc)))
           .orElseThrow(() -> new ClassNotFoundException(name));
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine;
 
 import dev.lockstep.tlc.engine.internal.TlcExit;
+
 /** Stands in for {@link System} where TLC would end the JVM. */
 public final class CheckSystem {
 

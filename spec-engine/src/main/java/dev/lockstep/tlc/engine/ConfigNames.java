@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine;
 
-import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
 import dev.lockstep.tlc.ConfigValue;
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
 import dev.lockstep.value.TlaValue;
 import java.util.Map;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.lockstep.tlc.engine;
 
-import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
-import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
-import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import dev.lockstep.tlc.ConfigValue;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
+import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -89,7 +89,8 @@ public final class ConfigReader {
     section("TYPE", TlcCompatibility.names(config, "getType"));
     section("TYPE_CONSTRAINT", TlcCompatibility.names(config, "getTypeConstraint"));
     text.alias().ifPresent(name -> single("ALIAS", name.image));
-    section("POSTCONDITION", TlcCompatibility.names(config, "getPostCondition", "getPostConditions"));
+    section(
+        "POSTCONDITION", TlcCompatibility.names(config, "getPostCondition", "getPostConditions"));
     section("_PERIODIC", TlcCompatibility.names(config, "getPeriodic"));
     section("_POSSIBLE", TlcCompatibility.names(config, "getPossible"));
     section("_RL_REWARD", TlcCompatibility.names(config, "getRLReward"));

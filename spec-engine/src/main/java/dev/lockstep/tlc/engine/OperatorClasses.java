@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine;
 
-import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
+import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;

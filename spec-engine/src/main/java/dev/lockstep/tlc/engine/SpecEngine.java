@@ -1,21 +1,5 @@
 package dev.lockstep.tlc.engine;
 
-import dev.lockstep.tlc.engine.internal.evaluation.EvaluationLock;
-import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
-import dev.lockstep.tlc.engine.internal.evaluation.ActionBounds;
-import dev.lockstep.tlc.engine.internal.coverage.ActionParts;
-import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
-import dev.lockstep.tlc.engine.internal.mutation.Mutator;
-import dev.lockstep.tlc.engine.internal.symmetry.SymmetryDetection;
-import dev.lockstep.tlc.engine.internal.evaluation.ActionProperty;
-import dev.lockstep.tlc.engine.internal.symmetry.AtomTable;
-import dev.lockstep.tlc.engine.internal.syntax.Outliner;
-import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
-import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
-import dev.lockstep.tlc.engine.internal.explanation.Explainer;
-import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.reads.ReadAnalysis;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
@@ -32,6 +16,22 @@ import dev.lockstep.tlc.SpecOutline;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
+import dev.lockstep.tlc.engine.internal.coverage.ActionParts;
+import dev.lockstep.tlc.engine.internal.evaluation.ActionBounds;
+import dev.lockstep.tlc.engine.internal.evaluation.ActionProperty;
+import dev.lockstep.tlc.engine.internal.evaluation.EvaluationLock;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
+import dev.lockstep.tlc.engine.internal.explanation.Explainer;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.engine.internal.mutation.Mutator;
+import dev.lockstep.tlc.engine.internal.reads.ReadAnalysis;
+import dev.lockstep.tlc.engine.internal.symmetry.AtomTable;
+import dev.lockstep.tlc.engine.internal.symmetry.SymmetryDetection;
+import dev.lockstep.tlc.engine.internal.syntax.Outliner;
 import dev.lockstep.value.TlaValue;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class SpecEngine implements Spec {
   private final TlcValues values;
   private final Diagnostics diagnosis;
   private final NextRelation next;
-  private final EvaluationLock guard;
+  private final EvaluationLock lock;
   private final ActionBounds bounds;
   private final Explainer explainer;
   private @Nullable ActionParts parts;
@@ -79,7 +79,7 @@ public final class SpecEngine implements Spec {
     this.values = spec.values();
     this.diagnosis = spec.diagnosis();
     this.next = spec.next();
-    this.guard = spec.guard();
+    this.lock = spec.lock();
     this.bounds = new ActionBounds(tool, next);
     this.explainer = new Explainer(tool, values, next);
     for (OpDefNode definition : tool.getSpecProcessor().getRootModule().getOpDefs()) {
@@ -120,7 +120,7 @@ public final class SpecEngine implements Spec {
 
   @Override
   public Set<String> rootConstants() {
-    guard.checkOpen();
+    lock.checkOpen();
     return Reductions.rootConstants(tool, spec.module());
   }
 
@@ -131,7 +131,7 @@ public final class SpecEngine implements Spec {
 
   @Override
   public Reduction reduction() {
-    guard.checkOpen();
+    lock.checkOpen();
     return Reductions.of(tool, spec.modelValues());
   }
 
@@ -147,19 +147,19 @@ public final class SpecEngine implements Spec {
 
   @Override
   public SpecOutline outline() {
-    guard.checkOpen();
+    lock.checkOpen();
     return Outliner.outline(tool, diagnosis.modulesForAnyTlc());
   }
 
   @Override
   public List<SpecMutation> mutations() {
-    guard.checkOpen();
+    lock.checkOpen();
     return Mutator.mutations(tool, spec.constants(), diagnosis::moduleFile);
   }
 
   @Override
   public List<String> invariants() {
-    guard.checkOpen();
+    lock.checkOpen();
     // A property can have several parts of the form []P, which TLC gives one name.
     return Stream.of(tool.getInvNames()).distinct().toList();
   }
@@ -188,7 +188,7 @@ public final class SpecEngine implements Spec {
   @Override
   public boolean isBeyondBounds(SpecState state, ActionCall call) throws SpecException {
     TLCState asked = spec.own(state).state();
-    return guard.ask(
+    return lock.ask(
         () -> {
           try {
             return bounds.isBeyond(asked, call);
@@ -201,7 +201,7 @@ public final class SpecEngine implements Spec {
   @Override
   public boolean withinConstraints(SpecState state) throws SpecException {
     TLCState asked = spec.own(state).state();
-    return guard.ask(
+    return lock.ask(
         () -> {
           try {
             return tool.isInModel(asked);
@@ -221,7 +221,7 @@ public final class SpecEngine implements Spec {
   public boolean withinConstraints(SpecState from, SpecState target) throws SpecException {
     TLCState before = spec.own(from).state();
     TLCState after = spec.own(target).state();
-    return guard.ask(
+    return lock.ask(
         () -> {
           try {
             return tool.isInModel(after) && tool.isInActions(before, after);
@@ -245,18 +245,18 @@ public final class SpecEngine implements Spec {
 
   @Override
   public long fingerprint(TlaValue value) {
-    guard.checkOpen();
+    lock.checkOpen();
     return values.toTlc(value).fingerPrint(FP64.New());
   }
 
   @Override
   public TlaValue evaluate(String name, SpecState state) throws SpecException {
-    return guard.ask(() -> values.fromTlc(evaluated(name, spec.own(state).state())));
+    return lock.ask(() -> values.fromTlc(evaluated(name, spec.own(state).state())));
   }
 
   @Override
   public boolean holds(String name, SpecState state) throws SpecException {
-    return guard.ask(
+    return lock.ask(
         () -> {
           List<Action> parts = partsOfProperty(name);
           if (!parts.isEmpty()) {
@@ -272,7 +272,7 @@ public final class SpecEngine implements Spec {
 
   @Override
   public boolean isActionProperty(String name) {
-    guard.checkOpen();
+    lock.checkOpen();
     return actionProperty(name).isPresent();
   }
 
@@ -285,7 +285,7 @@ public final class SpecEngine implements Spec {
       return Spec.super.holds(name, from, to);
     }
     ActionProperty property = found.get();
-    return guard.ask(
+    return lock.ask(
         () -> {
           try {
             return property.holds(tool, before, after);
@@ -348,7 +348,7 @@ public final class SpecEngine implements Spec {
   public List<ActionExplanation> explain(SpecState state, ActionFilter filter)
       throws SpecException {
     TLCState asked = spec.own(state).state();
-    return guard.ask(
+    return lock.ask(
         () -> {
           try {
             return explainer.explain(asked, filter);
@@ -377,7 +377,7 @@ public final class SpecEngine implements Spec {
   public Exercise parts(SpecState from, ActionCall call, SpecState to) throws SpecException {
     TLCState before = spec.own(from).state();
     TLCState after = spec.own(to).state();
-    return guard.ask(
+    return lock.ask(
         () -> {
           try {
             return actionParts().exercised(before, call, after);
@@ -389,13 +389,13 @@ public final class SpecEngine implements Spec {
 
   @Override
   public Reads reads() {
-    guard.checkOpen();
+    lock.checkOpen();
     return new ReadAnalysis(spec);
   }
 
   @Override
   public Interchangeable interchangeable() {
-    guard.checkOpen();
+    lock.checkOpen();
     return new SymmetryDetection(
             tool, values, spec.modelValues(), definitions, spec.constants().values())
         .find();
@@ -403,13 +403,13 @@ public final class SpecEngine implements Spec {
 
   @Override
   public Atoms atoms(List<TlaValue> atoms) {
-    guard.checkOpen();
+    lock.checkOpen();
     return new AtomTable(spec, atoms);
   }
 
   @Override
   public void close() {
-    if (guard.close()) {
+    if (lock.close()) {
       onClose.run();
     }
   }

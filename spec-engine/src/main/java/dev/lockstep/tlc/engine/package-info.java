@@ -1,6 +1,7 @@
 /**
- * The bridge to TLC: the only classes that touch TLC's own. They live in a class loader of their
- * own together with TLC, one for each loaded spec; nobody else imports them.
+ * The classes of the bridge to TLC that are called by name: by {@code dev.lockstep.tlc}, across the
+ * border of the class loader that they share with a copy of TLC, or by TLC in the place of another
+ * class.
  */
 @NullMarked
 package dev.lockstep.tlc.engine;

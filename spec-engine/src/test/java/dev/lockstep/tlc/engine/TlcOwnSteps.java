@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine;
 
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.evaluation.EngineState;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.engine.internal.evaluation.EngineState;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

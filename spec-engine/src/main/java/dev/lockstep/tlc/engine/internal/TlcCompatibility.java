@@ -31,7 +31,7 @@ import tlc2.value.impl.UndefValue;
 import tlc2.value.impl.Value;
 
 /**
- * All in which the releases of TLC differ for this package. The rest of it is compiled against the
+ * All in which the releases of TLC differ for the bridge. The rest of it is compiled against the
  * bundled TLC and uses only what is the same in 1.7.3, 1.7.4 and 1.8.0. Nothing here asks for a
  * version, only whether a thing is there: builds of 1.8.0 from different days differ, too.
  */
@@ -174,7 +174,8 @@ public final class TlcCompatibility {
   }
 
   /** Returns what the {@code ALIAS} of the configuration makes of a state, if there is one. */
-  @SuppressWarnings("ReferenceEquality") public // An alias may have the same values.
+  @SuppressWarnings("ReferenceEquality")
+  public // An alias may have the same values.
   static Optional<RecordValue> alias(TLCStateInfo shown) {
     return state(shown) != shown.state && ask(shown, "toRecordValue") instanceof RecordValue alias
         ? Optional.of(alias)

@@ -1,4 +1,7 @@
-/** What the packages of the bridge to TLC share. It is no API. */
+/**
+ * What all packages of the bridge need in order to work with any release of TLC; nothing here or
+ * below is API.
+ */
 @NullMarked
 package dev.lockstep.tlc.engine.internal;
 

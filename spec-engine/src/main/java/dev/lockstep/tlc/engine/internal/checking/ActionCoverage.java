@@ -1,13 +1,13 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.SearchResult.ActionCount;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

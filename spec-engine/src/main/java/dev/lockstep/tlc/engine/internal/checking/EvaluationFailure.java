@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
+import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -143,7 +143,8 @@ public final class LivenessUnderReduction {
   }
 
   /** Leaves the temporal properties out, since no run that the spec allows can break them. */
-  public static void leaveTemporalPropertiesOut(LoadedSpec spec) throws ReflectiveOperationException {
+  public static void leaveTemporalPropertiesOut(LoadedSpec spec)
+      throws ReflectiveOperationException {
     FastTool tool = spec.tool();
     spec.diagnosis()
         .warn(

@@ -104,7 +104,9 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
   /** Returns whether TLC found nothing while it searched, and went on to what comes after. */
   public synchronized boolean cameToItsEnd() {
     return success
-        || finding.filter(found -> found.code() == TlcCompatibility.POSTCONDITION_FALSE).isPresent();
+        || finding
+            .filter(found -> found.code() == TlcCompatibility.POSTCONDITION_FALSE)
+            .isPresent();
   }
 
   /** Forgets the errors so far: TLC went another way. */

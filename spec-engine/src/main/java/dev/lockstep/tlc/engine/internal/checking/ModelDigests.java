@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Tlc;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +28,8 @@ public final class ModelDigests {
 
   private ModelDigests() {}
 
-  public static SortedMap<String, String> of(LoadedSpec spec, SpecSource source) throws IOException {
+  public static SortedMap<String, String> of(LoadedSpec spec, SpecSource source)
+      throws IOException {
     SortedMap<String, String> parts = new TreeMap<>();
     parts.put(TLC, tlc());
     parts.put("the root module", digest(source.module()));

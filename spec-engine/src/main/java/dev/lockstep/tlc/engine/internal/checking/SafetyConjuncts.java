@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import java.util.Arrays;
 import java.util.List;
 import tla2sany.semantic.ExprOrOpArgNode;

@@ -1,8 +1,5 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.CheckException.Place;
@@ -15,6 +12,9 @@ import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,7 +125,8 @@ public final class StepChecker {
                 traced -> traced.isValid(assumption));
       }
       if (!holds) {
-        throw new Finding(new ViolatedProperties(tool).assumption(assumption.toString()), null, null);
+        throw new Finding(
+            new ViolatedProperties(tool).assumption(assumption.toString()), null, null);
       }
     }
   }
@@ -267,7 +268,8 @@ public final class StepChecker {
     }
     List<Place> evaluating =
         EvaluationFailure.places(diagnosis, EvaluationFailure.callStack(tool, run, again -> {}));
-    SpecException failure = EvaluationFailure.of(diagnosis, spec.module(), errors, evaluating, cause);
+    SpecException failure =
+        EvaluationFailure.of(diagnosis, spec.module(), errors, evaluating, cause);
     Optional<String> asserted = EvaluationFailure.asserted(errors);
     if (asserted.isEmpty()) {
       throw new CheckException(

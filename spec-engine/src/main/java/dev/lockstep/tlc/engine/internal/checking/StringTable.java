@@ -18,7 +18,8 @@ public final class StringTable {
   private StringTable() {}
 
   /** Returns all strings that TLC has met, in the order of their numbers. */
-  @SuppressWarnings("LockOnNonEnclosingClassLiteral") public // the lock under which TLC adds strings
+  @SuppressWarnings("LockOnNonEnclosingClassLiteral")
+  public // the lock under which TLC adds strings
   static List<String> all() {
     synchronized (InternTable.class) {
       return UniqueString.internTbl.toMap().values().stream()

@@ -1,11 +1,11 @@
 package dev.lockstep.tlc.engine.internal.coverage;
 
-import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Exercise;
 import dev.lockstep.tlc.Part;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.coverage;
 
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
-import dev.lockstep.tlc.engine.internal.syntax.Definitions;
-import dev.lockstep.tlc.engine.internal.syntax.Branch;
 import dev.lockstep.tlc.Part;
+import dev.lockstep.tlc.engine.internal.syntax.Branch;
+import dev.lockstep.tlc.engine.internal.syntax.Definitions;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.coverage;
 
-import dev.lockstep.tlc.engine.internal.syntax.Definitions;
-import dev.lockstep.tlc.engine.internal.syntax.Branch;
 import dev.lockstep.tlc.Exercise;
 import dev.lockstep.tlc.Part;
+import dev.lockstep.tlc.engine.internal.syntax.Branch;
+import dev.lockstep.tlc.engine.internal.syntax.Definitions;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

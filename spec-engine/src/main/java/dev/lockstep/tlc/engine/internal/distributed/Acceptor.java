@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
-import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.SearchResult.Shared;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.distributed.Connection.Kind;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,7 +24,7 @@ final class Acceptor implements AutoCloseable {
 
   /** Takes a thread of a worker into the search. */
   interface Joining {
-    void join(Connection wire) throws IOException;
+    void join(Connection connection) throws IOException;
   }
 
   /** What there is for workers, once the initial states are known. */
@@ -36,9 +36,9 @@ final class Acceptor implements AutoCloseable {
   private final ServerSocket socket;
   private final FingerprintSetPool sets;
   private final Consumer<String> notes;
-  private final List<Connection> wires = new ArrayList<>();
+  private final List<Connection> connections = new ArrayList<>();
 
-  /** The first wire of each worker, and the thread that answers on it. */
+  /** The first connection of each worker, and the thread that answers on it. */
   private final Map<Connection, Thread> workers = new ConcurrentHashMap<>();
 
   private final AtomicInteger joined = new AtomicInteger();
@@ -101,23 +101,23 @@ final class Acceptor implements AutoCloseable {
 
   private void greet(Socket caller) {
     try {
-      Connection wire = Connection.over(caller);
+      Connection connection = Connection.over(caller);
       try {
-        Connection.Message first = wire.receive();
+        Connection.Message first = connection.receive();
         if (first.kind() == Kind.SET) {
-          sets.serve(wire);
-          wire.close();
-        } else if (first.kind() == Kind.MODEL && admits(wire)) {
-          serve(wire);
+          sets.serve(connection);
+          connection.close();
+        } else if (first.kind() == Kind.MODEL && admits(connection)) {
+          serve(connection);
         } else if (first.kind() == Kind.JOIN
             && StringTable.read(first.body()).equals(given().model().check())
-            && admits(wire)) {
-          given().joining().join(wire);
+            && admits(connection)) {
+          given().joining().join(connection);
         } else {
           throw Connection.unexpected(first);
         }
       } catch (IOException e) {
-        wire.close();
+        connection.close();
       }
     } catch (IOException e) {
       // Whatever that was, it was no worker, and it has got nothing.
@@ -128,25 +128,25 @@ final class Acceptor implements AutoCloseable {
     return work.join().orElseThrow(() -> new IOException("the check is over"));
   }
 
-  private synchronized boolean admits(Connection wire) {
-    return !closed && wires.add(wire);
+  private synchronized boolean admits(Connection connection) {
+    return !closed && connections.add(connection);
   }
 
-  private void serve(Connection wire) throws IOException {
-    workers.put(wire, Thread.currentThread());
+  private void serve(Connection connection) throws IOException {
+    workers.put(connection, Thread.currentThread());
     if (work.join().isEmpty()) {
       // It has waited in vain, and hangs up when it hears that the check is over.
-      throw Connection.unexpected(wire.receive());
+      throw Connection.unexpected(connection.receive());
     }
     ModelMessage model = given().model();
-    String name = "worker %d at %s".formatted(joined.incrementAndGet(), wire.peer());
+    String name = "worker %d at %s".formatted(joined.incrementAndGet(), connection.peer());
     notes.accept(name + " has come");
     try {
-      wire.send(Kind.MODEL, model::write);
+      connection.send(Kind.MODEL, model::write);
       while (true) {
         int number =
-            UniqueString.uniqueStringOf(StringTable.read(wire.receive(Kind.NUMBER))).getTok();
-        wire.send(Kind.NUMBER, out -> out.writeInt(number));
+            UniqueString.uniqueStringOf(StringTable.read(connection.receive(Kind.NUMBER))).getTok();
+        connection.send(Kind.NUMBER, out -> out.writeInt(number));
       }
     } catch (IOException e) {
       if (!closed) {
@@ -156,8 +156,8 @@ final class Acceptor implements AutoCloseable {
                 .formatted(name, Connection.why(e)));
       }
     } finally {
-      workers.remove(wire);
-      wire.close();
+      workers.remove(connection);
+      connection.close();
     }
   }
 
@@ -165,7 +165,7 @@ final class Acceptor implements AutoCloseable {
     return new Shared(joined.get(), lost.get(), sets.sizes());
   }
 
-  /** Tells the workers that the check is over, and closes all wires. */
+  /** Tells the workers that the check is over, and closes all connections. */
   @Override
   public void close() throws IOException {
     synchronized (this) {
@@ -175,7 +175,8 @@ final class Acceptor implements AutoCloseable {
     socket.close();
     try {
       workers.keySet().forEach(Connection::sayEnd);
-      // They hang up when they have heard it; a wire that broke before would look like a crash.
+      // They hang up when they have heard it; a connection that broke before would look like a
+      // crash.
       long end = System.nanoTime() + FAREWELL_NANOS;
       for (Thread thread : workers.values()) {
         thread.join(Duration.ofNanos(end - System.nanoTime()));
@@ -183,7 +184,7 @@ final class Acceptor implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      wires.forEach(Connection::close);
+      connections.forEach(Connection::close);
     }
   }
 }

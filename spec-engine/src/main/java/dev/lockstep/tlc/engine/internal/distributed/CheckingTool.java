@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import java.util.ArrayList;
 import java.util.List;
 import tlc2.tool.IStateFunctor;

@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 final class Connection implements AutoCloseable {
 
   /**
-   * What a message is. A worker has one wire for the model, and one for each of its threads; a
-   * fingerprint set has one.
+   * What a message is. A worker has one connection for the model, and one for each of its threads;
+   * a fingerprint set has one.
    */
   enum Kind {
     /** A sign of life. */
@@ -86,15 +86,15 @@ final class Connection implements AutoCloseable {
     try {
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(greetingMillis);
-      Connection wire = new Connection(socket);
-      wire.out.writeLong(GREETING);
-      wire.out.flush();
-      if (wire.in.readLong() != GREETING) {
+      Connection connection = new Connection(socket);
+      connection.out.writeLong(GREETING);
+      connection.out.flush();
+      if (connection.in.readLong() != GREETING) {
         throw new ProtocolException("what answers there is not this release of Lockstep");
       }
       socket.setSoTimeout(SILENCE_MILLIS);
-      Thread.ofPlatform().daemon().name("wire-alive").start(wire::showLife);
-      return wire;
+      Thread.ofPlatform().daemon().name("wire-alive").start(connection::showLife);
+      return connection;
     } catch (IOException e) {
       socket.close();
       throw e;
@@ -122,7 +122,7 @@ final class Connection implements AutoCloseable {
     }
   }
 
-  /** Says that the check is over, or closes the wire if that cannot be said. */
+  /** Says that the check is over, or closes the connection if that cannot be said. */
   void sayEnd() {
     try {
       send(Kind.END, nothing -> {});
@@ -164,7 +164,7 @@ final class Connection implements AutoCloseable {
     return new ProtocolException("an unexpected message: " + message.kind());
   }
 
-  /** Returns why a wire broke, in words. */
+  /** Returns why a connection broke, in words. */
   static String why(Throwable failure) {
     return failure instanceof EOFException || failure.getMessage() == null
         ? "the connection was closed"

@@ -1,14 +1,5 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
-import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
-import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
-import dev.lockstep.tlc.engine.internal.TlcExit;
-import dev.lockstep.tlc.engine.internal.checking.QueueThreads;
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.checking.StepChecker;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
-import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
@@ -17,8 +8,17 @@ import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.TlcExit;
+import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
+import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
+import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.engine.internal.checking.QueueThreads;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker.Finding;
 import dev.lockstep.tlc.engine.internal.distributed.RemoteWorker.Suspect;
+import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ import tlc2.tool.TLCState;
 import tlc2.tool.distributed.TLCServer;
 
 /** The server's side of a distributed check. Decision 0020 says what of it is TLC's. */
-public final class DistributedCheck implements ModelChecker.Run {
+public abstract class DistributedCheck implements ModelChecker.Run {
 
   private static final long LOOK_MILLIS = 100;
   private static final String NO_MEMORY = "memory ran out";
@@ -54,7 +54,8 @@ public final class DistributedCheck implements ModelChecker.Run {
   /** Why TLC could not keep a state; it would go on without it. */
   private volatile @Nullable String trouble;
 
-  private DistributedCheck(
+  /** Loads the model, and refuses it if it has what the workers would not check. */
+  protected DistributedCheck(
       SpecSource source, Path directory, long fingerprintBytes, Search.Distributed plan)
       throws SpecException {
     this.printed = new PrintBuffer();
@@ -66,15 +67,7 @@ public final class DistributedCheck implements ModelChecker.Run {
     this.fingerprintBytes = fingerprintBytes;
     this.steps = new StepChecker(spec);
     this.sets = new FingerprintSetPool(plan.fingerprintSets(), plan.notes());
-  }
-
-  /** Loads the model, and refuses it if it has what the workers would not check. */
-  public static ModelChecker.Run load(
-      SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
-      throws SpecException {
-    DistributedCheck run = new DistributedCheck(source, directory, fingerprintBytes, (Search.Distributed) search);
-    UnsupportedFeatures.check(run.spec, source);
-    return run;
+    UnsupportedFeatures.check(spec, source);
   }
 
   @Override
@@ -151,7 +144,9 @@ public final class DistributedCheck implements ModelChecker.Run {
       return;
     }
     listening.open(
-        model, wire -> tlc.registerWorker(new RemoteWorker(spec, wire, tlc.fpSetManager, totals)));
+        model,
+        connection ->
+            tlc.registerWorker(new RemoteWorker(spec, connection, tlc.fpSetManager, totals)));
     if (!hasSets) {
       plan.listening().accept(listening.address());
     }

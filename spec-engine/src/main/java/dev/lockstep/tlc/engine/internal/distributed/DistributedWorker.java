@@ -1,17 +1,17 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
-import dev.lockstep.tlc.engine.internal.checking.StringTable;
-import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.CheckWorker;
 import dev.lockstep.tlc.CheckWorker.Job;
 import dev.lockstep.tlc.CheckWorker.Outcome;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
+import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.distributed.Connection.Kind;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.LongAdder;
 import util.UniqueString;
 
 /** A worker's side of a distributed check, or that of a fingerprint set. */
-public final class DistributedWorker implements CheckWorker.Run {
+public abstract class DistributedWorker implements CheckWorker.Run {
 
   private static final int LOOK_MILLIS = 100;
   private static final int CONNECT_MILLIS = 10_000;
@@ -41,20 +41,15 @@ public final class DistributedWorker implements CheckWorker.Run {
   private static final int NO_ANSWER = -1;
 
   private final Job job;
-  private final List<Connection> wires = new ArrayList<>();
+  private final List<Connection> connections = new ArrayList<>();
   private final BlockingQueue<Integer> numbers = new LinkedBlockingQueue<>();
   private final LongAdder states = new LongAdder();
 
   /** Why it ended before the check did; empty if the server says that the check is over. */
   private final CompletableFuture<Optional<String>> end = new CompletableFuture<>();
 
-  private DistributedWorker(Job job) {
+  protected DistributedWorker(Job job) {
     this.job = job;
-  }
-
-  /** Returns a worker that has not begun. */
-  public static CheckWorker.Run load(Job job) {
-    return new DistributedWorker(job);
   }
 
   @Override
@@ -94,8 +89,8 @@ public final class DistributedWorker implements CheckWorker.Run {
     } finally {
       end.cancel(false);
       numbers.add(NO_ANSWER);
-      synchronized (wires) {
-        wires.forEach(Connection::close);
+      synchronized (connections) {
+        connections.forEach(Connection::close);
       }
     }
   }
@@ -111,7 +106,7 @@ public final class DistributedWorker implements CheckWorker.Run {
           try {
             part.run();
           } catch (IOException e) {
-            // The word that the check is over may be on its way on another wire.
+            // The word that the check is over may be on its way on another connection.
             end.completeOnTimeout(
                 Optional.of(
                     e.getCause() instanceof OutOfMemoryError
@@ -128,7 +123,8 @@ public final class DistributedWorker implements CheckWorker.Run {
 
   /** The set is made first, so that one without memory or disk does not cost the check. */
   private void keep(Path directory) throws IOException, SpecException, InterruptedException {
-    try (FingerprintSetService set = new FingerprintSetService(directory, job.fingerprintBytes().orElseThrow())) {
+    try (FingerprintSetService set =
+        new FingerprintSetService(directory, job.fingerprintBytes().orElseThrow())) {
       set.answer(offerSet(), states);
       end.complete(Optional.empty());
     } catch (UncheckedIOException e) {
@@ -143,9 +139,9 @@ public final class DistributedWorker implements CheckWorker.Run {
 
   private Connection offerSet() throws SpecException, InterruptedException {
     try {
-      Connection wire = firstWire();
-      wire.send(Kind.SET, nothing -> {});
-      Connection.Message answer = wire.receive();
+      Connection connection = firstWire();
+      connection.send(Kind.SET, nothing -> {});
+      Connection.Message answer = connection.receive();
       switch (answer.kind()) {
         case SET ->
             job.notes()
@@ -155,7 +151,7 @@ public final class DistributedWorker implements CheckWorker.Run {
         case REFUSED -> throw refusal(StringTable.read(answer.body()));
         default -> throw Connection.unexpected(answer);
       }
-      return wire;
+      return connection;
     } catch (IOException e) {
       throw noAnswer(e);
     }
@@ -189,9 +185,9 @@ public final class DistributedWorker implements CheckWorker.Run {
   }
 
   private void join(LoadedSpec spec, ModelMessage model, int number) throws IOException {
-    Connection wire = connect(Connection.SILENCE_MILLIS);
-    WorkerService thread = new WorkerService(spec, wire, number);
-    wire.send(Kind.JOIN, out -> StringTable.write(model.check(), out));
+    Connection connection = connect(Connection.SILENCE_MILLIS);
+    WorkerService thread = new WorkerService(spec, connection, number);
+    connection.send(Kind.JOIN, out -> StringTable.write(model.check(), out));
     thread.work(states);
   }
 
@@ -217,19 +213,19 @@ public final class DistributedWorker implements CheckWorker.Run {
       socket.close();
       throw e;
     }
-    Connection wire = Connection.over(socket, greetingMillis);
-    synchronized (wires) {
-      wires.add(wire);
+    Connection connection = Connection.over(socket, greetingMillis);
+    synchronized (connections) {
+      connections.add(connection);
       if (end.isDone()) {
-        wire.close();
+        connection.close();
       }
     }
-    return wire;
+    return connection;
   }
 
-  private void listen(Connection wire) throws IOException {
+  private void listen(Connection connection) throws IOException {
     while (!end.isDone()) {
-      Connection.Message message = wire.receive();
+      Connection.Message message = connection.receive();
       switch (message.kind()) {
         case NUMBER -> numbers.add(message.body().readInt());
         case END -> end.complete(Optional.empty());
@@ -238,7 +234,7 @@ public final class DistributedWorker implements CheckWorker.Run {
     }
   }
 
-  private LoadedSpec open(ModelMessage model, Path directory, Connection wire)
+  private LoadedSpec open(ModelMessage model, Path directory, Connection connection)
       throws IOException, SpecException {
     if (!ModelDigests.tlc().equals(model.identity().get(ModelDigests.TLC))) {
       throw refusal(
@@ -247,7 +243,7 @@ public final class DistributedWorker implements CheckWorker.Run {
     if (!StringTable.agreeWith(model.strings())) {
       throw refusal("the check has another release of Lockstep");
     }
-    UniqueString.setSource(string -> numbered(string, wire));
+    UniqueString.setSource(string -> numbered(string, connection));
     TlcCompatibility.printTo(new PrintBuffer());
     SpecSource source = model.unpack(directory, job.path());
     LoadedSpec spec;
@@ -269,9 +265,9 @@ public final class DistributedWorker implements CheckWorker.Run {
   }
 
   /** Called by TLC for a string that it has not met, by one thread at a time. */
-  private UniqueString numbered(String string, Connection wire) {
+  private UniqueString numbered(String string, Connection connection) {
     try {
-      wire.send(Kind.NUMBER, out -> StringTable.write(string, out));
+      connection.send(Kind.NUMBER, out -> StringTable.write(string, out));
       int number = numbers.take();
       if (number == NO_ANSWER) {
         throw new IOException("the worker has ended");
@@ -283,8 +279,8 @@ public final class DistributedWorker implements CheckWorker.Run {
     } catch (IOException e) {
       // TLC makes an error of the spec of it, which the server must not hear of.
       end.complete(Optional.of("the check has gone: " + Connection.why(e)));
-      synchronized (wires) {
-        wires.forEach(Connection::close);
+      synchronized (connections) {
+        connections.forEach(Connection::close);
       }
       throw new UncheckedIOException(e);
     } catch (InterruptedException | ReflectiveOperationException e) {

@@ -43,7 +43,8 @@ abstract class EmbeddedTlcServer extends TLCServer {
     this.traceFile = Path.of(app.getMetadir(), app.getFileName() + ".st");
   }
 
-  static EmbeddedTlcServer of(ITool tool, Path directory, FPSetRMI fingerprints) throws IOException {
+  static EmbeddedTlcServer of(ITool tool, Path directory, FPSetRMI fingerprints)
+      throws IOException {
     try {
       // Each of its constructors would load the spec once more, into the same static fields.
       TLCApp app = TlcInternals.allocate(TLCApp.class);

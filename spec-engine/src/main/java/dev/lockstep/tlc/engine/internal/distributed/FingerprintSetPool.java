@@ -52,10 +52,13 @@ final class FingerprintSetPool implements AutoCloseable {
     this.notes = notes;
   }
 
-  /** Takes the set at the end of a wire, if one is missing, and listens to it until it has gone. */
-  void serve(Connection wire) throws IOException {
-    RemoteFingerprintSet set = new RemoteFingerprintSet(wire);
-    Optional<String> name = admit(set, wire);
+  /**
+   * Takes the set at the end of a connection, if one is missing, and listens to it until it has
+   * gone.
+   */
+  void serve(Connection connection) throws IOException {
+    RemoteFingerprintSet set = new RemoteFingerprintSet(connection);
+    Optional<String> name = admit(set, connection);
     if (name.isEmpty()) {
       return;
     }
@@ -72,18 +75,19 @@ final class FingerprintSetPool implements AutoCloseable {
   }
 
   /** Returns what the set is called, or nothing if it was turned away. */
-  private synchronized Optional<String> admit(RemoteFingerprintSet set, Connection wire) throws IOException {
+  private synchronized Optional<String> admit(RemoteFingerprintSet set, Connection connection)
+      throws IOException {
     Optional<String> refusal = refusal();
     if (refusal.isPresent()) {
-      wire.send(Kind.REFUSED, out -> StringTable.write(refusal.get(), out));
+      connection.send(Kind.REFUSED, out -> StringTable.write(refusal.get(), out));
       return Optional.empty();
     }
     int number = ++came;
-    wire.send(Kind.SET, out -> out.writeInt(number));
+    connection.send(Kind.SET, out -> out.writeInt(number));
     sets.add(set);
     connected++;
     begun = sets.size() == wanted;
-    String name = "fingerprint set %d at %s".formatted(number, wire.peer());
+    String name = "fingerprint set %d at %s".formatted(number, connection.peer());
     notes.accept(name + " has come; " + (begun ? "the check begins" : missing()));
     notifyAll();
     return Optional.of(name);
@@ -202,13 +206,14 @@ final class FingerprintSetPool implements AutoCloseable {
     return Math.floorMod(fingerprint, wanted);
   }
 
-  /** Tells the sets that the check is over, and closes their wires. */
+  /** Tells the sets that the check is over, and closes their connections. */
   @Override
   public synchronized void close() {
     stop();
     sets.forEach(RemoteFingerprintSet::dismiss);
     try {
-      // They hang up when they have heard it; a wire that broke before would look like a crash.
+      // They hang up when they have heard it; a connection that broke before would look like a
+      // crash.
       long end = System.nanoTime() + Acceptor.FAREWELL_NANOS;
       while (connected > 0 && end - System.nanoTime() > 0) {
         TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());

@@ -13,8 +13,8 @@ import tlc2.util.BitVector;
 import tlc2.util.LongVec;
 
 /**
- * One of TLC's fingerprint sets at the end of a wire. One thread uses it. A failure of its files is
- * an {@link UncheckedIOException}, and one of the wire an {@link IOException}.
+ * One of TLC's fingerprint sets at the end of a connection. One thread uses it. A failure of its
+ * files is an {@link UncheckedIOException}, and one of the connection an {@link IOException}.
  */
 final class FingerprintSetService implements AutoCloseable {
 
@@ -41,9 +41,9 @@ final class FingerprintSetService implements AutoCloseable {
    *
    * @param kept counts the fingerprints in the set
    */
-  void answer(Connection wire, LongAdder kept) throws IOException {
+  void answer(Connection connection, LongAdder kept) throws IOException {
     while (true) {
-      Connection.Message message = wire.receive();
+      Connection.Message message = connection.receive();
       Kind kind = message.kind();
       if (kind == Kind.END) {
         return;
@@ -56,7 +56,7 @@ final class FingerprintSetService implements AutoCloseable {
       if (kind == Kind.KEEP) {
         kept.add(unseen.trueCnt());
       }
-      wire.send(kind, out -> FingerprintCodec.writeUnseen(unseen, asked.size(), out));
+      connection.send(kind, out -> FingerprintCodec.writeUnseen(unseen, asked.size(), out));
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
-import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
+import dev.lockstep.tlc.engine.internal.checking.StringTable;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

@@ -18,13 +18,13 @@ final class RemoteFingerprintSet {
 
   private record Question(Kind kind, int size, CompletableFuture<BitVector> answer) {}
 
-  private final Connection wire;
+  private final Connection connection;
   private final Queue<Question> open = new ConcurrentLinkedQueue<>();
   private final LongAdder size = new LongAdder();
   private volatile boolean abandoned;
 
-  RemoteFingerprintSet(Connection wire) {
-    this.wire = wire;
+  RemoteFingerprintSet(Connection connection) {
+    this.connection = connection;
   }
 
   /**
@@ -44,18 +44,18 @@ final class RemoteFingerprintSet {
       return question.answer();
     }
     try {
-      wire.send(kind, out -> FingerprintCodec.write(fingerprints, out));
+      connection.send(kind, out -> FingerprintCodec.write(fingerprints, out));
     } catch (IOException e) {
       // Who listens notices this, and reports the loss before any question is cancelled.
-      wire.close();
+      connection.close();
     }
     return question.answer();
   }
 
-  /** Hands out the answers until the wire breaks. */
+  /** Hands out the answers until the connection breaks. */
   void listen() throws IOException {
     while (true) {
-      Connection.Message message = wire.receive();
+      Connection.Message message = connection.receive();
       Question question = open.peek();
       if (question == null || question.kind() != message.kind()) {
         throw new ProtocolException("an answer to no question");
@@ -81,10 +81,10 @@ final class RemoteFingerprintSet {
 
   /** Says that the check is over; in a thread of its own, for a silent set takes no bytes. */
   void dismiss() {
-    Thread.ofPlatform().daemon().name("server-farewell").start(wire::sayEnd);
+    Thread.ofPlatform().daemon().name("server-farewell").start(connection::sayEnd);
   }
 
   void close() {
-    wire.close();
+    connection.close();
   }
 }

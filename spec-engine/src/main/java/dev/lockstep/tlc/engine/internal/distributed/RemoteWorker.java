@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.distributed.Connection.Kind;
-import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -43,14 +43,14 @@ final class RemoteWorker implements TLCWorkerRMI {
   }
 
   private final LoadedSpec spec;
-  private final Connection wire;
+  private final Connection connection;
   private final IFPSetManager fingerprints;
   private final Totals totals;
   private final Method follow = TlcInternals.follow();
 
-  RemoteWorker(LoadedSpec spec, Connection wire, IFPSetManager fingerprints, Totals totals) {
+  RemoteWorker(LoadedSpec spec, Connection connection, IFPSetManager fingerprints, Totals totals) {
     this.spec = spec;
-    this.wire = wire;
+    this.connection = connection;
     this.fingerprints = fingerprints;
     this.totals = totals;
   }
@@ -59,7 +59,7 @@ final class RemoteWorker implements TLCWorkerRMI {
   public NextStateResult getNextStates(TLCState[] states) throws RemoteException, WorkerException {
     Map<Long, TLCState> block = new HashMap<>();
     try {
-      wire.send(
+      connection.send(
           Kind.STATES,
           out -> {
             StateCodec written = new StateCodec(spec);
@@ -71,7 +71,7 @@ final class RemoteWorker implements TLCWorkerRMI {
             }
           });
       while (true) {
-        Connection.Message message = wire.receive();
+        Connection.Message message = connection.receive();
         DataInputStream in = message.body();
         switch (message.kind()) {
           case UNSEEN -> answer(in);
@@ -91,7 +91,7 @@ final class RemoteWorker implements TLCWorkerRMI {
       totals.suspect.compareAndSet(null, suspect);
       throw new WorkerException(suspect.said());
     } catch (IOException e) {
-      wire.close();
+      connection.close();
       // Without a cause: for some, TLC would ask this worker again, whose cache has lost states.
       throw new RemoteException(Connection.why(e));
     }
@@ -100,7 +100,7 @@ final class RemoteWorker implements TLCWorkerRMI {
   private void answer(DataInputStream in) throws IOException {
     LongVec asked = FingerprintCodec.read(in);
     BitVector unseen = fingerprints.containsBlock(new LongVec[] {asked})[0];
-    wire.send(Kind.UNSEEN, out -> FingerprintCodec.writeUnseen(unseen, asked.size(), out));
+    connection.send(Kind.UNSEEN, out -> FingerprintCodec.writeUnseen(unseen, asked.size(), out));
   }
 
   private NextStateResult result(DataInputStream in, Map<Long, TLCState> block) throws IOException {
@@ -140,7 +140,7 @@ final class RemoteWorker implements TLCWorkerRMI {
 
   @Override
   public void exit() {
-    wire.close();
+    connection.close();
   }
 
   @Override

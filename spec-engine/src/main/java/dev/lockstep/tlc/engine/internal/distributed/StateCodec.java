@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
+import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
-import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -25,8 +25,8 @@ import tlc2.value.impl.Value;
 import util.UniqueString;
 
 /**
- * The states in one message of a {@link Connection}. Sets and functions stay in their order, which is the
- * same at both ends because the strings have the same numbers ({@link StringTable}).
+ * The states in one message of a {@link Connection}. Sets and functions stay in their order, which
+ * is the same at both ends because the strings have the same numbers ({@link StringTable}).
  */
 final class StateCodec {
 

@@ -1,10 +1,10 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
-import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
 import java.util.List;
 
 /** What the workers of a distributed check would not check, or would not get right. */

@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.distributed.Connection.Kind;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,17 +18,17 @@ import tlc2.tool.distributed.fp.NonDistributedFPSetManager;
 import tlc2.util.BitVector;
 import tlc2.util.LongVec;
 
-/** One of TLC's workers at the end of a wire. One thread uses it. */
+/** One of TLC's workers at the end of a connection. One thread uses it. */
 final class WorkerService {
 
   private final LoadedSpec spec;
-  private final Connection wire;
+  private final Connection connection;
   private final CheckingTool steps;
   private final TLCWorker worker;
 
-  WorkerService(LoadedSpec spec, Connection wire, int number) throws IOException {
+  WorkerService(LoadedSpec spec, Connection connection, int number) throws IOException {
     this.spec = spec;
-    this.wire = wire;
+    this.connection = connection;
     this.steps = new CheckingTool(spec);
     FPSetRMI fingerprints =
         (FPSetRMI)
@@ -39,17 +39,17 @@ final class WorkerService {
                   if (!method.getName().equals("containsBlock")) {
                     throw new UnsupportedOperationException(method.getName());
                   }
-                  return unseen(wire, (LongVec) arguments[0]);
+                  return unseen(connection, (LongVec) arguments[0]);
                 });
     this.worker =
         new TLCWorker(
             number, steps, new NonDistributedFPSetManager(fingerprints, "server", null), "worker");
   }
 
-  private static BitVector unseen(Connection wire, LongVec fingerprints) {
+  private static BitVector unseen(Connection connection, LongVec fingerprints) {
     try {
-      wire.send(Kind.UNSEEN, out -> FingerprintCodec.write(fingerprints, out));
-      return FingerprintCodec.readUnseen(wire.receive(Kind.UNSEEN), fingerprints.size());
+      connection.send(Kind.UNSEEN, out -> FingerprintCodec.write(fingerprints, out));
+      return FingerprintCodec.readUnseen(connection.receive(Kind.UNSEEN), fingerprints.size());
     } catch (IOException e) {
       // After a checked one, TLC would go on as if no state were new.
       throw new UncheckedIOException(e);
@@ -57,13 +57,13 @@ final class WorkerService {
   }
 
   /**
-   * Works until the wire breaks.
+   * Works until the connection breaks.
    *
    * @param lookedAt counts the states that it was given and has answered
    */
   void work(LongAdder lookedAt) throws IOException {
     while (true) {
-      DataInputStream in = wire.receive(Kind.STATES);
+      DataInputStream in = connection.receive(Kind.STATES);
       StateCodec read = new StateCodec(spec);
       TLCState[] block = new TLCState[StateCodec.count(in)];
       for (int i = 0; i < block.length; i++) {
@@ -76,7 +76,8 @@ final class WorkerService {
         answer(result);
       } catch (WorkerException e) {
         if (e.getCause() instanceof UncheckedIOException broken) {
-          throw new IOException(Connection.why(broken.getCause() == null ? e : broken.getCause()), e);
+          throw new IOException(
+              Connection.why(broken.getCause() == null ? e : broken.getCause()), e);
         }
         found(e.state1, String.valueOf(e.getCause()));
       } catch (StateCodec.NotFinite e) {
@@ -86,7 +87,7 @@ final class WorkerService {
   }
 
   private void found(TLCState from, String what) throws IOException {
-    wire.send(
+    connection.send(
         Kind.FOUND,
         out -> {
           out.writeLong(from.uid);
@@ -97,7 +98,7 @@ final class WorkerService {
   private void answer(NextStateResult result) throws IOException {
     TLCStateVec states = result.getNextStates()[0];
     LongVec fingerprints = result.getNextFingerprints()[0];
-    wire.send(
+    connection.send(
         Kind.STATES,
         out -> {
           out.writeLong(result.getComputationTime());

@@ -1,10 +1,10 @@
 package dev.lockstep.tlc.engine.internal.evaluation;
 
-import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
 import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.evaluation;
 
-import dev.lockstep.tlc.engine.internal.syntax.Definitions;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Sketch;
 import dev.lockstep.tlc.engine.internal.evaluation.NextRelation.Call;
@@ -8,6 +7,7 @@ import dev.lockstep.tlc.engine.internal.evaluation.NextRelation.Choice;
 import dev.lockstep.tlc.engine.internal.evaluation.NextRelation.Exists;
 import dev.lockstep.tlc.engine.internal.evaluation.NextRelation.Instance;
 import dev.lockstep.tlc.engine.internal.evaluation.NextRelation.Node;
+import dev.lockstep.tlc.engine.internal.syntax.Definitions;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;

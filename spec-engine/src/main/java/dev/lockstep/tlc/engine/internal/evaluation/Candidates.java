@@ -117,7 +117,8 @@ final class Candidates {
     }
     return LazyEnumerations.joined(
         List.of(
-            fitting, LazyEnumerations.filtered(all(set), element -> !Sketches.fits(sketch, element))));
+            fitting,
+            LazyEnumerations.filtered(all(set), element -> !Sketches.fits(sketch, element))));
   }
 
   private static ValueEnumeration all(Value set) throws NotEnumerable {
@@ -185,7 +186,9 @@ final class Candidates {
 
   /** The sketch is of no element of an infinite set, which has {@code example}. */
   private ValueEnumeration other(Sketch sketch, Value example) {
-    return near || sketch instanceof Sketch.Any ? LazyEnumerations.of(example) : LazyEnumerations.of();
+    return near || sketch instanceof Sketch.Any
+        ? LazyEnumerations.of(example)
+        : LazyEnumerations.of();
   }
 
   /** Returns S of {@code Seq(S)}, which TLC keeps to itself. */

@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.evaluation;
 
-import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.value.TlaValue;
 import java.util.Collections;
 import java.util.HashSet;

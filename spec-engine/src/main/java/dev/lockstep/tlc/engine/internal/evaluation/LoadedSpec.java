@@ -1,9 +1,5 @@
 package dev.lockstep.tlc.engine.internal.evaluation;
 
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
-import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
-import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -11,6 +7,10 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
+import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.value.TlaValue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -52,8 +52,9 @@ import util.UniqueString;
  *
  * <p>Threads: TLC's evaluation writes nothing that lives longer than one question, except where it
  * lists a set or a function that it had kept as a formula. Those of the states are listed when a
- * state is made ({@link TlcValues#explicit}), those of the constant definitions at the end of loading
- * ({@link Constants#settle}); if one of these is too large to be listed, all questions take a lock.
+ * state is made ({@link TlcValues#explicit}), those of the constant definitions at the end of
+ * loading ({@link Constants#settle}); if one of these is too large to be listed, all questions take
+ * a lock.
  */
 public final class LoadedSpec {
 
@@ -69,7 +70,7 @@ public final class LoadedSpec {
   private final SortedMap<String, TlaValue> constants;
   private final Map<String, ModelValue> modelValues;
   private final boolean comparesWholeStates;
-  private final EvaluationLock guard;
+  private final EvaluationLock lock;
   private final Optional<Alias> alias;
 
   private LoadedSpec(SpecSource source, FastTool tool, Diagnostics diagnosis) throws SpecException {
@@ -90,7 +91,7 @@ public final class LoadedSpec {
     this.variables = List.copyOf(names);
     this.assigned = new Constants(source, tool, values, diagnosis);
     this.constants = assigned.byName();
-    this.guard = new EvaluationLock(source.module(), !assigned.settle());
+    this.lock = new EvaluationLock(source.module(), !assigned.settle());
     this.comparesWholeStates = tool.getViewSpec() == null && !tool.hasSymmetry();
     this.next = new NextRelation(tool, values, diagnosis);
     this.alias = Alias.of(this, source);
@@ -201,16 +202,17 @@ public final class LoadedSpec {
   }
 
   /** Returns a counterexample with what the configuration's {@code ALIAS} makes of its states. */
-  public List<TraceStep> aliased(List<TraceStep> trace, List<TLCState> states, OptionalInt loopsBackTo) {
+  public List<TraceStep> aliased(
+      List<TraceStep> trace, List<TLCState> states, OptionalInt loopsBackTo) {
     return alias.map(named -> named.addTo(trace, states, loopsBackTo)).orElse(trace);
   }
 
   void checkOpen() {
-    guard.checkOpen();
+    lock.checkOpen();
   }
 
   public UniqueString[] slots() {
-    guard.checkOpen();
+    lock.checkOpen();
     return slots;
   }
 
@@ -231,8 +233,8 @@ public final class LoadedSpec {
     return comparesWholeStates;
   }
 
-  public EvaluationLock guard() {
-    return guard;
+  public EvaluationLock lock() {
+    return lock;
   }
 
   public String module() {
@@ -252,7 +254,7 @@ public final class LoadedSpec {
   }
 
   public List<SpecState> initialStates() throws SpecException {
-    return guard.ask(
+    return lock.ask(
         () -> {
           Set<SpecState> states = new LinkedHashSet<>();
           Vect<?> initial = tool.getInitStateSpec();
@@ -276,10 +278,10 @@ public final class LoadedSpec {
         });
   }
 
-  public List<SpecStep> successors(SpecState state, ActionFilter filter, Predicate<SpecState> accepts)
-      throws SpecException {
+  public List<SpecStep> successors(
+      SpecState state, ActionFilter filter, Predicate<SpecState> accepts) throws SpecException {
     EngineState from = own(state);
-    return guard.ask(
+    return lock.ask(
         () -> {
           Successors steps = new Successors();
           try {
@@ -347,7 +349,7 @@ public final class LoadedSpec {
   }
 
   public SpecState state(Map<String, TlaValue> given) {
-    guard.checkOpen();
+    lock.checkOpen();
     TLCState state = TLCState.Empty.createEmpty();
     given.forEach((variable, value) -> state.bind(slots[slot(variable)], values.toTlc(value)));
     if (given.size() < slots.length) {
@@ -360,7 +362,7 @@ public final class LoadedSpec {
 
   /** Returns a state of this spec as one of the engine's. */
   public EngineState own(SpecState state) {
-    guard.checkOpen();
+    lock.checkOpen();
     if (state instanceof EngineState own && own.spec() == this) {
       return own;
     }

@@ -1,13 +1,13 @@
 package dev.lockstep.tlc.engine.internal.evaluation;
 
-import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
-import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
-import dev.lockstep.tlc.engine.internal.syntax.Definitions;
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Sketch;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
+import dev.lockstep.tlc.engine.internal.syntax.Definitions;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.internal.explanation.Sample;
 import dev.lockstep.value.TlaValue;
 import java.util.AbstractList;
@@ -533,7 +533,8 @@ public final class NextRelation {
   }
 
   /** Visits the leaves in {@code state} whose way contains a call that {@code filter} wants. */
-  @SuppressWarnings("ReferenceEquality") public // there is one ALL, and it needs no asking
+  @SuppressWarnings("ReferenceEquality")
+  public // there is one ALL, and it needs no asking
   void walk(TLCState state, ActionFilter filter, Visitor visitor) throws SpecException {
     if (root == null) {
       return;
@@ -575,7 +576,8 @@ public final class NextRelation {
       this.filter = filter;
       this.wanted = wanted;
       this.visitor = visitor;
-      this.demands = hasSketches(filter, wanted) ? new BindingConstraints(tool, filter, names, wanted) : null;
+      this.demands =
+          hasSketches(filter, wanted) ? new BindingConstraints(tool, filter, names, wanted) : null;
       this.sample = filter instanceof Sample some ? some : null;
     }
 

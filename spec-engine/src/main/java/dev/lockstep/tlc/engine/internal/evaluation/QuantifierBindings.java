@@ -21,7 +21,10 @@ import tlc2.value.impl.SetOfTuplesValue;
 import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueEnumeration;
 
-/** The bindings of a quantifier, in TLC's order, without those that {@link BindingConstraints} rule out. */
+/**
+ * The bindings of a quantifier, in TLC's order, without those that {@link BindingConstraints} rule
+ * out.
+ */
 final class QuantifierBindings {
 
   private QuantifierBindings() {}

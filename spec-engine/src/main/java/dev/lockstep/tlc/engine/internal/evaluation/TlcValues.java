@@ -41,7 +41,8 @@ import util.UniqueString;
  * and records turn up in state after state; so each distinct compound value is converted once and
  * then looked up by TLC's fingerprint and compared.
  */
-@SuppressWarnings("ReferenceEquality") public // TLC's values: identity is the fast answer, or was listed
+@SuppressWarnings("ReferenceEquality")
+public // TLC's values: identity is the fast answer, or was listed
 final class TlcValues {
 
   private static final int MAX_CACHED = 1 << 18;

@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.evaluation.Alias;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import java.util.ArrayList;
 import java.util.List;
 import tlc2.tool.TLCState;

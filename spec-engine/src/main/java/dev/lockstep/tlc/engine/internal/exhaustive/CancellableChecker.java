@@ -19,10 +19,10 @@ import tlc2.tool.fp.FPSetConfiguration;
 import tlc2.util.NoopStateWriter;
 
 /**
- * TLC's checker as it is, with windows in it: the state that it stumbled over, and a way to end it
- * early without the liveness check that it otherwise makes at its end.
+ * TLC's checker as it is, but that it tells the state in which it failed, and can be ended early
+ * without the liveness check that it otherwise makes at its end.
  */
-public final class CancellableChecker extends ModelChecker {
+public abstract class CancellableChecker extends ModelChecker {
 
   /** Ends a run that somebody no longer waits for. */
   static final class Cancelled extends Exception {
@@ -33,37 +33,43 @@ public final class CancellableChecker extends ModelChecker {
     }
   }
 
-  private final SearchExtensions extras;
+  /** What a checker is made of. */
+  public record Setup(
+      ITool tool,
+      String metaDirectory,
+      boolean deadlock,
+      FPSetConfiguration fingerprints,
+      SearchExtensions extensions) {}
+
+  private final SearchExtensions extensions;
   private boolean cancelled;
   private volatile boolean hasPrintedError;
   private volatile int statesBeforeError;
   private List<TLCStateInfo> runToError = List.of();
 
-  CancellableChecker(
-      ITool tool,
-      String metaDirectory,
-      boolean deadlock,
-      FPSetConfiguration fingerprints,
-      SearchExtensions extras)
-      throws IOException {
+  protected CancellableChecker(Setup setup) throws IOException {
     super(
-        tool,
-        metaDirectory,
+        setup.tool(),
+        setup.metaDirectory(),
         new NoopStateWriter(),
-        deadlock,
-        /* fromChkpt= */ extras.keeper().filter(Checkpointer::recovers).isPresent()
-            ? metaDirectory
+        setup.deadlock(),
+        /* fromChkpt= */ setup
+                .extensions()
+                .checkpointer()
+                .filter(Checkpointer::recovers)
+                .isPresent()
+            ? setup.metaDirectory()
             : null,
-        fingerprints,
+        setup.fingerprints(),
         System.currentTimeMillis());
-    this.extras = extras;
-    TableauPatch.mend(liveCheck, tool);
+    this.extensions = setup.extensions();
+    TableauPatch.mend(liveCheck, setup.tool());
     NodeTablePatch.putInto(liveCheck);
   }
 
   @Override
   protected IWorker[] startWorkers(AbstractChecker checker, int depth) {
-    extras.begin(this, Arrays.stream(workers).map(Worker.class::cast).toList(), liveCheck);
+    extensions.begin(this, Arrays.stream(workers).map(Worker.class::cast).toList(), liveCheck);
     return super.startWorkers(checker, depth);
   }
 
@@ -79,7 +85,7 @@ public final class CancellableChecker extends ModelChecker {
   @Override
   protected void checkpoint() {
     try {
-      extras.keeper().ifPresent(keeper -> keeper.save(this, liveCheck));
+      extensions.checkpointer().ifPresent(checkpointer -> checkpointer.save(this, liveCheck));
     } finally {
       theStateQueue.resumeAll();
     }
@@ -88,7 +94,7 @@ public final class CancellableChecker extends ModelChecker {
   @Override
   public long getStatesGenerated() {
     return super.getStatesGenerated()
-        + extras.keeper().map(Checkpointer::generatedBefore).orElse(0L);
+        + extensions.checkpointer().map(Checkpointer::generatedBefore).orElse(0L);
   }
 
   /** Returns the depth so far; TLC's own method waits while a counterexample is put together. */

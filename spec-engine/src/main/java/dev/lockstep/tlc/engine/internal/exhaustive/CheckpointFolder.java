@@ -1,11 +1,11 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,17 +1,17 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
-import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.Search.Checkpoints;
 import dev.lockstep.tlc.SearchResult.Kept;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.engine.internal.exhaustive.CheckpointFolder.Unusable;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
+import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
+import dev.lockstep.tlc.engine.internal.checking.StringTable;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
+import dev.lockstep.tlc.engine.internal.exhaustive.CheckpointFolder.Unusable;
 import dev.lockstep.tlc.internal.Background;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -211,7 +211,8 @@ final class Checkpointer {
   }
 
   /** Called when TLC has its first states or has recovered, before its workers start. */
-  void begin(CancellableChecker checked, List<Worker> threads, ILiveCheck liveness) throws IOException {
+  void begin(CancellableChecker checked, List<Worker> threads, ILiveCheck liveness)
+      throws IOException {
     if (!(checked.theStateQueue instanceof DiskStateQueue)) {
       throw new IOException("TLC is told to use another queue than its usual one on the disk");
     }

@@ -1,18 +1,5 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
-import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
-import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
-import dev.lockstep.tlc.engine.internal.TlcExit;
-import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
-import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
-import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.evaluation.Alias;
-import dev.lockstep.tlc.engine.internal.checking.StepChecker;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
-import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.CheckException.Place;
@@ -28,7 +15,21 @@ import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.TlcExit;
+import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
+import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
+import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
+import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
+import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
+import dev.lockstep.tlc.engine.internal.evaluation.Alias;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.value.TlaValue;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +54,7 @@ import tlc2.value.RandomEnumerableValues;
 import util.ToolIO;
 
 /** One run of TLC's checker. Its statics make it the only one at a time in this class loader. */
-public final class ExhaustiveCheck implements ModelChecker.Run {
+public abstract class ExhaustiveCheck implements ModelChecker.Run {
 
   /** TLC's name of an action, as in {@code <TMCommit line 3, col 5 to …>}. */
   private static final Pattern ACTION = Pattern.compile("<(\\w[\\w!]*)(?:\\(.*\\))? line ");
@@ -66,54 +67,36 @@ public final class ExhaustiveCheck implements ModelChecker.Run {
   private final int workers;
   private final long fingerprintBytes;
   private final PrintBuffer printed;
-  private final SearchExtensions extras;
+  private final SearchExtensions extensions;
   private final MessageRecorder recorder = new MessageRecorder();
   private volatile @Nullable CancellableChecker model;
   private volatile @Nullable Result unexplained;
   private volatile boolean cancelled;
 
-  private ExhaustiveCheck(
-      LoadedSpec spec,
+  /** Loads the model. */
+  protected ExhaustiveCheck(
+      SpecSource source,
       Path metaDirectory,
       int workers,
       long fingerprintBytes,
-      PrintBuffer printed,
-      SearchExtensions extras) {
-    this.spec = spec;
-    this.tool = spec.tool();
-    this.metaDirectory = metaDirectory;
-    this.workers = workers;
-    this.fingerprintBytes = fingerprintBytes;
-    this.printed = printed;
-    this.extras = extras;
-  }
-
-  /** Loads the model for a plain check; programs written against the release may call this. */
-  public static ModelChecker.Run load(
-      SpecSource source, Path metaDirectory, int workers, long fingerprintBytes)
+      Search.Exhaustive plan)
       throws SpecException {
-    return load(source, metaDirectory, workers, fingerprintBytes, Search.PLAIN);
-  }
-
-  /** Loads the model. */
-  public static ModelChecker.Run load(
-      SpecSource source, Path metaDirectory, int workers, long fingerprintBytes, Search search)
-      throws SpecException {
-    PrintBuffer printed = new PrintBuffer();
+    this.printed = new PrintBuffer();
     TlcCompatibility.printTo(printed);
-    Search.Exhaustive plan = (Search.Exhaustive) search;
     plan.checkpoints().ifPresent(Checkpointer::prepare);
-    LoadedSpec spec = LoadedSpec.forSearch(source);
+    this.spec = LoadedSpec.forSearch(source);
     LivenessUnderReduction.prepare(spec);
-    SearchExtensions extras = new SearchExtensions(spec, source, plan, workers, printed);
-    return new ExhaustiveCheck(
-        spec,
-        extras.keeper().map(Checkpointer::directory).orElse(metaDirectory),
-        extras.keeper().map(Checkpointer::workers).orElse(workers),
-        fingerprintBytes,
-        printed,
-        extras);
+    this.extensions = new SearchExtensions(spec, source, plan, workers, printed);
+    this.tool = spec.tool();
+    this.metaDirectory =
+        extensions.checkpointer().map(Checkpointer::directory).orElse(metaDirectory);
+    this.workers = extensions.checkpointer().map(Checkpointer::workers).orElse(workers);
+    this.fingerprintBytes = fingerprintBytes;
   }
+
+  /** Returns a checker of the class that TLC knows by its name. */
+  protected abstract CancellableChecker newChecker(CancellableChecker.Setup setup)
+      throws IOException;
 
   @Override
   public Result check() throws SpecException {
@@ -123,8 +106,8 @@ public final class ExhaustiveCheck implements ModelChecker.Run {
       decided = result.verdict() != Verdict.INCONCLUSIVE;
       return result;
     } finally {
-      if (extras.keeper().isPresent()) {
-        extras.keeper().get().close(decided);
+      if (extensions.checkpointer().isPresent()) {
+        extensions.checkpointer().get().close(decided);
       }
     }
   }
@@ -171,12 +154,13 @@ public final class ExhaustiveCheck implements ModelChecker.Run {
   /** Has TLC check, and returns its exit code. */
   private int checkModel() throws Exception {
     CancellableChecker checked =
-        new CancellableChecker(
-            tool,
-            metaDirectory.toString(),
-            tool.getModelConfig().getCheckDeadlock(),
-            fingerprints(),
-            extras);
+        newChecker(
+            new CancellableChecker.Setup(
+                tool,
+                metaDirectory.toString(),
+                tool.getModelConfig().getCheckDeadlock(),
+                fingerprints(),
+                extensions));
     recorder.forgetErrors();
     model = checked;
     TLCGlobals.mainChecker = checked;
@@ -262,25 +246,25 @@ public final class ExhaustiveCheck implements ModelChecker.Run {
 
   @Override
   public void look() {
-    keeperInUse().ifPresent(Checkpointer::look);
+    checkpointerInUse().ifPresent(Checkpointer::look);
   }
 
   @Override
   public void keep() throws InterruptedException {
-    Optional<Checkpointer> keeper = keeperInUse();
-    if (keeper.isPresent()) {
-      keeper.get().keep();
+    Optional<Checkpointer> checkpointer = checkpointerInUse();
+    if (checkpointer.isPresent()) {
+      checkpointer.get().keep();
     }
   }
 
   /** After a finding, a checkpoint is of no use, and TLC may not get to it. */
-  private Optional<Checkpointer> keeperInUse() {
-    return extras.keeper().filter(keeper -> recorder.finding().isEmpty());
+  private Optional<Checkpointer> checkpointerInUse() {
+    return extensions.checkpointer().filter(checkpointer -> recorder.finding().isEmpty());
   }
 
   @Override
   public SearchResult with(Result result) {
-    return extras.with(result);
+    return extensions.with(result);
   }
 
   private FPSetConfiguration fingerprints() {
@@ -388,7 +372,9 @@ public final class ExhaustiveCheck implements ModelChecker.Run {
               ? Optional.of(new ActionCall(name.group(1), List.of()))
               : Optional.empty();
       Map<String, TlaValue> alias =
-          TlcCompatibility.alias(info).map(shown -> Alias.fields(shown, spec.values())).orElse(Map.of());
+          TlcCompatibility.alias(info)
+              .map(shown -> Alias.fields(shown, spec.values()))
+              .orElse(Map.of());
       trace.add(new TraceStep(action, values(info), alias));
     }
     return trace;
@@ -443,7 +429,8 @@ public final class ExhaustiveCheck implements ModelChecker.Run {
     SpecException failure = failure(errors, cause);
     Optional<String> asserted = EvaluationFailure.asserted(errors);
     if (asserted.isPresent() && failure instanceof CheckException known) {
-      new SafetyConjuncts(spec).confirm(recorder.states().stream().map(TlcCompatibility::state).toList());
+      new SafetyConjuncts(spec)
+          .confirm(recorder.states().stream().map(TlcCompatibility::state).toList());
       String place = new Place(known.file(), known.line(), known.column()).toString();
       return violated(
           new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place),
@@ -477,7 +464,8 @@ public final class ExhaustiveCheck implements ModelChecker.Run {
     if (run.isEmpty() || evaluating.isEmpty()) {
       List<TLCState> states = new ArrayList<>(run.stream().map(TlcCompatibility::state).toList());
       List<Place> again =
-          EvaluationFailure.places(spec.diagnosis(), EvaluationFailure.callStack(tool, states, reasons::add));
+          EvaluationFailure.places(
+              spec.diagnosis(), EvaluationFailure.callStack(tool, states, reasons::add));
       evaluating = again.isEmpty() ? evaluating : again;
       if (run.isEmpty() && !states.isEmpty()) {
         shown(states.getFirst()).ifPresent(run::add);

@@ -1,13 +1,13 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
-import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
+import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -16,11 +16,11 @@ import tlc2.tool.Worker;
 import tlc2.tool.liveness.ILiveCheck;
 
 /** What goes on beside TLC's search if somebody asks for it: counts of actions, checkpoints. */
-final class SearchExtensions {
+public final class SearchExtensions {
 
   private final PrintBuffer printed;
   private final Optional<ActionCoverage> coverage;
-  private final Optional<Checkpointer> keeper;
+  private final Optional<Checkpointer> checkpointer;
 
   SearchExtensions(
       LoadedSpec spec,
@@ -32,24 +32,24 @@ final class SearchExtensions {
     this.printed = printed;
     this.coverage =
         search.coverage() ? Optional.of(ActionCoverage.besideTlc(spec)) : Optional.empty();
-    this.keeper =
+    this.checkpointer =
         search.checkpoints().isPresent()
             ? Optional.of(
                 Checkpointer.open(spec, source, search.checkpoints().get(), workers, coverage))
             : Optional.empty();
   }
 
-  Optional<Checkpointer> keeper() {
-    return keeper;
+  Optional<Checkpointer> checkpointer() {
+    return checkpointer;
   }
 
   /** Called when TLC has its first states, and is about to start its workers. */
   void begin(CancellableChecker model, List<Worker> workers, ILiveCheck liveness) {
     coverage.ifPresent(
         counting -> workers.forEach(one -> counting.watch(one, model.theStateQueue, printed)));
-    if (keeper.isPresent()) {
+    if (checkpointer.isPresent()) {
       try {
-        keeper.get().begin(model, workers, liveness);
+        checkpointer.get().begin(model, workers, liveness);
       } catch (IOException e) {
         throw new UncheckedIOException("checkpoints do not work: " + e.getMessage(), e);
       }
@@ -60,6 +60,6 @@ final class SearchExtensions {
     return new SearchResult(
         result,
         coverage.map(ActionCoverage::counts).orElse(List.of()),
-        keeper.map(Checkpointer::tally));
+        checkpointer.map(Checkpointer::tally));
   }
 }

@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.explanation;
 
-import dev.lockstep.tlc.engine.internal.syntax.Branch;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
+import dev.lockstep.tlc.engine.internal.syntax.Branch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -159,7 +159,8 @@ final class Causes {
     Bound opened = formulas.opened(cause.formula());
     if (opened != null) {
       boolean named = depth > 1 && node instanceof OpApplNode;
-      return find((named ? cause.by(() -> "in " + FormulaNotes.text(node)) : cause).at(opened), depth);
+      return find(
+          (named ? cause.by(() -> "in " + FormulaNotes.text(node)) : cause).at(opened), depth);
     }
     if (!(node instanceof OpApplNode formula)) {
       return null;

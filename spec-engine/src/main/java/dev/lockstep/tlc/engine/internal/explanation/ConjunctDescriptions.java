@@ -1,10 +1,10 @@
 package dev.lockstep.tlc.engine.internal.explanation;
 
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
-import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.engine.internal.explanation.Causes.Cause;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collections;

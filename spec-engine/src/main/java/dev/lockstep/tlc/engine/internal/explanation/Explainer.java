@@ -1,14 +1,14 @@
 package dev.lockstep.tlc.engine.internal.explanation;
 
-import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
-import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
-import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
-import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
+import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,8 @@ import tlc2.value.impl.BoolValue;
  * conjunctions and applied operators are opened as far as there are conjunctions in them, so that
  * the smallest false one is found. Only if all of them hold and still no successor exists, the
  * conjuncts that speak of the next state are looked at: the first that no next state satisfies
- * together with those before it is the false one. If that is a disjunction or the like, {@link Causes} goes on in its alternatives.
+ * together with those before it is the false one. If that is a disjunction or the like, {@link
+ * Causes} goes on in its alternatives.
  */
 public final class Explainer {
 

@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.explanation;
 
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.internal.explanation.ValueDistance;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -319,7 +319,8 @@ final class FormulaNotes {
       boolean applied = ReadScope.opcode(copies) == ToolGlobals.OPCODE_fa;
       boolean counted = operands.length == 2 && copies.getOperator().getName().equals("CopiesIn");
       return (applied || counted) && value(copies).equals(TlaValue.of(0))
-          ? nearestIn(operands[applied ? 0 : 1], FormulaNotes::inBag, value(operands[applied ? 1 : 0]))
+          ? nearestIn(
+              operands[applied ? 0 : 1], FormulaNotes::inBag, value(operands[applied ? 1 : 0]))
           : List.of();
     }
   }
@@ -395,7 +396,10 @@ final class FormulaNotes {
 
   private static String listed(SortedSet<TlaValue> elements) {
     String some =
-        elements.stream().limit(MAX_NAMED).map(FormulaNotes::shortened).collect(Collectors.joining(", "));
+        elements.stream()
+            .limit(MAX_NAMED)
+            .map(FormulaNotes::shortened)
+            .collect(Collectors.joining(", "));
     return elements.size() > MAX_NAMED
         ? some + " and %d more".formatted(elements.size() - MAX_NAMED)
         : some;

@@ -35,7 +35,8 @@ record GuardScore(int held, int falseLater, int trueLater, long distance)
   }
 
   GuardScore later(boolean truth) {
-    return new GuardScore(held, falseLater + (truth ? 0 : 1), trueLater + (truth ? 1 : 0), distance);
+    return new GuardScore(
+        held, falseLater + (truth ? 0 : 1), trueLater + (truth ? 1 : 0), distance);
   }
 
   GuardScore off(long by) {

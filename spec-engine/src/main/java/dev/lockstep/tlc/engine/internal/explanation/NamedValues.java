@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.explanation;
 
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.value.TlaValue;
 import java.util.HashMap;
 import java.util.HashSet;

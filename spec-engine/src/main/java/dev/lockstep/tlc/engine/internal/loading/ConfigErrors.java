@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

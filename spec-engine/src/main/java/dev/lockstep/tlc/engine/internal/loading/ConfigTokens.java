@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import static java.util.stream.Collectors.joining;
 
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -151,7 +151,8 @@ public final class Diagnostics {
   }
 
   public SpecException ofLoading(Throwable failure, String said) {
-    for (Map.Entry<Path, PlusCalTranslation.Translation> algorithm : resolver.translated().entrySet()) {
+    for (Map.Entry<Path, PlusCalTranslation.Translation> algorithm :
+        resolver.translated().entrySet()) {
       Optional<String> errors = algorithm.getValue().errors();
       if (errors.isPresent()) {
         return ofAlgorithm(algorithm.getKey(), algorithm.getValue(), errors.get(), failure);
@@ -164,7 +165,8 @@ public final class Diagnostics {
       Path module, PlusCalTranslation.Translation algorithm, String errors, Throwable failure) {
     Matcher place = AT.matcher(errors);
     boolean placed = place.find();
-    String before = algorithm.text().substring(0, PlusCalTranslation.untranslated(algorithm.text()).orElse(0));
+    String before =
+        algorithm.text().substring(0, PlusCalTranslation.untranslated(algorithm.text()).orElse(0));
     return new SpecException(
         module.toString(),
         placed
@@ -333,7 +335,8 @@ public final class Diagnostics {
         line,
         column,
         "module %s needs module %s, but there is no %s.tla in %s, and it is not a standard module; %s"
-            .formatted(by, wanted, wanted, resolver.getFullPath(), InstallationHints.advice(wanted)),
+            .formatted(
+                by, wanted, wanted, resolver.getFullPath(), InstallationHints.advice(wanted)),
         failure);
   }
 
@@ -422,7 +425,8 @@ public final class Diagnostics {
    * Something that cannot be evaluated. TLC says where only if it keeps a stack of what it
    * evaluates, so it is asked a second time, with one.
    */
-  public SpecException ofEvaluating(String what, Throwable failure, FastTool tool, Question question) {
+  public SpecException ofEvaluating(
+      String what, Throwable failure, FastTool tool, Question question) {
     SpecException plain = ofEvaluating(what, failure);
     if (failure instanceof StackOverflowError) {
       return plain;

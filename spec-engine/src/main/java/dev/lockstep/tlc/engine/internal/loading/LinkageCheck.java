@@ -45,7 +45,8 @@ public final class LinkageCheck {
     try (InputStream bytes = type.getResourceAsStream(file)) {
       return bytes == null
           ? Optional.empty()
-          : new LinkageCheck(type.getClassLoader(), constants(new DataInputStream(bytes))).missing();
+          : new LinkageCheck(type.getClassLoader(), constants(new DataInputStream(bytes)))
+              .missing();
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.internal.Loading;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.mutation;
 
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
-import dev.lockstep.tlc.engine.internal.syntax.Branch;
 import dev.lockstep.tlc.SpecMutation.Operator;
+import dev.lockstep.tlc.engine.internal.syntax.Branch;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.mutation;
 
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
-import dev.lockstep.tlc.engine.internal.syntax.Definitions;
 import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecMutation.Operator;
+import dev.lockstep.tlc.engine.internal.syntax.Definitions;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.value.TlaValue;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.mutation;
 
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine.internal.mutation;
 
-import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

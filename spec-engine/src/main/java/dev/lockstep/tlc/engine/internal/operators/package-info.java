@@ -1,6 +1,6 @@
 /**
- * The operators of the modules {@code LockstepSets} and {@code LockstepSequences} in Java. What
- * each yields is defined there, in TLA+. The classes are public only because TLC calls them.
+ * The operators of the modules {@code LockstepSets} and {@code LockstepSequences} in Java, which
+ * yield what their definitions in TLA+ do.
  */
 @NullMarked
 package dev.lockstep.tlc.engine.internal.operators;

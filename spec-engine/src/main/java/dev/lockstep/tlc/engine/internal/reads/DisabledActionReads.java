@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine.internal.reads;
 
-import dev.lockstep.tlc.engine.internal.syntax.Branch;
 import dev.lockstep.tlc.Read;
+import dev.lockstep.tlc.engine.internal.syntax.Branch;
 import java.util.List;
 import java.util.stream.Stream;
 import tla2sany.semantic.OpApplNode;

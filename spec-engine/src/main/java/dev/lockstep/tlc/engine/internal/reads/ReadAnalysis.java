@@ -1,13 +1,13 @@
 package dev.lockstep.tlc.engine.internal.reads;
 
-import dev.lockstep.tlc.engine.internal.evaluation.EvaluationLock;
-import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Read;
 import dev.lockstep.tlc.Reads;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.engine.internal.evaluation.EvaluationLock;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +22,13 @@ public final class ReadAnalysis implements Reads {
   private final LoadedSpec spec;
   private final FastTool tool;
   private final NextRelation next;
-  private final EvaluationLock guard;
+  private final EvaluationLock lock;
 
   public ReadAnalysis(LoadedSpec spec) {
     this.spec = spec;
     this.tool = spec.tool();
     this.next = spec.next();
-    this.guard = spec.guard();
+    this.lock = spec.lock();
   }
 
   @Override
@@ -84,7 +84,7 @@ public final class ReadAnalysis implements Reads {
   private List<Read> ask(SpecState from, TLCState to, Predicate<ReadScope> follow)
       throws SpecException {
     ReadScope scope = new ReadScope(tool, spec.values(), spec.own(from).state(), to);
-    return guard.ask(
+    return lock.ask(
         () -> {
           try {
             // The text of an instantiated module names variables that this spec does not have.

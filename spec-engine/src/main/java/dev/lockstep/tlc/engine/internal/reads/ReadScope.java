@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.reads;
 
-import dev.lockstep.tlc.engine.internal.syntax.Definitions;
-import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
 import dev.lockstep.tlc.Read;
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
+import dev.lockstep.tlc.engine.internal.syntax.Definitions;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,13 +4,13 @@ import tlc2.util.IdThread;
 
 /**
  * A thread of a simulation. TLC keeps the registers of {@code TLCSet} in threads of its own kind,
- * and for {@code TLCGet("diameter")} this class stands in for that of its simulator's workers.
+ * and asks them which behaviour they are in for {@code TLCGet("diameter")}.
  */
-public final class BehaviourThread extends IdThread {
+public abstract class BehaviourThread extends IdThread {
 
   private long behaviour;
 
-  BehaviourThread(Runnable work, int number) {
+  protected BehaviourThread(Runnable work, int number) {
     super(work, "simulation-" + number, number);
   }
 

@@ -1,13 +1,13 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.checking.StepChecker;
-import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;

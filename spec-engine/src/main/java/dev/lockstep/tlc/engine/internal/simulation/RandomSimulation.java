@@ -1,12 +1,5 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
-import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.checking.StepChecker;
-import dev.lockstep.tlc.engine.internal.loading.InstallationHints;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
@@ -15,8 +8,14 @@ import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
+import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker.Finding;
-import java.nio.file.Path;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
+import dev.lockstep.tlc.engine.internal.loading.InstallationHints;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,7 @@ import tlc2.value.RandomEnumerableValues;
  * generator, so that what a seed finds depends on which worker is faster. Here behaviours have
  * numbers, each has a generator of its own, and the finding is that of the lowest number.
  */
-public final class RandomSimulation implements ModelChecker.Run {
+public abstract class RandomSimulation implements ModelChecker.Run {
 
   private record Found(long number, RandomBehaviour behaviour, Finding finding) {}
 
@@ -59,30 +58,32 @@ public final class RandomSimulation implements ModelChecker.Run {
   private volatile @Nullable Found found;
   private volatile boolean cancelled;
 
-  private RandomSimulation(
-      LoadedSpec spec, Search.Simulation plan, int workers, PrintBuffer printed) {
-    this.spec = spec;
+  /** Loads the model. */
+  protected RandomSimulation(SpecSource source, Search.Simulation plan, int workers)
+      throws SpecException {
+    this.printed = new PrintBuffer();
+    TlcCompatibility.printTo(printed);
+    this.spec = LoadedSpec.forSearch(source);
+    refuseOrWarn(spec);
     this.plan = plan;
     // Registers belong to a worker, and only the first one evaluates what sets them up.
     this.workers = new SideEffects(spec).writes().isPresent() ? 1 : workers;
-    this.printed = printed;
     this.steps = new StepChecker(spec);
     this.coverage = new ActionCoverage(spec);
     this.simulator = SimulatorAdapter.install(spec.tool(), plan, this.workers);
   }
 
-  /** Loads the model. */
-  public static ModelChecker.Run load(
-      SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
-      throws SpecException {
-    PrintBuffer printed = new PrintBuffer();
-    TlcCompatibility.printTo(printed);
-    LoadedSpec spec = LoadedSpec.forSearch(source);
+  /** Returns a thread of the class that TLC knows by its name. */
+  protected abstract BehaviourThread newThread(Runnable work, int number);
+
+  /** Refuses what a simulation would get wrong, and warns of what it does not check. */
+  private static void refuseOrWarn(LoadedSpec spec) throws SpecException {
     if (!TlcCompatibility.simulatorAnswers()) {
       SideEffects uses = new SideEffects(spec);
       uses.refuse(
           uses.exits(),
-          "which does not end a simulation in TLC 1.7: take it out, or " + InstallationHints.NEWER_TLC);
+          "which does not end a simulation in TLC 1.7: take it out, or "
+              + InstallationHints.NEWER_TLC);
     }
     Stream.of(spec.tool().getImpliedTemporalNames())
         .map(name -> "a simulation does not check the temporal property " + name)
@@ -95,7 +96,6 @@ public final class RandomSimulation implements ModelChecker.Run {
                     .warn(
                         "a simulation does not check %s, which is about all states"
                             .formatted(name)));
-    return new RandomSimulation(spec, (Search.Simulation) search, workers, printed);
   }
 
   @Override
@@ -120,9 +120,9 @@ public final class RandomSimulation implements ModelChecker.Run {
     }
   }
 
-  private static <T> Future<T> start(int number, Callable<T> work) {
+  private <T> Future<T> start(int number, Callable<T> work) {
     FutureTask<T> task = new FutureTask<>(work);
-    new BehaviourThread(task, number).start();
+    newThread(task, number).start();
     return task;
   }
 
@@ -195,7 +195,8 @@ public final class RandomSimulation implements ModelChecker.Run {
           new SplittableRandom(new SplittableRandom(plan.seed()).nextLong() + number);
       RandomEnumerableValues.get().setSeed(random.nextLong());
       RandomBehaviour behaviour =
-          new RandomBehaviour(spec, steps, coverage, random, initial.get(random.nextInt(initial.size())));
+          new RandomBehaviour(
+              spec, steps, coverage, random, initial.get(random.nextInt(initial.size())));
       try {
         do {
           if (isNeedless(number)) {

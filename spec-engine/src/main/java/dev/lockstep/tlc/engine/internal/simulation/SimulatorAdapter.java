@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.io.IOException;
 import java.util.LinkedHashMap;

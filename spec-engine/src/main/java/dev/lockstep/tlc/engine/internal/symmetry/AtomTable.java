@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.symmetry;
 
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.evaluation.EngineState;
 import dev.lockstep.tlc.Atoms;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.engine.internal.evaluation.EngineState;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.value.TlaValue;
 import java.util.Arrays;
 import java.util.HashSet;

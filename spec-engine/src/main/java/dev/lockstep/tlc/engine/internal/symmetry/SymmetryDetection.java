@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.symmetry;
 
+import dev.lockstep.tlc.Interchangeable;
 import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
 import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
-import dev.lockstep.tlc.Interchangeable;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collection;

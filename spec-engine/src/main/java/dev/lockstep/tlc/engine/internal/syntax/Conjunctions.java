@@ -64,7 +64,8 @@ public final class Conjunctions {
    *
    * @param name how the operator is called where it is applied
    */
-  public static List<SemanticNode> bounds(List<SemanticNode> conjuncts, String name, OpDefNode action) {
+  public static List<SemanticNode> bounds(
+      List<SemanticNode> conjuncts, String name, OpDefNode action) {
     if (!name.equals(BOUNDED + action.getName())) {
       return List.of();
     }
@@ -140,7 +141,8 @@ public final class Conjunctions {
   }
 
   /** Says whether a formula is the whole next-state relation. */
-  @SuppressWarnings("ReferenceEquality") public // nodes of one tree
+  @SuppressWarnings("ReferenceEquality")
+  public // nodes of one tree
   static boolean isAll(SemanticNode formula, FastTool tool) {
     Action next = tool.getNextStateSpec();
     return next != null && next.pred == formula;

@@ -10,14 +10,14 @@ import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-final class DoorsTest {
+final class RemappingsTest {
 
   @Test
   void where_tlc_ends_the_jvm_only_its_thread_ends() throws Exception {
     Class<?> system =
         Class.forName(TlcClassLoader.ENGINE + "CheckSystem", true, new TlcClassLoader());
 
-    assertThat(closed("tlc2.tool.liveness.LiveCheck"))
+    assertThat(remapped("tlc2.tool.liveness.LiveCheck"))
         .doesNotContain("java/lang/System")
         .contains("dev/lockstep/tlc/engine/CheckSystem");
     assertThatThrownBy(() -> system.getMethod("exit", int.class).invoke(null, 1))
@@ -47,18 +47,18 @@ final class DoorsTest {
   }
 
   @Test
-  void a_class_without_doors_stays_as_it_is() {
+  void a_class_without_remappings_stays_as_it_is() {
     byte[] bytes = {1, 2, 3};
 
-    assertThat(Doors.close("tlc2.tool.Worker", bytes)).isSameAs(bytes);
-    assertThatThrownBy(() -> Doors.close("tlc2.tool.fp.FPSet", bytes))
+    assertThat(Remappings.apply("tlc2.tool.Worker", bytes)).isSameAs(bytes);
+    assertThatThrownBy(() -> Remappings.apply("tlc2.tool.fp.FPSet", bytes))
         .hasMessage("the class tlc2.tool.fp.FPSet is malformed");
   }
 
-  private static String closed(String name) throws IOException {
+  private static String remapped(String name) throws IOException {
     try (InputStream stream =
-        DoorsTest.class.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
-      return new String(Doors.close(name, stream.readAllBytes()), StandardCharsets.ISO_8859_1);
+        RemappingsTest.class.getResourceAsStream("/" + name.replace('.', '/') + ".class")) {
+      return new String(Remappings.apply(name, stream.readAllBytes()), StandardCharsets.ISO_8859_1);
     }
   }
 }

@@ -9,16 +9,16 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 
 /**
- * TLC's doors to the JVM around it, closed. TLC is written to be alone in its JVM: where it cannot
- * go on it ends the JVM, it leaves threads behind, opens a port for its set of known states to be
- * asked from other machines, registers beans under fixed names, starts the flight recorder, lets
- * the garbage collector close files that are closed already, and looks for users' classes where
- * they do not fit. While a class of TLC is loaded, the JDK class behind such a door is replaced by
- * one of ours that behaves, or the method that the JVM calls gets another name; no code of TLC is
- * touched, only names. In the same way a name in a configuration can hold any value, and a string
- * keeps all its letters.
+ * Replaces names in TLC's classes, so that it can share a JVM. TLC is written to be alone in its
+ * JVM: where it cannot go on it ends the JVM, it leaves threads behind, opens a port for its set of
+ * known states to be asked from other machines, registers beans under fixed names, starts the
+ * flight recorder, lets the garbage collector close files that are closed already, and looks for
+ * users' classes where they do not fit. While a class of TLC is loaded, the JDK class with which it
+ * does so is replaced by one of ours that behaves, or the method that the JVM calls gets another
+ * name; no code of TLC is touched, only names. In the same way a name in a configuration can hold
+ * any value, and a string keeps all its letters.
  */
-final class Doors {
+final class Remappings {
 
   private static final String OURS = TlcClassLoader.ENGINE.replace('.', '/');
   private static final Map<String, String> END_OF_JVM =
@@ -43,7 +43,7 @@ final class Doors {
   private static final Map<String, String> SECOND_TRY =
       Map.of("java/lang/OutOfMemoryError", "java/lang/UnknownError");
 
-  private static final Map<String, Map<String, String>> DOORS =
+  private static final Map<String, Map<String, String>> BY_CLASS =
       Map.ofEntries(
           Map.entry("tlc2.tool.fp.FPSet", REMOTE),
           Map.entry("tlc2.tool.fp.MultiFPSet", REMOTE),
@@ -67,7 +67,7 @@ final class Doors {
           // can be put together. TLC sees to that only for its own class of checker.
           Map.entry(
               "tlc2.value.RandomEnumerableValues$1",
-              Map.of("tlc2/tool/ModelChecker", OURS + "internal/exhaustive/CancellableChecker")),
+              Map.of("tlc2/tool/ModelChecker", OURS + "CheckedModel")),
           Map.entry(
               "tlc2.tool.liveness.LiveWorker",
               Map.of("java/util/concurrent/Executors", OURS + "CheckExecutors")),
@@ -78,7 +78,7 @@ final class Doors {
               "tlc2.tool.impl.Spec", Map.of("tlc2/tool/impl/TLAClass", OURS + "OperatorClasses")),
           Map.entry(
               "tlc2.module.TLCGetSet",
-              Map.of("tlc2/tool/SimulationWorker", OURS + "internal/simulation/BehaviourThread")),
+              Map.of("tlc2/tool/SimulationWorker", OURS + "SimulationThread")),
           Map.entry("tlc2.value.impl.StringValue", FINGERPRINTS),
           Map.entry("tlc2.value.impl.RecordValue", FINGERPRINTS),
           Map.entry(
@@ -106,16 +106,16 @@ final class Doors {
   private static final int MAGIC = 0xCAFEBABE;
   private static final int UTF8 = 1;
 
-  private Doors() {}
+  private Remappings() {}
 
-  /** Returns the bytes of the class {@code name} with its doors closed; most classes have none. */
-  static byte[] close(String name, byte[] bytes) {
-    Map<String, String> doors = DOORS.get(name);
-    if (doors == null) {
+  /** Returns the bytes of the class {@code name} with its names replaced; most stay as they are. */
+  static byte[] apply(String name, byte[] bytes) {
+    Map<String, String> names = BY_CLASS.get(name);
+    if (names == null) {
       return bytes;
     }
     try {
-      return rename(bytes, doors);
+      return rename(bytes, names);
     } catch (IOException e) {
       throw new UncheckedIOException("the class " + name + " is malformed", e);
     }

@@ -1,0 +1,38 @@
+package dev.lockstep.tlc.engine;
+
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.exhaustive.CancellableChecker;
+import dev.lockstep.tlc.engine.internal.exhaustive.ExhaustiveCheck;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** The entry point of an {@link ExhaustiveCheck}. */
+public final class CheckRun extends ExhaustiveCheck {
+
+  private CheckRun(
+      SpecSource source, Path directory, int workers, long fingerprintBytes, Search.Exhaustive plan)
+      throws SpecException {
+    super(source, directory, workers, fingerprintBytes, plan);
+  }
+
+  /** Loads the model for a plain check; programs written against the release may call this. */
+  public static ModelChecker.Run load(
+      SpecSource source, Path directory, int workers, long fingerprintBytes) throws SpecException {
+    return load(source, directory, workers, fingerprintBytes, Search.PLAIN);
+  }
+
+  /** Loads the model. */
+  public static ModelChecker.Run load(
+      SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
+      throws SpecException {
+    return new CheckRun(source, directory, workers, fingerprintBytes, (Search.Exhaustive) search);
+  }
+
+  @Override
+  protected CancellableChecker newChecker(CancellableChecker.Setup setup) throws IOException {
+    return new CheckedModel(setup);
+  }
+}

@@ -1,0 +1,25 @@
+package dev.lockstep.tlc.engine;
+
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.distributed.DistributedCheck;
+import java.nio.file.Path;
+
+/** The entry point of a {@link DistributedCheck}. */
+public final class ServerRun extends DistributedCheck {
+
+  private ServerRun(
+      SpecSource source, Path directory, long fingerprintBytes, Search.Distributed plan)
+      throws SpecException {
+    super(source, directory, fingerprintBytes, plan);
+  }
+
+  /** Loads the model, and refuses it if it has what the workers would not check. */
+  public static ModelChecker.Run load(
+      SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
+      throws SpecException {
+    return new ServerRun(source, directory, fingerprintBytes, (Search.Distributed) search);
+  }
+}

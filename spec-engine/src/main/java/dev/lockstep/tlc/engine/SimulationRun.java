@@ -1,0 +1,30 @@
+package dev.lockstep.tlc.engine;
+
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.simulation.BehaviourThread;
+import dev.lockstep.tlc.engine.internal.simulation.RandomSimulation;
+import java.nio.file.Path;
+
+/** The entry point of a {@link RandomSimulation}. */
+public final class SimulationRun extends RandomSimulation {
+
+  private SimulationRun(SpecSource source, Search.Simulation plan, int workers)
+      throws SpecException {
+    super(source, plan, workers);
+  }
+
+  /** Loads the model. */
+  public static ModelChecker.Run load(
+      SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
+      throws SpecException {
+    return new SimulationRun(source, (Search.Simulation) search, workers);
+  }
+
+  @Override
+  protected BehaviourThread newThread(Runnable work, int number) {
+    return new SimulationThread(work, number);
+  }
+}
