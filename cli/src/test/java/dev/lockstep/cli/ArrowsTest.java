@@ -1,5 +1,7 @@
 package dev.lockstep.cli;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -12,8 +14,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -174,6 +178,38 @@ class ArrowsTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("tlc2..", "tla2sany..", "util..", "dev.lockstep.tlc.engine..")
+        .check(CLASSES);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "syntax,      ''",
+    "operators,   ''",
+    "loading,     syntax operators",
+    "mutation,    syntax",
+    "evaluation,  syntax loading",
+    "reads,       syntax evaluation",
+    "explanation, syntax evaluation reads",
+    "coverage,    syntax evaluation",
+    "symmetry,    loading evaluation",
+    "checking,    syntax loading evaluation",
+    "exhaustive,  loading evaluation checking",
+    "simulation,  loading evaluation checking",
+    "distributed, loading evaluation checking"
+  })
+  void a_package_of_the_engine_uses_only_those_that_it_is_built_on(String name, String used) {
+    String internal = "dev.lockstep.tlc.engine.internal";
+    String[] allowed =
+        Stream.concat(
+                Stream.of(internal),
+                Stream.of((name + " " + used).split(" ")).map(each -> internal + "." + each))
+            .toArray(String[]::new);
+    noClasses()
+        .that()
+        .resideInAPackage(internal + "." + name)
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("dev.lockstep.tlc.engine..").and(resideOutsideOfPackages(allowed)))
         .check(CLASSES);
   }
 
