@@ -34,26 +34,28 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Java programs that were written against the release still compile and run. Its classes are
- * compiled from the history of this repository, with the libraries of today.
+ * Java programs that were written against a release still compile and run. Its classes are compiled
+ * from the history of this repository, with the libraries of today.
  */
 @Tag("long")
 class ReleasedApiTest {
 
-  private static final String RELEASE = "e393bd7";
   private static final List<String> CLASS_PATH =
       List.of(System.getProperty("java.class.path").split(File.pathSeparator));
 
   @TempDir Path directory;
 
-  @Test
-  void no_public_class_or_method_of_the_release_is_gone_or_has_changed() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"e393bd7", "aabc5dfd"})
+  void no_public_class_or_method_of_a_release_is_gone_or_has_changed(String release)
+      throws Exception {
     Path released = directory.resolve("released.jar");
-    pack(released, List.of(compile(sources())));
+    pack(released, List.of(compile(sources(release))));
     Path present = directory.resolve("present.jar");
     pack(present, CLASS_PATH.stream().filter(ReleasedApiTest::isOurs).map(Path::of).toList());
 
@@ -62,16 +64,32 @@ class ReleasedApiTest {
     List<JApiClass> classes =
         new JarArchiveComparator(options)
             .compare(
-                new JApiCmpArchive(released.toFile(), RELEASE),
+                new JApiCmpArchive(released.toFile(), release),
                 new JApiCmpArchive(present.toFile(), "present"));
 
     assertThat(classes).as("classes that were compared").hasSizeGreaterThan(500);
     assertThat(
             classes.stream()
                 .filter(type -> type.getChangeStatus() != JApiChangeStatus.NEW)
+                .filter(type -> canBeNamed(type.getFullyQualifiedName(), classes))
                 .flatMap(ReleasedApiTest::broken))
         .as(() -> report(classes))
         .isEmpty();
+  }
+
+  /** Says no to what is public only within a type that is not, as all in an interface is. */
+  private static boolean canBeNamed(String name, List<JApiClass> classes) {
+    int nested = name.lastIndexOf('$');
+    if (nested < 0) {
+      return true;
+    }
+    String outer = name.substring(0, nested);
+    return canBeNamed(outer, classes)
+        && classes.stream()
+            .anyMatch(
+                type ->
+                    type.getFullyQualifiedName().equals(outer)
+                        && isVisible(type.getAccessModifier()));
   }
 
   /** Returns what programs can see of a class, and does not fit them any more. */
@@ -116,9 +134,9 @@ class ReleasedApiTest {
   }
 
   /** Returns the folder with the files of the release. */
-  private Path sources() throws IOException, InterruptedException {
+  private Path sources(String release) throws IOException, InterruptedException {
     Path archive = directory.resolve("release.zip");
-    run("git", "-C", "..", "archive", "--format=zip", "--output=" + archive, RELEASE);
+    run("git", "-C", "..", "archive", "--format=zip", "--output=" + archive, release);
     Path sources = Files.createDirectory(directory.resolve("release"));
     try (ZipFile files = new ZipFile(archive.toFile())) {
       for (ZipEntry entry :
@@ -158,6 +176,8 @@ class ReleasedApiTest {
           all.filter(Files::isRegularFile)
               // Measurements are for people, and their library is not here.
               .filter(file -> !sources.relativize(file).startsWith("benchmarks"))
+              // Examples are there to be copied, and are in no artifact.
+              .filter(file -> !sources.relativize(file).startsWith("examples"))
               .toList();
     }
     Path classes = Files.createDirectory(directory.resolve("classes"));
