@@ -88,7 +88,8 @@ class Ruler {
       if (end < rest.length) {
         const fitting = rest.slice(0, end);
         const comma = fitting.lastIndexOf(",");
-        end = 1 + (comma > end / 2 ? comma : Math.max(fitting.lastIndexOf(" "), fitting.lastIndexOf("("))) || Math.max(1, end);
+        const bracket = fitting.search(/(?<=\S)\([^(]*$/);
+        end = 1 + (comma > end / 2 ? comma : Math.max(fitting.lastIndexOf(" "), bracket)) || Math.max(1, end);
       }
       lines.push(rest.slice(0, end).trimEnd());
       rest = rest.slice(end).trimStart();
@@ -315,8 +316,14 @@ class Diagram {
       }
     });
     new ResizeObserver(() => {
+      const before = this.visible;
       this.measure();
-      this.draw();
+      // At another width the rows have other heights, which would move the selected one out of sight.
+      if (this.visible !== before && this.selected >= 0) {
+        this.select(this.selected);
+      } else {
+        this.draw();
+      }
     }).observe(this.scroller);
   }
 
