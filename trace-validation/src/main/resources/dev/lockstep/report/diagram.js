@@ -339,7 +339,10 @@ class Diagram {
 
   measure() {
     const lanes = Math.max(1, this.run.lanes.length);
-    this.visible = this.scroller.clientWidth;
+    if (this.visible !== this.scroller.clientWidth) {
+      this.visible = this.scroller.clientWidth;
+      this.lineCounts = new Array(this.run.rows.length);
+    }
     const first = GUTTER + (this.outside ? 36 : 16);
     const style = getComputedStyle(this.scroller);
     this.calls = new Ruler("bold 12.5px " + style.getPropertyValue("--mono"));
@@ -378,7 +381,8 @@ class Diagram {
         ruler.textContent = this.run.texts[row.c];
         height = ruler.offsetHeight + AROUND;
       } else {
-        height = ROW + LINE * Math.max(0, this.label(index).length - 2);
+        this.lineCounts[index] ??= this.label(index).length;
+        height = ROW + LINE * Math.max(0, this.lineCounts[index] - 2);
       }
       this.tops.push(this.tops[place] + height);
     });
