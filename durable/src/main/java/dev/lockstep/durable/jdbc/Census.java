@@ -56,12 +56,7 @@ final class Census {
   }
 
   /** What was written, and what has come back in its place. */
-  record Change(Kind lost, Kind gained) {
-
-    boolean isToSuperclass() {
-      return gained.type() != lost.type() && gained.type().isAssignableFrom(lost.type());
-    }
-  }
+  record Change(Kind lost, Kind gained) {}
 
   private final Observer observer;
 

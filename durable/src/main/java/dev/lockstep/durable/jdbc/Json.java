@@ -17,7 +17,6 @@ import java.io.StringWriter;
 import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +76,7 @@ final class Json {
       Class<?> type = Census.Kind.of(part).type();
       refuse(what, census.change(part, readOrNull(own, type)), own, type);
       for (Class<?> wider : tried.add(type) ? Census.supertypes(type) : List.<Class<?>>of()) {
-        Census.Change change = mistaken(part, readOrNull(own, wider));
+        Census.Change change = census.change(part, readOrNull(own, wider));
         if (change != null) {
           note.append(change.lost()).append(' ').append(change.gained()).append(' ');
         }
@@ -116,7 +115,7 @@ final class Json {
    */
   void checkRead(String what, String text, Type written, Type type, @Nullable Object back) {
     if (!written.equals(type)) {
-      refuse(what, mistaken(readOrNull(text, written), back), text, type);
+      refuse(what, census.change(readOrNull(text, written), back), text, type);
     }
     String note = Blanks.note(text);
     if (note != null) {
@@ -128,19 +127,6 @@ final class Json {
         }
       }
     }
-  }
-
-  /**
-   * Returns what a reader with a type of its own takes for a relative. One that has its mapper skip
-   * the other fields of a subclass has asked for the superclass.
-   */
-  private Census.@Nullable Change mistaken(@Nullable Object value, @Nullable Object back) {
-    Census.Change change = census.change(value, back);
-    boolean isPart =
-        change != null
-            && change.isToSuperclass()
-            && !Objects.equals(textOrNull(value), textOrNull(back));
-    return isPart ? null : change;
   }
 
   private static void refuse(String what, Census.@Nullable Change change, String text, Type type) {

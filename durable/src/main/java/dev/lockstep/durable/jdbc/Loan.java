@@ -204,6 +204,10 @@ final class Loan implements AutoCloseable {
 
   /** Does the action of a step, whose statements may take as long as they do elsewhere. */
   <T> T acting(Callable<T> action) throws Exception {
+    if (setup.limitsWrites()) {
+      // The action may take its time to read an answer.
+      execute("SET LOCAL tcp_user_timeout TO DEFAULT");
+    }
     waitAtMost(timeoutMillis);
     phase = Phase.ACTING;
     try {

@@ -3,17 +3,21 @@ package dev.lockstep.durable.jdbc;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.CacheProvider;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
 import com.fasterxml.jackson.databind.ser.DefaultSerializerProvider;
 import com.fasterxml.jackson.databind.ser.ResolvableSerializer;
@@ -21,6 +25,7 @@ import com.fasterxml.jackson.databind.ser.SerializerFactory;
 import com.fasterxml.jackson.databind.util.NameTransformer;
 import java.io.IOException;
 import java.io.Writer;
+import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -53,6 +58,8 @@ final class Observer {
 
   Observer(ObjectMapper original) {
     mapper = original.copy().disable(SerializationFeature.WRAP_ROOT_VALUE);
+    mapper.setSerializerFactory(
+        mapper.getSerializerFactory().withSerializerModifier(new Skipping()));
     mapper.setSerializerProvider(
         new Provider(
             mapper.getSerializerProvider(),
@@ -73,6 +80,48 @@ final class Observer {
       mapper.writeValue(out, value);
     } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
       // That is no fault of the value: a getter of what was read back may need an ignored field.
+    }
+  }
+
+  /** A getter that fails must not hide what is written after it. */
+  private static final class Skipping extends BeanSerializerModifier {
+
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public List<BeanPropertyWriter> changeProperties(
+        SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> writers) {
+      writers.replaceAll(
+          one -> one.getClass() == BeanPropertyWriter.class ? new Skipped(one) : one);
+      return writers;
+    }
+  }
+
+  private static final class Skipped extends BeanPropertyWriter {
+
+    private static final long serialVersionUID = 1L;
+
+    Skipped(BeanPropertyWriter plain) {
+      super(plain);
+    }
+
+    private Skipped(BeanPropertyWriter plain, PropertyName name) {
+      super(plain, name);
+    }
+
+    @Override
+    protected BeanPropertyWriter _new(PropertyName name) {
+      return new Skipped(this, name);
+    }
+
+    @Override
+    public void serializeAsField(Object bean, JsonGenerator out, SerializerProvider provider)
+        throws Exception {
+      try {
+        super.serializeAsField(bean, out, provider);
+      } catch (InvocationTargetException ofGetter) {
+        // Nothing of the field is written yet.
+      }
     }
   }
 

@@ -60,6 +60,11 @@ final class Replay implements Context {
   /** Why the execution is halted if the program does not deal with that. */
   private @Nullable MismatchException unread;
 
+  /** Where the program went on when it got something else than a {@code ValueException}. */
+  private final Map<Integer, List<String>> wentOn = new HashMap<>();
+
+  private boolean isRewinding;
+
   private final int version;
   private Run run;
   private int position;
@@ -276,6 +281,7 @@ final class Replay implements Context {
     calls.clear();
     thrown = null;
     unread = null;
+    isRewinding = false;
   }
 
   /** Says whether the run was handed over from the thread that asks. */
@@ -360,6 +366,17 @@ final class Replay implements Context {
 
   /** Runs the program; returns null if it has to begin again, see {@link #answerTo}. */
   private @Nullable Result result() {
+    try {
+      return resultOfOneRun();
+    } catch (ExecutionLostError lost) {
+      if (isRewinding && !isLeftBehind()) {
+        return null;
+      }
+      throw lost;
+    }
+  }
+
+  private @Nullable Result resultOfOneRun() {
     Registered<?, ?> program = worker.settings().program(row.program());
     try {
       Object input =
@@ -522,8 +539,8 @@ final class Replay implements Context {
    * Reads an answer. One that cannot be read may be wrong, or meant for a later version of the
    * program, and then must not make this one undo its work or fail. So the {@link ValueException}
    * is only for a program that catches it by name. To find that out, it first gets another
-   * exception. If it catches that, the execution is halted. If not, it begins again and gets the
-   * {@code ValueException}, and the execution is halted if it does not catch this either.
+   * exception, and then begins again and gets the {@code ValueException}. If it fails, or goes on
+   * at the same place as with the other exception, the execution is halted.
    */
   @SuppressWarnings("TypeParameterUnusedInFormals")
   private <T> T answerTo(int i, StepName name, Type written, Type type) {
@@ -568,7 +585,7 @@ final class Replay implements Context {
   }
 
   private void check() {
-    if (isLost || worker.isClosing() || isLeftBehind()) {
+    if (isLost || isRewinding || worker.isClosing() || isLeftBehind()) {
       throw new ExecutionLostError(row.id());
     }
     if (!Thread.currentThread().equals(thread) || isInStep || isInTransaction) {
@@ -577,10 +594,29 @@ final class Replay implements Context {
                   + " steps one after the other")
               .formatted(row.id()));
     }
-    if (unread != null && !told.contains(unread.step())) {
-      throw halted(unread);
+    if (unread != null) {
+      List<String> place = place();
+      if (told.add(unread.step())) {
+        wentOn.put(unread.step(), place);
+        isRewinding = true;
+        throw new ExecutionLostError(row.id());
+      }
+      if (place.equals(wentOn.get(unread.step()))) {
+        throw halted(unread);
+      }
     }
     unread = null;
+  }
+
+  /** Returns where in the program this thread is. */
+  private static List<String> place() {
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .takeWhile(frame -> !frame.getMethodName().equals("resultOfOneRun"))
+                    .map(frame -> frame.toString() + '@' + frame.getByteCodeIndex())
+                    .toList());
   }
 
   // The journal.

@@ -85,7 +85,7 @@ final class Schemas {
         Connection connection = loan.connection();
         // Whatever is set from here on is rolled back.
         loan.begin(Connection.TRANSACTION_READ_COMMITTED);
-        if (setUp(connection, told) || hasOwnPath(connection) || look == LOOKS) {
+        if (hasOwnPath(connection) || setUp(connection, told) || look == LOOKS) {
           String own = current(connection);
           return own == null ? null : ownOrEarlier(connection, own, warnings);
         }

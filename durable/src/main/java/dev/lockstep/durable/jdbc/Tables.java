@@ -224,7 +224,7 @@ final class Tables {
   /**
    * Ends the sessions of PostgreSQL that have locks in these tables, and have waited for the rest
    * of a message for some time: no timeout of the server does that. It leaves those of other users
-   * alone, and a {@code COPY}, which is many messages.
+   * alone, and statements that are not this library's: they may be slow, and not silent.
    *
    * @return how many
    */
@@ -233,8 +233,8 @@ final class Tables {
             "SELECT pg_terminate_backend(a.pid) FROM pg_stat_activity a WHERE a.datname ="
                 + " current_database() AND a.usename = session_user AND a.state = 'active' AND"
                 + " a.wait_event = 'ClientRead' AND a.state_change < clock_timestamp() - ? *"
-                + " INTERVAL '1 millisecond' AND a.query !~* '\\mcopy\\M.*\\mstdin\\M' AND a.pid"
-                + " IN (SELECT pid FROM pg_locks WHERE mode IN ('RowShareLock',"
+                + " INTERVAL '1 millisecond' AND a.query ~ '\\mdurable_|^SELECT set_config|^COMMIT'"
+                + " AND a.pid IN (SELECT pid FROM pg_locks WHERE mode IN ('RowShareLock',"
                 + " 'RowExclusiveLock') AND relation IN (to_regclass(?), to_regclass(?),"
                 + " to_regclass(?)))",
             millis,

@@ -3,6 +3,8 @@ package dev.lockstep.durable.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -127,14 +129,29 @@ class JsonTest {
   }
 
   @Test
-  void a_reader_that_skips_unknown_fields_may_ask_for_a_superclass() {
+  void a_reader_that_skips_unknown_fields_does_not_get_a_superclass_either() {
     Json lenient =
         new Json(new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES));
     String result = lenient.write("a result", new Numbered(), Numbered.class);
 
-    assertThat(answered(lenient, new Numbered(), Open.class)).isExactlyInstanceOf(Open.class);
-    lenient.checkRead("it", result, Numbered.class, Open.class, new Open());
+    isRefused(() -> answered(lenient, new Numbered(), Open.class));
+    isRefused(() -> lenient.checkRead("it", result, Numbered.class, Open.class, new Open()));
     isRefused(() -> answered(lenient, new Locked(), Open.class));
+  }
+
+  private record Guarded(@JsonIgnore String key, Open door) {
+    @JsonProperty(value = "length", access = JsonProperty.Access.READ_ONLY, index = 0)
+    int length() {
+      return key.length();
+    }
+  }
+
+  @Test
+  void a_getter_that_fails_on_what_was_read_back_hides_no_relative() {
+    Guarded right = new Guarded("key", new Open());
+    assertThat(json.write("a result", right, Guarded.class)).contains("\"length\":3");
+    assertThat(right.length()).isEqualTo(3);
+    isRefused(() -> json.write("a result", new Guarded("key", new Locked()), Guarded.class));
   }
 
   @Test

@@ -126,6 +126,26 @@ class SchemasTest {
   }
 
   @Test
+  void a_schema_that_a_wrapper_sets_counts_before_that_of_the_pool() throws Exception {
+    DataSource pool = pool(shared, "schema");
+    fixture.execute("CREATE SCHEMA " + shop);
+    order(
+        (DataSource)
+            Proxy.newProxyInstance(
+                SchemasTest.class.getClassLoader(),
+                new Class<?>[] {DataSource.class},
+                (proxy, method, arguments) -> {
+                  Object result = method.invoke(pool, arguments);
+                  if (result instanceof Connection connection) {
+                    connection.setSchema(shop);
+                  }
+                  return result;
+                }));
+
+    assertThat(executionsIn(shop)).isEqualTo("1");
+  }
+
+  @Test
   void each_tenant_decides_for_itself() throws Exception {
     orderAsEarlierVersion();
     DataSource first = pool(shop, "schema");

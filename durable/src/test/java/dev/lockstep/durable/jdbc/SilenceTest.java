@@ -122,16 +122,6 @@ class SilenceTest {
   }
 
   @Test
-  void nor_does_one_that_is_cut_within_a_statement_of_an_action() throws InterruptedException {
-    wire.cutAt("receipt", /* isUp= */ true);
-    InTransaction<String> action = connection -> Fixture.text(connection, "SELECT 'receipt'");
-
-    assertThat(result((context, input) -> context.transact("book", String.class, action)))
-        .isEqualTo("receipt");
-    assertThat(wire.hasGoneSilent()).isTrue();
-  }
-
-  @Test
   void nor_does_one_that_is_cut_within_a_long_answer() throws Exception {
     // More than the buffers of both sockets hold.
     Durable healthy = waiting("receipt" + "x".repeat(15_000_000));
@@ -158,6 +148,20 @@ class SilenceTest {
     assertThat(fixture.text("SELECT promise_value FROM durable_step WHERE step = 1"))
         .isEqualTo('"' + value + '"');
     assertThat(fixture.problems).isEmpty();
+  }
+
+  @Test
+  void nor_is_a_statement_of_an_action_that_takes_longer_than_a_lease_to_arrive() throws Exception {
+    InTransaction<String> action =
+        connection -> {
+          attempts.incrementAndGet();
+          return Fixture.text(connection, "SELECT length('" + "x".repeat(900_000) + "')");
+        };
+    Durable durable = start((context, input) -> context.transact("book", String.class, action));
+    wire.slowDown(100_000);
+
+    assertThat(durable.<String>run("e", "p", "", LONG).get(MUCH_PATIENCE)).isEqualTo("900000");
+    assertThat(attempts).hasValue(1);
   }
 
   /** Its driver can neither limit a wait nor abort a connection. */

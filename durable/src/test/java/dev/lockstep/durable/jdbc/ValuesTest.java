@@ -123,6 +123,25 @@ class ValuesTest {
     assertThat(fixture.problems).isEmpty();
   }
 
+  @Test
+  void so_does_one_that_takes_a_step_in_a_finally_around_that() throws InterruptedException {
+    DurableProgram<String, String> program =
+        (context, input) -> {
+          try {
+            return context.call("color", LONG, Color.class).await().name();
+          } catch (ValueException wrong) {
+            return context.run("default", String.class, () -> "none");
+          } finally {
+            context.run("release", String.class, () -> "");
+          }
+        };
+    Durable durable = fixture.start(fixture.running(program));
+    Handle<String> handle = durable.run("e", "p", "", LONG);
+    durable.resolve("e", "color", "PURPLE");
+
+    assertThat(handle.get(PATIENCE)).isEqualTo("none");
+  }
+
   private static String choose(Context context, String how) {
     try {
       return context.call("color", LONG, Color.class).await().name();
