@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.durable.jdbc.Store.Journal;
 import java.io.IOException;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -155,7 +157,12 @@ class SilenceTest {
     InTransaction<String> action =
         connection -> {
           attempts.incrementAndGet();
-          return Fixture.text(connection, "SELECT length('" + "x".repeat(900_000) + "')");
+          try (PreparedStatement select = connection.prepareStatement("SELECT length(?)")) {
+            select.setString(1, "x".repeat(900_000));
+            try (ResultSet row = select.executeQuery()) {
+              return row.next() ? row.getString(1) : "";
+            }
+          }
         };
     Durable durable = start((context, input) -> context.transact("book", String.class, action));
     wire.slowDown(100_000);
