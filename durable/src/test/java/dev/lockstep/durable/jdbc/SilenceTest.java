@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.durable.jdbc.Store.Journal;
 import java.io.IOException;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -122,16 +124,6 @@ class SilenceTest {
   }
 
   @Test
-  void nor_does_one_that_is_cut_within_a_statement_of_an_action() throws InterruptedException {
-    wire.cutAt("receipt", /* isUp= */ true);
-    InTransaction<String> action = connection -> Fixture.text(connection, "SELECT 'receipt'");
-
-    assertThat(result((context, input) -> context.transact("book", String.class, action)))
-        .isEqualTo("receipt");
-    assertThat(wire.hasGoneSilent()).isTrue();
-  }
-
-  @Test
   void nor_does_one_that_is_cut_within_a_long_answer() throws Exception {
     // More than the buffers of both sockets hold.
     Durable healthy = waiting("receipt" + "x".repeat(15_000_000));
@@ -158,6 +150,25 @@ class SilenceTest {
     assertThat(fixture.text("SELECT promise_value FROM durable_step WHERE step = 1"))
         .isEqualTo('"' + value + '"');
     assertThat(fixture.problems).isEmpty();
+  }
+
+  @Test
+  void nor_is_a_statement_of_an_action_that_takes_longer_than_a_lease_to_arrive() throws Exception {
+    InTransaction<String> action =
+        connection -> {
+          attempts.incrementAndGet();
+          try (PreparedStatement select = connection.prepareStatement("SELECT length(?)")) {
+            select.setString(1, "x".repeat(900_000));
+            try (ResultSet row = select.executeQuery()) {
+              return row.next() ? row.getString(1) : "";
+            }
+          }
+        };
+    Durable durable = start((context, input) -> context.transact("book", String.class, action));
+    wire.slowDown(100_000);
+
+    assertThat(durable.<String>run("e", "p", "", LONG).get(MUCH_PATIENCE)).isEqualTo("900000");
+    assertThat(attempts).hasValue(1);
   }
 
   /** Its driver can neither limit a wait nor abort a connection. */
