@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The Java in the protocols' pages, and in that about embedding, stands, line by line, in a test of
- * this module.
+ * this module or in the example of Raft.
  */
 class ReadmeExamplesTest {
 
@@ -23,7 +23,9 @@ class ReadmeExamplesTest {
   @Test
   void every_example_of_a_protocol_is_a_part_of_a_test() throws IOException {
     String tests =
-        read(Path.of("src/test/java"), ".java").stream()
+        Stream.concat(
+                read(Path.of("src/test/java"), ".java").stream(),
+                read(Path.of("../examples/embedded-raft/src"), ".java").stream())
             .map(ReadmeExamplesTest::withoutIndent)
             .collect(Collectors.joining("\n"));
     List<String> examples =
