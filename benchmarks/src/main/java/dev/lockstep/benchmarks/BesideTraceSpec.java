@@ -128,7 +128,7 @@ public final class BesideTraceSpec {
   private static String module(Path log) throws IOException, TraceException {
     List<String> lines = new ArrayList<>();
     try (TraceSource reader = TraceReader.open(log, TraceReader.DEFAULT_MAX_LINE_BYTES)) {
-      reader.nextRun().orElseThrow();
+      var unused = reader.nextRun().orElseThrow();
       for (Optional<TraceEvent> event = reader.nextEvent();
           event.isPresent();
           event = reader.nextEvent()) {
