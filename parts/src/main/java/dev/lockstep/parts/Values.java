@@ -169,15 +169,15 @@ final class Values {
       // The usual keys, for which the tests of types below would take longer than a lookup.
       return value;
     }
-    Object copy = copy(value);
-    // Whether a value can be copied must not matter: an equal one may be of another class.
-    if (!hasArray(value)
-        && (isIdentical(copy, value)
-            || (copy.equals(value) && copy.hashCode() == value.hashCode()))) {
-      return copy;
+    if (value instanceof byte[] bytes) {
+      return new Content(byte[].class, ByteBuffer.wrap(bytes.clone()));
     }
-    if (copy instanceof byte[] bytes) {
-      return new Content(byte[].class, ByteBuffer.wrap(bytes));
+    // Whether a value can be copied must not matter: an equal one may be of another class.
+    if (!hasArray(value)) {
+      Object copy = copy(value);
+      if (isIdentical(copy, value) || (copy.equals(value) && copy.hashCode() == value.hashCode())) {
+        return copy;
+      }
     }
     if (around.stream().anyMatch(outer -> isIdentical(outer, value))) {
       throw new IllegalArgumentException("a value contains itself");
@@ -188,7 +188,7 @@ final class Values {
       parts.add(part == null ? Optional.empty() : Optional.of(content(part, around)));
     }
     around.removeLast();
-    return switch (copy) {
+    return switch (value) {
       case Map<?, ?> map -> {
         Map<Object, Object> byKey = new HashMap<>();
         for (int n = 0; n < parts.size(); n += 2) {
@@ -198,7 +198,7 @@ final class Values {
       }
       case Set<?> set -> new Content(Set.class, new HashSet<>(parts));
       case List<?> list -> new Content(List.class, parts);
-      default -> new Content(copy.getClass(), parts);
+      default -> new Content(value.getClass(), parts);
     };
   }
 

@@ -22,8 +22,13 @@ enum Dialect {
   POSTGRESQL(
       "CAST(FLOOR(EXTRACT(EPOCH FROM CLOCK_TIMESTAMP()) * 1000) AS BIGINT)",
       "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = 3000;"
-          + " SET LOCAL idle_in_transaction_session_timeout = 5000; ",
+          + " SET LOCAL idle_in_transaction_session_timeout = "
+          + Dialect.IDLE_MILLIS
+          + "; ",
       "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; ");
+
+  /** How long PostgreSQL lets a transaction of this library stand still. */
+  static final int IDLE_MILLIS = 5000;
 
   /** What databases say of a table that is not there: H2, and PostgreSQL. */
   private static final Set<String> NO_TABLE = Set.of("42S02", "42S03", "42S04", "42P01");

@@ -16,9 +16,6 @@ import java.util.function.Consumer;
  */
 final class Leases {
 
-  /** As long as PostgreSQL lets a transaction of this library stand still between statements. */
-  private static final long LEAST_SILENCE_MILLIS = 5000;
-
   private final Store store;
   private final DurableBuilder settings;
   private final NodeId name;
@@ -71,7 +68,7 @@ final class Leases {
         }
         if (isDue && closing.count() == 0) {
           // With the time until the next look, that makes one lease.
-          store.freeLocks(Math.max(LEAST_SILENCE_MILLIS, settings.lease.toMillis() * 2 / 3));
+          store.freeLocks(Math.max(Dialect.IDLE_MILLIS, settings.lease.toMillis() * 2 / 3));
         }
       } catch (DurableException e) {
         settings.report(e);

@@ -217,7 +217,10 @@ final class Tables {
     loan.changes(id);
     String columns = (hasInput ? EXECUTION : WITHOUT_INPUT) + ", " + now + dialect.durably();
     // The limit on standing still does not hold while the server writes a long answer.
-    String limit = loan.setup().limitsWrites() ? "SET LOCAL tcp_user_timeout = 5000; " : "";
+    String limit =
+        loan.setup().limitsWrites()
+            ? "SET LOCAL tcp_user_timeout = " + Dialect.IDLE_MILLIS + "; "
+            : "";
     return head(id, dialect.locking(limit + "SELECT " + columns + FROM + lock));
   }
 

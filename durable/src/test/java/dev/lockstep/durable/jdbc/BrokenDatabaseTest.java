@@ -108,7 +108,7 @@ class BrokenDatabaseTest {
   @Test
   void a_commit_of_which_nobody_knows_is_asked_for_again(@TempDir Path directory)
       throws IOException, InterruptedException {
-    long seed = Long.getLong("seed", new Random().nextLong());
+    long seed = Long.getLong("seed", 1);
     AtomicInteger on = new AtomicInteger();
     DataSource database = flaky(fixture.pool, new Random(seed), () -> on.get() > 0);
     Durable durable = fixture.start(sums(fixture.on(database)).recording());

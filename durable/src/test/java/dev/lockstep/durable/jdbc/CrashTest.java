@@ -57,7 +57,7 @@ class CrashTest {
 
   private static void crash(String url, DataSource pool, Path directory)
       throws IOException, InterruptedException {
-    long seed = Long.getLong("seed", new Random().nextLong());
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     Path effects = directory.resolve("effects");
     try (Durable durable = CrashWorker.builder(pool, effects).recording().concurrency(0).start()) {

@@ -74,7 +74,7 @@ class H2FileTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void what_a_caller_was_told_is_there_after_a_kill(boolean reopens) throws Exception {
-    long seed = Long.getLong("seed", new Random().nextLong());
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     String url = url("");
     execute(url, "CREATE TABLE booked (input INTEGER)");

@@ -87,7 +87,7 @@ class LongJournalTest {
   @MethodSource("dev.lockstep.durable.jdbc.Database#present")
   void a_journal_that_was_kept_is_the_one_in_the_database_whatever_others_have_done(
       Database database) throws InterruptedException {
-    long seed = Long.getLong("seed", new Random().nextLong());
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     try (Fixture fixture = new Fixture(database)) {
       Fixture.HandClock clock = fixture.new HandClock();

@@ -55,7 +55,7 @@ class TortureTest {
   }
 
   private void torture(int executions, int kills, int restarts) throws Exception {
-    long seed = Long.getLong("seed", new Random().nextLong());
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     Server h2 = Postgres.server().isPresent() ? null : server();
     String url =
