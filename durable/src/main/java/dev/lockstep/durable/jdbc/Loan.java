@@ -22,6 +22,9 @@ final class Loan implements AutoCloseable {
   /** So many characters of arguments fit into the buffer of a socket. */
   private static final int BUFFERED = 1024;
 
+  /** Linux takes no longer time between probes. */
+  private static final int MOST_KEEPALIVE_SECONDS = 32_767;
+
   /** What the database says when it is asked to commit. */
   static final class CommitException extends SQLException {
 
@@ -205,8 +208,13 @@ final class Loan implements AutoCloseable {
   /** Does the action of a step, whose statements may take as long as they do elsewhere. */
   <T> T acting(Callable<T> action) throws Exception {
     if (setup.limitsWrites()) {
-      // The action may take its time to read an answer.
-      execute("SET LOCAL tcp_user_timeout TO DEFAULT");
+      // The action may take its time to send a statement or to read an answer. Only probes tell
+      // that from a dead link: the server gives up after a silence and three of them.
+      int seconds = Math.clamp(limitMillis / 4000, 1, MOST_KEEPALIVE_SECONDS);
+      execute(
+          "SET LOCAL tcp_user_timeout TO DEFAULT; SET LOCAL tcp_keepalives_count = 3;"
+              + (" SET LOCAL tcp_keepalives_idle = " + seconds + ";")
+              + (" SET LOCAL tcp_keepalives_interval = " + seconds));
     }
     waitAtMost(timeoutMillis);
     phase = Phase.ACTING;

@@ -171,6 +171,20 @@ class SilenceTest {
     assertThat(attempts).hasValue(1);
   }
 
+  /** The wire answers probes as any proxy does, so this can only see that they are asked for. */
+  @Test
+  void the_server_probes_the_link_of_an_action_for_no_longer_than_the_limit() throws Exception {
+    String sql =
+        "SELECT current_setting('tcp_keepalives_idle')::int +"
+            + " current_setting('tcp_keepalives_count')::int *"
+            + " current_setting('tcp_keepalives_interval')::int";
+    Durable durable =
+        start((context, input) -> context.transact("ask", String.class, c -> Fixture.text(c, sql)));
+    assumeTrue(durable.store().connections().setup().limitsWrites());
+
+    assertThat(durable.<String>run("e", "p", "", LONG).get(MUCH_PATIENCE)).isEqualTo("4");
+  }
+
   /** Its driver can neither limit a wait nor abort a connection. */
   @Test
   void on_a_server_of_h2_another_process_goes_on() throws Exception {
