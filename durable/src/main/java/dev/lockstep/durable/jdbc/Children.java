@@ -37,7 +37,7 @@ final class Children {
       return;
     }
     // Its own child is there if nobody knew whether the call had begun.
-    Row there = parent.tables().glance(blank.id()).row();
+    Row there = parent.tables().executions().glance(blank.id()).row();
     if (there == null || !there.isChildOf(parent.get())) {
       settle(
           parent,
@@ -62,7 +62,8 @@ final class Children {
       return;
     }
     Tables tables = child.tables();
-    Journals.Lock lock = hasInput -> tables.lockParent(id, ended.origin().parentStartedAt());
+    Journals.Lock lock =
+        hasInput -> tables.executions().lockParent(id, ended.origin().parentStartedAt());
     Row row = journals.load(tables, id, Store.Journal.STATES, null, lock).row();
     if (row == null) {
       // It was deleted, and its id may be that of another one.

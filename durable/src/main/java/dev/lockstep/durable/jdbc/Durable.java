@@ -166,12 +166,15 @@ public final class Durable implements AutoCloseable {
     String fork = blank.origin().forkOf();
     Row there = null;
     while (there == null) {
-      Row begun = fork == null ? worker.begin(blank, within) : worker.fork(blank, within, steps);
+      Row begun =
+          fork == null
+              ? worker.claims().begin(blank, within)
+              : worker.claims().fork(blank, within, steps);
       if (begun != null) {
         return handle(begun);
       }
       // Whoever had the id may have been deleted since then.
-      there = store.ask(tables -> tables.glance(id)).row();
+      there = store.ask(tables -> tables.executions().glance(id)).row();
     }
     refuseOther(there, blank.program(), blank.input(), input);
     if (fork != null && !fork.equals(there.origin().forkOf())) {
@@ -292,7 +295,7 @@ public final class Durable implements AutoCloseable {
    * @throws UnknownExecutionException if there is no such execution
    */
   public boolean proceed(String id) {
-    worker.tryAgain(id);
+    worker.claims().tryAgain(id);
     return changed(id, transaction -> transaction.step(new Input.Proceed(new PromiseId(id))));
   }
 
@@ -348,7 +351,7 @@ public final class Durable implements AutoCloseable {
     int deleted = 0;
     int last = BATCH;
     while (last == BATCH) {
-      last = store.alter(tables -> tables.deleteEnded(millis, BATCH));
+      last = store.alter(tables -> tables.executions().deleteEnded(millis, BATCH));
       deleted += last;
     }
     return deleted;
@@ -396,7 +399,7 @@ public final class Durable implements AutoCloseable {
       return "worker %s does not have the queue \"%s\", and leaves the execution to others"
           .formatted(name(), queue);
     }
-    return row.care().problem() == null && isWaiting && worker.lacks(row.program())
+    return row.care().problem() == null && isWaiting && worker.poller().lacks(row.program())
         ? "worker %s does not have the program \"%s\", and leaves the execution to others"
             .formatted(name(), row.program())
         : row.care().problem();
@@ -452,7 +455,7 @@ public final class Durable implements AutoCloseable {
 
   /** Says whether this process remembers that an execution is not one of its programs. */
   boolean isMismatched(String id) {
-    return worker.isMismatched(id);
+    return worker.claims().isMismatched(id);
   }
 
   Json json() {

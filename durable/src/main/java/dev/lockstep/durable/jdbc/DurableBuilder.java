@@ -351,7 +351,7 @@ public final class DurableBuilder {
       Log.warn(warning);
     }
     for (String queue : queues.keySet()) {
-      boolean unused = store.alter(tables -> tables.addQueue(queue));
+      boolean unused = store.alter(tables -> tables.queues().addQueue(queue));
     }
     return new Durable(store, this, new Worker(store, this, name + suffix()));
   }

@@ -57,9 +57,9 @@ final class ExecutionLog {
   /** What the latest event that is written knows. */
   private Stamp last = Stamp.NONE;
 
-  ExecutionLog(List<Tables.LoggedEvent> logged) {
+  ExecutionLog(List<EventRows.LoggedEvent> logged) {
     ArrayNode journal = JsonNodeFactory.instance.arrayNode();
-    for (Tables.LoggedEvent event : logged) {
+    for (EventRows.LoggedEvent event : logged) {
       JsonNode read = Events.parse(event.text());
       for (JsonNode argument : read.path("args")) {
         complete(argument.path("message"), journal);

@@ -114,7 +114,7 @@ public final class Handle<R> {
 
   /** Returns what came of it by now, and sees that it stays so for everybody. */
   private Promise promise() {
-    Tables.Head head = durable.store().glance(id);
+    ExecutionRows.Head head = durable.store().glance(id);
     Row row = requireNonNull(head.row());
     return row.execution().promise().isOverdue(head.time())
         ? durable.store().expired(id).execution().promise()

@@ -46,7 +46,7 @@ final class Journals {
 
   /** Locks the row of an execution, which the transaction has not changed yet. */
   interface Lock {
-    Tables.Head take(boolean hasInput) throws SQLException;
+    ExecutionRows.Head take(boolean hasInput) throws SQLException;
   }
 
   /**
@@ -54,11 +54,11 @@ final class Journals {
    *
    * @param known the execution with its values as the caller knows it; null if it does not
    */
-  Tables.Head load(Tables tables, String id, Journal needed, @Nullable Row known, Lock lock)
+  ExecutionRows.Head load(Tables tables, String id, Journal needed, @Nullable Row known, Lock lock)
       throws SQLException {
     Kept earlier = kept(id, needed);
     boolean hasInput = needed == Journal.VALUES && known == null && earlier == null;
-    Tables.Head head = lock.take(hasInput);
+    ExecutionRows.Head head = lock.take(hasInput);
     Row row = head.row();
     if (row == null) {
       return head;
@@ -73,14 +73,18 @@ final class Journals {
       boolean hasValues = needed == Journal.VALUES;
       now =
           new Kept(
-              tables.withSteps(hasValues && !hasInput ? tables.head(id) : row, hasValues), needed);
+              tables
+                  .steps()
+                  .withSteps(
+                      hasValues && !hasInput ? tables.executions().head(id) : row, hasValues),
+              needed);
     }
     if (now.row().execution().steps().size() >= LEAST_STEPS) {
       kept.put(id, new SoftReference<>(now));
     } else {
       forget(id);
     }
-    return new Tables.Head(now.row(), head.time());
+    return new ExecutionRows.Head(now.row(), head.time());
   }
 
   /** Forgets an execution. */
@@ -134,7 +138,7 @@ final class Journals {
     SortedSet<Integer> awaited = new TreeSet<>();
     boolean hasValues = earlier.journal() == Journal.VALUES;
     SortedMap<Integer, ProgramStep> read =
-        tables.stepsSince(row.id(), first, last, since, hasValues, awaited);
+        tables.steps().stepsSince(row.id(), first, last, since, hasValues, awaited);
     if (!read.containsKey(last)) {
       return null;
     }

@@ -90,7 +90,7 @@ final class Leases {
         continue;
       }
       // It is read after the run has begun, so what it says is true for good.
-      if (!run.row().isHeld(store.ask(tables -> tables.glance(run.id())).row())) {
+      if (!run.row().isHeld(store.ask(tables -> tables.executions().glance(run.id())).row())) {
         lost.accept(run);
       } else {
         locked.add(run);

@@ -49,6 +49,7 @@ final class RecordedException extends RuntimeException {
         .toList();
   }
 
+  /** The names of all classes that call the code of a program begin alike. */
   private static boolean isOfReplay(StackTraceElement frame) {
     return frame.getClassName().startsWith(Replay.class.getName());
   }

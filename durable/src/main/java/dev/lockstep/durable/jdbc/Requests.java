@@ -73,9 +73,12 @@ final class Requests {
         store.ask(
             tables ->
                 isLast
-                    ? tables.finishNow(known, after, done.index(), done.state(), done.value())
-                    : tables.appendNow(
-                        known, after, done.index(), name, done.state(), done.value()));
+                    ? tables
+                        .singleTrip()
+                        .finishNow(known, after, done.index(), done.state(), done.value())
+                    : tables
+                        .singleTrip()
+                        .appendNow(known, after, done.index(), name, done.state(), done.value()));
     if (written.isEmpty()) {
       return null;
     }

@@ -77,10 +77,10 @@ final class Schedules {
     Tables tables = transaction.tables();
     long now = transaction.time();
     long after = next(scheduled, now);
-    tables.forgetStarts(program, now - MISSED_MILLIS, now - STARTED_MILLIS);
-    for (long due : tables.dueStarts(program, now)) {
+    tables.schedules().forgetStarts(program, now - MISSED_MILLIS, now - STARTED_MILLIS);
+    for (long due : tables.schedules().dueStarts(program, now)) {
       // The times of another schedule are those of another process.
-      if (next(scheduled, due - 1) == due && tables.takeStart(program, due)) {
+      if (next(scheduled, due - 1) == due && tables.schedules().takeStart(program, due)) {
         Row blank = blank(settings, program, Instant.ofEpochMilli(due));
         Transaction execution = new Transaction(tables, blank.id(), null, now);
         if (execution.start(blank, Durable.later(now, scheduled.within())) && execution.flush()) {
@@ -89,7 +89,7 @@ final class Schedules {
       }
     }
     // Last, since two processes that add and take in another order could wait for each other.
-    tables.addStart(program, after);
+    tables.schedules().addStart(program, after);
     return after - now;
   }
 

@@ -2,8 +2,6 @@ package dev.lockstep.durable.jdbc;
 
 import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.TaskState;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,7 +69,7 @@ final class Searches {
         sql +=
             pending
                 + " AND (SELECT "
-                + Tables.RUNNING
+                + QueueRows.RUNNING
                 + ") < "
                 + limit
                 + first.formatted(Math.min(free, limit));
@@ -109,17 +107,10 @@ final class Searches {
               + most
               + " ROWS ONLY) UNION ALL ";
     }
-    List<Due> found = new ArrayList<>();
-    try (PreparedStatement question =
-            tables.prepare(
-                sql.substring(0, sql.length() - " UNION ALL ".length()), arguments.toArray());
-        ResultSet rows = question.executeQuery()) {
-      while (rows.next()) {
-        found.add(
-            new Due(rows.getString(1), TaskState.valueOf(rows.getString(2)), rows.getLong(3)));
-      }
-    }
-    return found;
+    return tables.list(
+        sql.substring(0, sql.length() - " UNION ALL ".length()),
+        row -> new Due(row.getString(1), TaskState.valueOf(row.getString(2)), row.getLong(3)),
+        arguments.toArray());
   }
 
   private static String ofVersion(@Nullable String version) {
@@ -186,24 +177,20 @@ final class Searches {
       arguments.add(search.startedBefore().toEpochMilli());
     }
     sql.append(" ORDER BY id FETCH FIRST ").append(search.limit()).append(" ROWS ONLY");
-    List<Summary> found = new ArrayList<>();
-    try (PreparedStatement select = tables.prepare(sql.toString(), arguments.toArray());
-        ResultSet rows = select.executeQuery()) {
-      while (rows.next()) {
-        found.add(
+    return tables.list(
+        sql.toString(),
+        row ->
             new Summary(
-                rows.getString(1),
-                rows.getString(2),
-                rows.getString(3),
-                TaskState.valueOf(rows.getString(4)),
-                PromiseState.valueOf(rows.getString(5)),
-                Instant.ofEpochMilli(rows.getLong(6)),
-                Instant.ofEpochMilli(rows.getLong(7)),
-                Instant.ofEpochMilli(rows.getLong(8)),
-                rows.getString(9),
-                rows.getString(10)));
-      }
-    }
-    return found;
+                row.getString(1),
+                row.getString(2),
+                row.getString(3),
+                TaskState.valueOf(row.getString(4)),
+                PromiseState.valueOf(row.getString(5)),
+                Instant.ofEpochMilli(row.getLong(6)),
+                Instant.ofEpochMilli(row.getLong(7)),
+                Instant.ofEpochMilli(row.getLong(8)),
+                row.getString(9),
+                row.getString(10)),
+        arguments.toArray());
   }
 }

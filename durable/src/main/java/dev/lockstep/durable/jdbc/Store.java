@@ -101,22 +101,22 @@ final class Store {
               connected(
                   Connection.TRANSACTION_READ_COMMITTED,
                   tables -> {
-                    tables.create();
+                    tables.migration().create();
                     return true;
                   }),
           /* always= */ true);
     }
-    int version = read(Tables::version);
-    if (version != Tables.SCHEMA_VERSION) {
+    int version = read(tables -> tables.migration().version());
+    if (version != Migration.SCHEMA_VERSION) {
       throw new SchemaException(
           "the tables of durable executions in the database have version %s, and this library needs"
                   .formatted(version)
               + " version %s: %s"
                   .formatted(
-                      Tables.SCHEMA_VERSION,
-                      version < Tables.SCHEMA_VERSION
+                      Migration.SCHEMA_VERSION,
+                      version < Migration.SCHEMA_VERSION
                           ? "let the builder upgrade them, or run "
-                              + Tables.upgradeFrom(Math.max(1, version))
+                              + Migration.upgradeFrom(Math.max(1, version))
                               + " and so on, then schema.sql of this library, and write the version"
                               + " into durable_schema"
                           : "use the library that made them, or another database or schema"),
@@ -127,13 +127,13 @@ final class Store {
   /** Looks before making tables, which may take a right that this process does not have. */
   private boolean hasTables() {
     try {
-      return read(Tables::version) == Tables.SCHEMA_VERSION;
+      return read(tables -> tables.migration().version()) == Migration.SCHEMA_VERSION;
     } catch (SchemaException e) {
       return false;
     }
   }
 
-  /** Reads; what begins with {@link Tables#look} reads all at one moment. */
+  /** Reads; what begins with {@link ExecutionRows#look} reads all at one moment. */
   <T> T read(Work<Tables, T> work) {
     return retrying(() -> connected(Connection.TRANSACTION_REPEATABLE_READ, work), false);
   }
@@ -159,7 +159,9 @@ final class Store {
     Set<String> wanted = new LinkedHashSet<>(ids);
     loans.stream().filter(Loan::isStuck).map(Loan::execution).forEach(wanted::remove);
     List<String> held =
-        wanted.isEmpty() ? List.of() : alter(tables -> tables.prolong(worker, wanted, lease));
+        wanted.isEmpty()
+            ? List.of()
+            : alter(tables -> tables.executions().prolong(worker, wanted, lease));
     if (held.size() < wanted.size()) {
       wasBlocked.set(true);
     }
@@ -218,9 +220,13 @@ final class Store {
       String id, Journal journal, @Nullable Row known, boolean waits, Work<Transaction, T> change) {
     return committed(
         tables -> {
-          Tables.Head head =
+          ExecutionRows.Head head =
               journals.load(
-                  tables, id, journal, known, hasInput -> tables.lock(id, waits, hasInput));
+                  tables,
+                  id,
+                  journal,
+                  known,
+                  hasInput -> tables.executions().lock(id, waits, hasInput));
           if (!waits && head.row() == null) {
             wasBlocked.set(true);
           }
@@ -258,7 +264,7 @@ final class Store {
     return result;
   }
 
-  private static Transaction begin(Tables tables, String id, Tables.Head head) {
+  private static Transaction begin(Tables tables, String id, ExecutionRows.Head head) {
     Row row = head.row();
     return new Transaction(tables, id, row, row == null ? 0 : time(row, head.time()));
   }
@@ -374,7 +380,7 @@ final class Store {
               + e.getMessage()
               + "), or those of another version; let the builder create them, or run schema.sql of"
               + " this library and then INSERT INTO durable_schema VALUES (%s)"
-                  .formatted(Tables.SCHEMA_VERSION),
+                  .formatted(Migration.SCHEMA_VERSION),
           e);
     }
     if (Dialect.isRefused(e)) {
@@ -398,15 +404,16 @@ final class Store {
   }
 
   /** Returns an execution as it is recorded, with the time at which it was read. */
-  Tables.Head look(String id) {
-    Tables.Head head =
+  ExecutionRows.Head look(String id) {
+    ExecutionRows.Head head =
         read(
             tables -> {
-              Tables.Head found = tables.look(id);
+              ExecutionRows.Head found = tables.executions().look(id);
               Row row = found.row();
               return row == null
                   ? found
-                  : new Tables.Head(tables.withSteps(row, /* hasValues= */ true), found.time());
+                  : new ExecutionRows.Head(
+                      tables.steps().withSteps(row, /* hasValues= */ true), found.time());
             });
     if (head.row() == null) {
       throw new UnknownExecutionException(id);
@@ -415,8 +422,8 @@ final class Store {
   }
 
   /** Returns an execution without its journal, as it is recorded. */
-  Tables.Head glance(String id) {
-    Tables.Head head = ask(tables -> tables.glance(id));
+  ExecutionRows.Head glance(String id) {
+    ExecutionRows.Head head = ask(tables -> tables.executions().glance(id));
     if (head.row() == null) {
       throw new UnknownExecutionException(id);
     }
@@ -425,7 +432,7 @@ final class Store {
 
   /** Returns an execution at the present time, and sees that it stays so for everybody. */
   Row current(String id) {
-    Tables.Head head = look(id);
+    ExecutionRows.Head head = look(id);
     Row row = requireNonNull(head.row());
     return row.hasOverdue(head.time()) ? expired(id) : row;
   }
@@ -444,7 +451,7 @@ final class Store {
   }
 
   /** Returns the events of an execution. */
-  List<Tables.LoggedEvent> events(String id) {
-    return read(tables -> tables.events(id));
+  List<EventRows.LoggedEvent> events(String id) {
+    return read(tables -> tables.events().of(id));
   }
 }

@@ -90,7 +90,7 @@ final class TimedAttempt {
     unlessEnded(
         () -> {
           isLate = true;
-          run.interrupt();
+          run.thread().interrupt();
           handOverLater();
         });
   }
@@ -104,7 +104,7 @@ final class TimedAttempt {
       // The listener of problems may be slow, and the timer is that of all attempts.
       Thread next =
           worker.threadFor(
-              run, () -> worker.leaveBehind(this, position.where(), run.row().queue()));
+              run, () -> worker.claims().leaveBehind(this, position.where(), run.row().queue()));
       unlessEnded(() -> run.handOver(this, next));
     } catch (RuntimeException | Error e) {
       unlessEnded(this::handOverLater);

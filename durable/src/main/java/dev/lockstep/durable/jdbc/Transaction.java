@@ -213,21 +213,23 @@ final class Transaction {
     SortedMap<Integer, ProgramStep> changed = new TreeMap<>();
     for (int i = 1; i <= is.steps().size(); i++) {
       if (i > begun || !is.steps().get(i - 1).equals(was.steps().get(i - 1))) {
-        changed.put(i, tables.step(e.name(), i));
+        changed.put(i, tables.steps().step(e.name(), i));
       }
     }
     boolean mayWait = was.state() == TaskState.SUSPENDED || is.state() == TaskState.SUSPENDED;
-    tables.insertEvent(
-        e.name(),
-        null,
-        0,
-        Events.ofStore(
-            action,
-            time,
-            tables.head(e.name()),
-            is.steps().size(),
-            changed,
-            mayWait ? tables.awaited(e.name()) : List.of()));
+    tables
+        .events()
+        .insertEvent(
+            e.name(),
+            null,
+            0,
+            Events.ofStore(
+                action,
+                time,
+                tables.executions().head(e.name()),
+                is.steps().size(),
+                changed,
+                mayWait ? tables.steps().awaited(e.name()) : List.of()));
   }
 
   /**
@@ -242,9 +244,9 @@ final class Transaction {
     }
     isTouched = false;
     now = now.changed(time);
-    boolean isThere = written != null || tables.insert(now);
+    boolean isThere = written != null || tables.executions().insert(now);
     if (written != null) {
-      tables.update(written, now);
+      tables.executions().update(written, now);
     }
     if (isThere) {
       written = now;
@@ -369,7 +371,7 @@ final class Transaction {
     if (get().care().early() == 0) {
       return;
     }
-    Optional<Tables.Answer> answer = tables.takeEarly(e.name(), name);
+    Optional<EarlyAnswerRows.Answer> answer = tables.answers().takeEarly(e.name(), name);
     if (answer.isPresent()) {
       row = get().with(get().care().early(get().care().early() - 1));
       step(new Input.Settle(e, i, answer.get().state(), new Value(answer.get().value())));
@@ -378,12 +380,12 @@ final class Transaction {
 
   /** Keeps an answer whose call has not come; or returns the one that is kept. */
   Outcome keepEarly(String name, PromiseState state, String value) throws SQLException {
-    Optional<Tables.Answer> kept = tables.early(e.name(), name);
+    Optional<EarlyAnswerRows.Answer> kept = tables.answers().early(e.name(), name);
     if (kept.isPresent()) {
       return kept.get().outcome(false);
     }
-    Tables.Answer answer = new Tables.Answer(state, value, time);
-    tables.insertEarly(e.name(), name, answer);
+    EarlyAnswerRows.Answer answer = new EarlyAnswerRows.Answer(state, value, time);
+    tables.answers().insertEarly(e.name(), name, answer);
     row = get().with(get().care().early(get().care().early() + 1));
     return answer.outcome(true);
   }
@@ -391,7 +393,7 @@ final class Transaction {
   /** Returns the promise of a step, with its value, which is not always loaded. */
   Promise settled(int i) throws SQLException {
     flush();
-    return tables.step(e.name(), i).promise();
+    return tables.steps().step(e.name(), i).promise();
   }
 
   /**
@@ -407,11 +409,13 @@ final class Transaction {
     // What happens next must not be earlier.
     isTouched = true;
     String worker = events.getFirst().worker();
-    long last = isAgain ? tables.lastOrdinal(e.name(), worker) : 0;
+    long last = isAgain ? tables.events().lastOrdinal(e.name(), worker) : 0;
     for (Events.OfWorker event : events) {
       if (event.ordinal() > last) {
-        tables.insertEvent(
-            e.name(), worker, event.ordinal(), event.text(time, get().execution().steps()));
+        tables
+            .events()
+            .insertEvent(
+                e.name(), worker, event.ordinal(), event.text(time, get().execution().steps()));
       }
     }
   }

@@ -132,7 +132,8 @@ class LongJournalTest {
         null,
         transaction -> {
           Tables tables = transaction.tables();
-          Row stored = tables.withSteps(tables.head("e"), /* hasValues= */ true);
+          Row stored =
+              tables.steps().withSteps(tables.executions().head("e"), /* hasValues= */ true);
           return assertThat(transaction.get()).as("seed %d", seed).isEqualTo(stored);
         });
   }

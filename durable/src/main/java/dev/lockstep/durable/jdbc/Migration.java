@@ -1,0 +1,66 @@
+package dev.lockstep.durable.jdbc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+
+/** Makes the tables of {@code schema.sql}, or upgrades those of an earlier version. */
+record Migration(Tables tables) {
+
+  /** What {@code schema.sql} makes. */
+  static final int SCHEMA_VERSION = 4;
+
+  /** Makes what is not there. Whoever finds tables of a later version leaves them as they are. */
+  void create() throws SQLException {
+    tables.loan().unlimited();
+    tables.execute(tables.dialect().beforeUpgrade());
+    String schema = tables.loan().setup().schema();
+    if (schema != null) {
+      tables.execute(List.of("SET LOCAL search_path = " + schema));
+    }
+    List<String> statements = statements("schema.sql");
+    tables.execute(statements.subList(0, 1));
+    int version = version();
+    if (version > SCHEMA_VERSION) {
+      return;
+    }
+    for (int from = Math.max(1, version); version > 0 && from < SCHEMA_VERSION; from++) {
+      tables.execute(statements(upgradeFrom(from)));
+    }
+    tables.execute(statements.subList(1, statements.size()));
+    if (version == 0 && schema != null) {
+      tables.execute(List.of(Schemas.commenting(schema, Schemas.MADE_IN_PLACE)));
+    }
+    tables.update("UPDATE durable_schema SET version = " + SCHEMA_VERSION);
+    tables.update(
+        "INSERT INTO durable_schema SELECT "
+            + SCHEMA_VERSION
+            + " WHERE NOT EXISTS (SELECT 1 FROM durable_schema)");
+  }
+
+  /** Returns the name of the script that upgrades tables of a version. */
+  static String upgradeFrom(int version) {
+    return "upgrade-" + version + "-to-" + (version + 1) + ".sql";
+  }
+
+  /** Returns which tables there are; 0 if nobody has said. */
+  int version() throws SQLException {
+    return tables.list("SELECT version FROM durable_schema", row -> row.getInt(1)).stream()
+        .findFirst()
+        .orElse(0);
+  }
+
+  private static List<String> statements(String file) {
+    try (InputStream resource = Migration.class.getResourceAsStream(file)) {
+      String sql = new String(Objects.requireNonNull(resource, file).readAllBytes(), UTF_8);
+      return List.of(sql.replaceAll("(?m)^ *--.*$", "").split(";", -1));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

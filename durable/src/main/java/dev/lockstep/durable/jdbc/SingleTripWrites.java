@@ -1,0 +1,136 @@
+package dev.lockstep.durable.jdbc;
+
+
+import dev.lockstep.durable.PromiseState;
+import dev.lockstep.durable.Value;
+import dev.lockstep.durable.execution.Execution;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What happens most often, in one trip: PostgreSQL looks at its clock, sees that the execution is
+ * still the one that the worker knows, and writes. If it is not, nothing is written.
+ */
+record SingleTripWrites(Tables tables) {
+
+  /**
+   * The execution that a worker knows, and no later one of the same id: its id, its revision, when
+   * it was started, and who has it.
+   */
+  private static final String KNOWN =
+      " WHERE e.id = ? AND e.revisions = ? AND e.started_at = ? AND e.worker = ? AND e.deadline >"
+          + " t.at";
+
+  /**
+   * Adds an execution that has just begun.
+   *
+   * @param row with times that count from now
+   * @return the time of now; empty if the id is taken
+   */
+  OptionalLong insertNow(Row row) throws SQLException {
+    Execution execution = row.execution();
+    Row.Care care = row.care();
+    String lease = care.leaseUntil() == 0 ? "?" : "? + t.at";
+    return time(
+        "INSERT INTO durable_execution (id, program, program_version, input, recorded,"
+            + " promise_state, deadline, settled_at, task_state, version, since, worker,"
+            + " lease_until, revisions, changed_at, started_at, due_at, queue, waits_in)"
+            + " SELECT ?, ?, ?, ?, ?, ?, ? + t.at, 0, ?, ?, t.at, ?, "
+            + lease
+            + ", ?, t.at, t.at, ? + t.at, ?, ?"
+            + " FROM (SELECT "
+            + tables.now()
+            + " AS at) t"
+            + ExecutionRows.UNLESS_TAKEN
+            + " ON CONFLICT DO NOTHING RETURNING changed_at",
+        row.id(),
+        row.program(),
+        row.programVersion(),
+        row.input(),
+        row.recorded(),
+        execution.promise().state().name(),
+        execution.promise().deadline(),
+        execution.state().name(),
+        execution.version(),
+        care.worker(),
+        care.leaseUntil(),
+        row.revision(),
+        row.due(),
+        row.queue(),
+        row.waitsIn(),
+        row.id());
+  }
+
+  /**
+   * Adds a step that its worker has done.
+   *
+   * @param known the execution as the worker knows it
+   * @param after a time that is not before its latest change
+   * @return when the step was done; empty if the execution is another one by now
+   */
+  OptionalLong appendNow(
+      Row known, long after, int i, StepName name, PromiseState state, Value value)
+      throws SQLException {
+    return time(
+        "INSERT INTO durable_step (execution, "
+            + StepRows.STEP
+            + ") SELECT e.id, ?, ?, ?, ?, ?, t.at, FALSE, t.at, FALSE FROM durable_execution e"
+            + " CROSS JOIN (SELECT GREATEST("
+            + tables.now()
+            + ", ?) AS at) t"
+            + KNOWN
+            + " FOR KEY SHARE OF e RETURNING settled_at",
+        i,
+        name.kind().name(),
+        name.name(),
+        state.name(),
+        Tables.text(value),
+        after,
+        known.id(),
+        known.revision(),
+        known.origin().startedAt(),
+        known.care().worker());
+  }
+
+  /**
+   * Adds the last step of a program, and ends its execution with what came of that.
+   *
+   * @return when it ended; empty if the execution is another one by now
+   */
+  OptionalLong finishNow(Row known, long after, int i, PromiseState state, Value value)
+      throws SQLException {
+    return time(
+        "WITH ended AS (UPDATE durable_execution e SET promise_state = ?, promise_value = ?,"
+            + " settled_at = t.at, task_state = 'FULFILLED', since = t.at, lease_until = 0,"
+            + " revisions = e.revisions + 1, changed_at = t.at, due_at = t.at FROM (SELECT"
+            + " GREATEST("
+            + tables.now()
+            + ", ?) AS at) t"
+            + KNOWN
+            + " RETURNING e.id, t.at) INSERT INTO durable_step (execution, "
+            + StepRows.STEP
+            + ") SELECT id, ?, 'RETURN', 'return', ?, ?, at, FALSE, at, FALSE FROM ended"
+            + " RETURNING settled_at",
+        state.name(),
+        Tables.text(value),
+        after,
+        known.id(),
+        known.revision(),
+        known.origin().startedAt(),
+        known.care().worker(),
+        i,
+        state.name(),
+        Tables.text(value));
+  }
+
+  /** Makes a change that ends with what it returns: a time. */
+  private OptionalLong time(String sql, @Nullable Object... arguments) throws SQLException {
+    try (PreparedStatement statement = tables.prepare(sql + tables.dialect().durably(), arguments);
+        ResultSet rows = statement.executeQuery()) {
+      return rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty();
+    }
+  }
+}

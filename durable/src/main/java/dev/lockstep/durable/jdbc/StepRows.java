@@ -1,0 +1,147 @@
+package dev.lockstep.durable.jdbc;
+
+
+import dev.lockstep.durable.Promise;
+import dev.lockstep.durable.PromiseState;
+import dev.lockstep.durable.execution.Execution;
+import dev.lockstep.durable.execution.ProgramStep;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The table {@code durable_step}: rows to journals and back. */
+record StepRows(Tables tables) {
+
+  static final String STEP =
+      "step, kind, name, promise_state, promise_value, deadline, timer, settled_at, awaited";
+
+  /**
+   * Returns an execution with its journal.
+   *
+   * @param hasValues whether to load what came of its steps; the core needs it only for a worker
+   */
+  Row withSteps(Row head, boolean hasValues) throws SQLException {
+    SortedSet<Integer> awaited = new TreeSet<>();
+    String columns = hasValues ? STEP : STEP.replace("promise_value", "NULL");
+    String sql = "SELECT " + columns + " FROM durable_step WHERE execution = ?";
+    List<ProgramStep> steps = List.copyOf(steps(sql, awaited, head.id()).values());
+    Execution execution = head.execution();
+    return head.with(
+        new Execution(execution.promise(), steps, execution.state(), execution.version(), awaited));
+  }
+
+  /**
+   * Returns steps by their numbers: all from {@code last} on, and from {@code first} on those that
+   * wake the execution or were settled since a time. What was settled before that time and is not
+   * after {@code last} comes without its value.
+   *
+   * @param awaited gets the numbers of those that wake it
+   */
+  SortedMap<Integer, ProgramStep> stepsSince(
+      String id, int first, int last, long time, boolean hasValues, SortedSet<Integer> awaited)
+      throws SQLException {
+    String value = "CASE WHEN ? AND (step > ? OR settled_at >= ?) THEN promise_value END";
+    return steps(
+        "SELECT "
+            + STEP.replace("promise_value", value)
+            + " FROM durable_step WHERE execution = ? AND step >= ? AND (step >= ? OR awaited OR"
+            + " (promise_state <> 'PENDING' AND settled_at >= ?))",
+        awaited,
+        hasValues,
+        last,
+        time,
+        id,
+        first,
+        last,
+        time);
+  }
+
+  /** Returns a step of an execution, which has it. */
+  ProgramStep step(String id, int i) throws SQLException {
+    return steps(
+            "SELECT " + STEP + " FROM durable_step WHERE execution = ? AND step = ?",
+            new TreeSet<>(),
+            id,
+            i)
+        .firstEntry()
+        .getValue();
+  }
+
+  /** Returns the numbers of the steps that wake an execution. */
+  SortedSet<Integer> awaited(String id) throws SQLException {
+    SortedSet<Integer> awaited = new TreeSet<>();
+    SortedMap<Integer, ProgramStep> unused =
+        steps("SELECT " + STEP + " FROM durable_step WHERE execution = ? AND awaited", awaited, id);
+    return awaited;
+  }
+
+  private SortedMap<Integer, ProgramStep> steps(
+      String sql, SortedSet<Integer> awaited, Object... arguments) throws SQLException {
+    SortedMap<Integer, ProgramStep> steps = new TreeMap<>();
+    try (PreparedStatement select = tables.prepare(sql, arguments);
+        ResultSet rows = select.executeQuery()) {
+      while (rows.next()) {
+        String name = rows.getString(2).toLowerCase(Locale.ROOT) + " " + rows.getString(3);
+        steps.put(
+            rows.getInt(1),
+            new ProgramStep(
+                name,
+                new Promise(
+                    PromiseState.valueOf(rows.getString(4)),
+                    Tables.value(rows.getString(5)),
+                    rows.getLong(6),
+                    rows.getBoolean(7),
+                    rows.getLong(8))));
+        if (rows.getBoolean(9)) {
+          awaited.add(rows.getInt(1));
+        }
+      }
+    }
+    return steps;
+  }
+
+  void insertStep(String id, int i, Execution execution) throws SQLException {
+    ProgramStep step = execution.steps().get(i - 1);
+    Promise promise = step.promise();
+    StepName name = StepName.parse(step.name());
+    tables.update(
+        "INSERT INTO durable_step (execution, " + STEP + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        id,
+        i,
+        name.kind().name(),
+        name.name(),
+        promise.state().name(),
+        Tables.text(promise.value()),
+        promise.deadline(),
+        promise.timer(),
+        promise.settledAt(),
+        execution.awaited().contains(i));
+  }
+
+  void updateStep(String id, int i, Execution before, Execution after) throws SQLException {
+    ProgramStep was = before.steps().get(i - 1);
+    ProgramStep step = after.steps().get(i - 1);
+    boolean awaited = after.awaited().contains(i);
+    if (!step.equals(was)) {
+      Promise promise = step.promise();
+      tables.update(
+          "UPDATE durable_step SET promise_state = ?, promise_value = ?, settled_at = ?,"
+              + " awaited = ? WHERE execution = ? AND step = ?",
+          promise.state().name(),
+          Tables.text(promise.value()),
+          promise.settledAt(),
+          awaited,
+          id,
+          i);
+    } else if (awaited != before.awaited().contains(i)) {
+      tables.update(
+          "UPDATE durable_step SET awaited = ? WHERE execution = ? AND step = ?", awaited, id, i);
+    }
+  }
+}
