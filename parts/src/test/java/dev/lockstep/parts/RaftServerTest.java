@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.lockstep.consensus.raft.Value;
 import dev.lockstep.core.NodeId;
-import dev.lockstep.parts.example.RaftLogs;
-import dev.lockstep.parts.example.RunLog;
 import dev.lockstep.tlc.SpecException;
+import example.guestbook.RunLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

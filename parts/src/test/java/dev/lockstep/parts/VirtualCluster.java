@@ -10,7 +10,7 @@ import dev.lockstep.consensus.raft.StateMachine;
 import dev.lockstep.consensus.raft.Value;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
-import dev.lockstep.parts.example.RunLog;
+import example.guestbook.RunLog;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -97,14 +97,6 @@ final class TestSpecs {
       ====
       """;
 
-  static final String TWO_PHASE_CONFIG =
-      """
-      SPECIFICATION Spec
-      CONSTANT RM = {rm1, rm2, rm3}
-      CONSTANTS rm1 = rm1
-      INVARIANT Consistent
-      """;
-
   /** Writes a module and says where it is. */
   static SpecSource source(Path directory, String module, String text, String config) {
     write(directory, module, text);

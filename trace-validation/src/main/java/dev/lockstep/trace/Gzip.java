@@ -1,5 +1,6 @@
 package dev.lockstep.trace;
 
+import dev.lockstep.trace.internal.BulkInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,7 @@ import java.util.zip.Inflater;
  * GZIPInputStream} ends without a word before anything that is no whole header, such as lines that
  * were appended to a compressed log, and before a member that a pipe has not yet delivered.
  */
-final class Gzip extends InputStream {
+final class Gzip extends BulkInputStream {
 
   private static final int BUFFER_BYTES = 1 << 16;
   private static final int HAS_HEADER_CRC = 2;
@@ -30,12 +31,6 @@ final class Gzip extends InputStream {
 
   Gzip(InputStream input) {
     this.input = new PushbackInputStream(input, BUFFER_BYTES);
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.trace;
 
+import dev.lockstep.trace.internal.BulkInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,19 +112,13 @@ public final class SavedText {
   }
 
   /** Bytes that were read already, and those that follow; never waits for more than there is. */
-  private static final class Joined extends InputStream {
+  private static final class Joined extends BulkInputStream {
     private final InputStream head;
     private final InputStream rest;
 
     Joined(byte[] head, int length, InputStream rest) {
       this.head = new ByteArrayInputStream(head.clone(), 0, length);
       this.rest = rest;
-    }
-
-    @Override
-    public int read() throws IOException {
-      int next = head.read();
-      return next < 0 ? rest.read() : next;
     }
 
     @Override
@@ -145,7 +140,7 @@ public final class SavedText {
   }
 
   /** Characters as bytes in UTF-8. */
-  private static final class Utf8 extends InputStream {
+  private static final class Utf8 extends BulkInputStream {
     private final Reader characters;
     private final char[] buffer = new char[1 << 13];
     private int kept;
@@ -153,11 +148,6 @@ public final class SavedText {
 
     Utf8(Reader characters) {
       this.characters = characters;
-    }
-
-    @Override
-    public int read() throws IOException {
-      return fill() ? bytes.read() : -1;
     }
 
     @Override

@@ -225,13 +225,7 @@ class BrokenDatabaseTest {
           breaks.set(true);
           return context.call("paid", Duration.ofSeconds(1), String.class).await();
         };
-    Durable durable =
-        fixture.start(
-            clock.of(
-                fixture
-                    .on(database)
-                    .recording()
-                    .program("p", String.class, String.class, program)));
+    Durable durable = fixture.start(clock.of(fixture.running(database, program).recording()));
     Handle<String> handle = durable.run("e", "p", "", LONG);
     durable.resolve("e", "paid", "4999 cents");
     answered.countDown();
@@ -266,11 +260,7 @@ class BrokenDatabaseTest {
                       return "the step";
                     });
     Durable durable =
-        fixture.start(
-            fixture
-                .on(database)
-                .lease(Duration.ofSeconds(1))
-                .program("p", String.class, String.class, program));
+        fixture.start(fixture.running(database, program).lease(Duration.ofSeconds(1)));
 
     assertThat(durable.<String>run("e", "p", "", LONG).get(PATIENCE))
         .isEqualTo("the program, after the step");
@@ -288,21 +278,17 @@ class BrokenDatabaseTest {
     AtomicInteger attempts = new AtomicInteger();
     Durable durable =
         fixture.start(
-            fixture
-                .on(database)
-                .program(
-                    "p",
-                    String.class,
-                    String.class,
-                    (context, input) ->
-                        context.run(
-                            "one",
-                            String.class,
-                            () -> {
-                              begun.countDown();
-                              goOn.await();
-                              return "done " + attempts.incrementAndGet();
-                            })));
+            fixture.running(
+                database,
+                (context, input) ->
+                    context.run(
+                        "one",
+                        String.class,
+                        () -> {
+                          begun.countDown();
+                          goOn.await();
+                          return "done " + attempts.incrementAndGet();
+                        })));
     Handle<String> handle = durable.run("e", "p", "", LONG);
     begun.await();
     server.stop();

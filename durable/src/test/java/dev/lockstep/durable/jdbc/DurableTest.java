@@ -100,16 +100,13 @@ class DurableTest {
     CountDownLatch goOn = new CountDownLatch(1);
     Durable durable =
         fixture.start(
-            fixture.running(
-                (context, input) ->
-                    context.run(
-                        "wait",
-                        String.class,
-                        () -> {
-                          runs.incrementAndGet();
-                          goOn.await();
-                          return input;
-                        })));
+            fixture.runningStep(
+                "wait",
+                input -> {
+                  runs.incrementAndGet();
+                  goOn.await();
+                  return input;
+                }));
     Handle<String> handle = durable.run("o", "p", "done", LONG);
     Fixture.until(() -> runs.get() == 1);
     for (int i = 0; i < 5; i++) {

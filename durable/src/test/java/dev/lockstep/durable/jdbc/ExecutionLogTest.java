@@ -229,9 +229,7 @@ class ExecutionLogTest {
 
   @Test
   void a_log_that_leaves_out_or_changes_what_happened_is_no_run() throws Exception {
-    Durable durable =
-        fixture.start(
-            fixture.running((context, input) -> context.run("a", String.class, () -> "b")));
+    Durable durable = fixture.start(fixture.runningStep("a", input -> "b"));
     assertThat(durable.<String>run("e", "p", "", LONG).get(Fixture.PATIENCE)).isEqualTo("b");
     List<String> lines = log(durable, "e").stream().map(JsonNode::toString).toList();
     for (String action : List.of("RcvAcquire", "Execute", "RcvDone", "RcvJournal", "Fulfill")) {

@@ -81,16 +81,13 @@ class FaultsTest {
         fixture.start(
             clock.of(
                 fixture
-                    .running(
-                        (context, input) ->
-                            context.run(
-                                "hang",
-                                String.class,
-                                () -> {
-                                  attempts.incrementAndGet();
-                                  never.await();
-                                  return "";
-                                }))
+                    .runningStep(
+                        "hang",
+                        input -> {
+                          attempts.incrementAndGet();
+                          never.await();
+                          return "";
+                        })
                     .losses(2)
                     .recording()));
     durable.run("e", "p", "", LONG);
@@ -140,17 +137,14 @@ class FaultsTest {
     Durable durable =
         fixture.start(
             fixture
-                .running(
-                    (context, input) ->
-                        context.run(
-                            "maybe hang",
-                            String.class,
-                            () -> {
-                              if (input.equals("hang")) {
-                                never.await();
-                              }
-                              return input;
-                            }))
+                .runningStep(
+                    "maybe hang",
+                    input -> {
+                      if (input.equals("hang")) {
+                        never.await();
+                      }
+                      return input;
+                    })
                 .concurrency(1));
     Handle<String> hangs = durable.run("hangs", "p", "hang", Duration.ofMillis(200));
     Handle<String> canceled = durable.run("canceled", "p", "hang", LONG);
@@ -234,30 +228,26 @@ class FaultsTest {
       throws InterruptedException {
     Durable durable =
         fixture.start(
-            fixture
-                .on(impatient())
-                .program(
-                    "p",
-                    String.class,
-                    String.class,
-                    (context, input) -> {
-                      String one =
-                          context.run(
-                              "one",
-                              String.class,
-                              () -> {
-                                Thread.currentThread().interrupt();
-                                return "1";
-                              });
-                      return one
-                          + context.transact(
-                              "two",
-                              String.class,
-                              connection -> {
-                                Thread.currentThread().interrupt();
-                                return "2";
-                              });
-                    }));
+            fixture.running(
+                impatient(),
+                (context, input) -> {
+                  String one =
+                      context.run(
+                          "one",
+                          String.class,
+                          () -> {
+                            Thread.currentThread().interrupt();
+                            return "1";
+                          });
+                  return one
+                      + context.transact(
+                          "two",
+                          String.class,
+                          connection -> {
+                            Thread.currentThread().interrupt();
+                            return "2";
+                          });
+                }));
 
     assertThat(durable.<String>run("e", "p", "", LONG).get(PATIENCE)).isEqualTo("12");
     assertThat(fixture.problems).isEmpty();
@@ -380,16 +370,13 @@ class FaultsTest {
     CountDownLatch told = new CountDownLatch(1);
     Durable durable =
         fixture.start(
-            fixture.running(
-                (context, input) ->
-                    context.run(
-                        "wait",
-                        String.class,
-                        () -> {
-                          attempts.incrementAndGet();
-                          told.await();
-                          return "done";
-                        })));
+            fixture.runningStep(
+                "wait",
+                input -> {
+                  attempts.incrementAndGet();
+                  told.await();
+                  return "done";
+                }));
     Handle<String> handle = durable.run("e", "p", "", LONG);
     Fixture.until(() -> attempts.get() == 1);
     Row now = Objects.requireNonNull(durable.store().look("e").row());

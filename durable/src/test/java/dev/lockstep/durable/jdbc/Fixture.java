@@ -123,7 +123,21 @@ final class Fixture implements AutoCloseable {
 
   /** Describes a process that has the program {@code p}, from a text to a text. */
   DurableBuilder running(DurableProgram<String, String> program) {
-    return builder().program("p", String.class, String.class, program);
+    return running(pool, program);
+  }
+
+  DurableBuilder running(DataSource database, DurableProgram<String, String> program) {
+    return on(database).program("p", String.class, String.class, program);
+  }
+
+  /** What a step makes of the input of its program. */
+  interface StepAction {
+    String on(String input) throws Exception;
+  }
+
+  /** Describes a process whose program {@code p} is one step. */
+  DurableBuilder runningStep(String name, StepAction action) {
+    return running((context, input) -> context.run(name, String.class, () -> action.on(input)));
   }
 
   DurableBuilder on(DataSource database) {

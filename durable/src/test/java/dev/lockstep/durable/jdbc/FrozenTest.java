@@ -86,16 +86,13 @@ class FrozenTest {
     Durable first =
         fixture.start(
             fixture
-                .on(source)
-                .lease(Duration.ofMillis(600))
-                .program(
-                    "p",
-                    String.class,
-                    String.class,
+                .running(
+                    source,
                     (context, input) -> {
                       thawed.await();
                       return "first";
-                    }));
+                    })
+                .lease(Duration.ofMillis(600)));
     try {
       first.run("e", "p", "", LONG);
       frozen.await();
@@ -133,16 +130,13 @@ class FrozenTest {
     Durable durable =
         fixture.start(
             fixture
-                .on(source)
-                .lease(Duration.ofMillis(600))
-                .program(
-                    "p",
-                    String.class,
-                    String.class,
+                .running(
+                    source,
                     (context, input) -> {
                       prolonged.await();
                       return context.run("step", String.class, () -> "done");
                     })
+                .lease(Duration.ofMillis(600))
                 .queue("q", 2, "p")
                 .schedule("p", Schedule.every(LONG), LONG));
 

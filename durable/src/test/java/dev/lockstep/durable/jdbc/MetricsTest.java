@@ -106,7 +106,7 @@ class MetricsTest {
     Durable durable =
         fixture.start(
             fixture
-                .running((context, input) -> context.run("one", String.class, () -> input))
+                .runningStep("one", input -> input)
                 .metrics(broken)
                 .onProblem(
                     problem -> {

@@ -64,10 +64,7 @@ class PollingTest {
 
   /** Describes a process with so many connections, which soon gives up an attempt to listen. */
   private DurableBuilder with(Semaphore connections) {
-    DurableBuilder builder =
-        fixture
-            .on(limited(connections))
-            .program("p", String.class, String.class, (context, input) -> input);
+    DurableBuilder builder = fixture.running(limited(connections), (context, input) -> input);
     builder.hearing = HEARING;
     return builder;
   }
@@ -97,11 +94,7 @@ class PollingTest {
   @Test
   void an_idle_process_asks_little_more_than_once_in_each_interval() throws InterruptedException {
     Durable unused =
-        fixture.start(
-            fixture
-                .on(counting())
-                .polling(SHORT)
-                .program("p", String.class, String.class, (context, input) -> input));
+        fixture.start(fixture.running(counting(), (context, input) -> input).polling(SHORT));
     int before = statements.get();
     long start = System.nanoTime();
     Fixture.until(() -> statements.get() >= before + 60);
@@ -193,11 +186,8 @@ class PollingTest {
     Durable worker =
         fixture.start(
             fixture
-                .on(slow)
-                .program(
-                    "p",
-                    String.class,
-                    String.class,
+                .running(
+                    slow,
                     (context, input) ->
                         context.run(
                             "wait",

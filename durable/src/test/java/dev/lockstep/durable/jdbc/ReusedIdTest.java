@@ -82,16 +82,13 @@ class ReusedIdTest {
     CountDownLatch end = new CountDownLatch(1);
     Durable slow = fixture.start(isRecording ? slow().recording() : slow());
     DurableBuilder builder =
-        fixture.running(
-            (context, input) ->
-                context.run(
-                    "who",
-                    String.class,
-                    () -> {
-                      begun.countDown();
-                      end.await();
-                      return input;
-                    }));
+        fixture.runningStep(
+            "who",
+            input -> {
+              begun.countDown();
+              end.await();
+              return input;
+            });
     Durable other = fixture.start(isRecording ? builder.recording() : builder);
     slow.run("e", "p", "", LONG);
     inOldStep.await();

@@ -194,9 +194,9 @@ class SilenceTest {
     IntFunction<DurableBuilder> process =
         port ->
             fixture
-                .on(CrashWorker.pool("jdbc:h2:tcp://127.0.0.1:" + port + "/mem:silence"))
-                .lease(Duration.ofSeconds(3))
-                .program("p", String.class, String.class, program);
+                .running(
+                    CrashWorker.pool("jdbc:h2:tcp://127.0.0.1:" + port + "/mem:silence"), program)
+                .lease(Duration.ofSeconds(3));
     try (Durable healthy = process.apply(server.getPort()).start();
         Wire toH2 = new Wire(server.getPort())) {
       toH2.silenceAt(new String("receipt".getBytes(UTF_16BE), ISO_8859_1));

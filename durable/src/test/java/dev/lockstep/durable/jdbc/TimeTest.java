@@ -185,12 +185,7 @@ class TimeTest {
     CountDownLatch goOn = new CountDownLatch(1);
     DurableBuilder builder =
         fixture
-            .builder()
-            .lease(LEASE)
-            .program(
-                "p",
-                String.class,
-                String.class,
+            .running(
                 (context, input) ->
                     context.run(
                         "long",
@@ -198,7 +193,8 @@ class TimeTest {
                         () -> {
                           goOn.await();
                           return "done";
-                        }));
+                        }))
+            .lease(LEASE);
     Durable first = fixture.start(clock.of(builder));
     Durable second = fixture.start(clock.of(builder));
     Handle<String> handle = first.run("e", "p", "", LONG);
@@ -233,24 +229,20 @@ class TimeTest {
     }
   }
 
+  private DurableBuilder waitingFor(CountDownLatch goOn) {
+    return fixture.runningStep(
+        "wait",
+        input -> {
+          goOn.await();
+          return input;
+        });
+  }
+
   @Test
   void whoever_has_the_lock_of_an_execution_ends_no_other_lease()
       throws SQLException, InterruptedException {
     CountDownLatch goOn = new CountDownLatch(1);
-    Durable durable =
-        fixture.start(
-            clock.of(
-                fixture
-                    .running(
-                        (context, input) ->
-                            context.run(
-                                "wait",
-                                String.class,
-                                () -> {
-                                  goOn.await();
-                                  return input;
-                                }))
-                    .lease(LEASE)));
+    Durable durable = fixture.start(clock.of(waitingFor(goOn).lease(LEASE)));
     Handle<String> locked = durable.run("locked", "p", "locked", LONG);
     Handle<String> free = durable.run("free", "p", "free", LONG);
     try (Connection other = fixture.pool.getConnection();
@@ -276,21 +268,7 @@ class TimeTest {
     CountDownLatch goOn = new CountDownLatch(1);
     Durable first =
         fixture.start(
-            clock.of(
-                fixture
-                    .running(
-                        (context, input) ->
-                            context.run(
-                                "wait",
-                                String.class,
-                                () -> {
-                                  goOn.await();
-                                  return input;
-                                }))
-                    .lease(LEASE)
-                    .polling(LONG)
-                    .withoutListening()
-                    .recording()));
+            clock.of(waitingFor(goOn).lease(LEASE).polling(LONG).withoutListening().recording()));
     first.run("lost", "p", "", LONG);
     Handle<String> kept = first.run("kept", "p", "kept", LONG);
     Durable second =

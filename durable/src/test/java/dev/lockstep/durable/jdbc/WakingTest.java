@@ -105,12 +105,7 @@ class WakingTest {
                   }
                   return fixture.pool.getConnection();
                 });
-    Durable durable =
-        start(
-            fixture
-                .on(slow)
-                .program("p", String.class, String.class, (context, input) -> input)
-                .concurrency(1));
+    Durable durable = start(fixture.running(slow, (context, input) -> input).concurrency(1));
     assertThat(durable.<String>run("e", "p", "", LONG).get(PATIENCE)).isEmpty();
     Fixture.until(() -> !durable.runs("e"));
     Thread again = Thread.ofPlatform().name("again").start(() -> durable.run("e", "p", "", LONG));

@@ -1,5 +1,6 @@
 package dev.lockstep.history.linearizability;
 
+import dev.lockstep.history.Cases;
 import dev.lockstep.history.History;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
@@ -98,23 +99,7 @@ final class RandomHistory {
       }
     }
     done.sort((a, b) -> Integer.compare(a.invoked(), b.invoked()));
-    List<Operation> numbered = new ArrayList<>();
-    for (Operation o : done) {
-      numbered.add(
-          new Operation(
-              numbered.size(),
-              o.process(),
-              o.function(),
-              o.key(),
-              o.argument(),
-              o.result(),
-              o.outcome(),
-              o.invoked(),
-              o.returned(),
-              o.invokedLine(),
-              o.returnedLine()));
-    }
-    return new History("random", numbered, 0, List.of());
+    return new History("random", Cases.numbered(done), 0, List.of());
   }
 
   private static Operation operation(Call call, Outcome outcome, int returned) {

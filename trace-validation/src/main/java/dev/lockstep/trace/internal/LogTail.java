@@ -1,7 +1,6 @@
 package dev.lockstep.trace.internal;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -26,7 +25,7 @@ import java.util.function.BooleanSupplier;
  * it open. Where lines may be lost, doubled or out of order, reading goes on and {@link #doubt}
  * says why.
  */
-public final class LogTail extends InputStream {
+public final class LogTail extends BulkInputStream {
 
   private static final long POLL_MILLIS = 50;
   private static final byte GZIP = 0x1f;
@@ -87,12 +86,6 @@ public final class LogTail extends InputStream {
     boolean goesOn = fileEnded;
     fileEnded = false;
     return goesOn;
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
   }
 
   @Override

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A pipe that ends on request, once it is silent at the end of a line. Nothing interrupts a read
  * from a pipe, so another thread does the reading. For one reader.
  */
-public final class StoppablePipe extends InputStream {
+public final class StoppablePipe extends BulkInputStream {
 
   private static final long POLL_MILLIS = 50;
   private static final int CHUNK_BYTES = 1 << 16;
@@ -54,12 +54,6 @@ public final class StoppablePipe extends InputStream {
     } catch (InterruptedException e) {
       // Nobody reads any more.
     }
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
   }
 
   @Override

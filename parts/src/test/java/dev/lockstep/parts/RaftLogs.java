@@ -1,4 +1,4 @@
-package dev.lockstep.parts.example;
+package dev.lockstep.parts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,12 +16,12 @@ import java.nio.file.Path;
 import java.util.TreeMap;
 
 /** Asks the spec whether a log is a run of it, as {@code lockstep validate} does. */
-public final class RaftLogs {
+final class RaftLogs {
 
   private RaftLogs() {}
 
   /** Fails if a log is not a run of {@code RaftSnapshot}, and says why. */
-  public static void assertIsRun(Path log) throws IOException, SpecException {
+  static void assertIsRun(Path log) throws IOException, SpecException {
     Catalog catalog = Catalog.load();
     RunSpecs specs = RunSpecs.of(catalog, catalog.protocol("raft-snapshot"), new TreeMap<>());
     LogReport report =
