@@ -20,9 +20,6 @@ final class Doubts {
 
   private static final Set<String> READS = Set.of("read", "get", "dequeue", "pop");
 
-  private static final Set<String> REFUSABLE =
-      Set.of("acquire", "release", "add", "remove", "delete");
-
   private Doubts() {}
 
   static List<String> of(List<Operation> operations) {
@@ -36,24 +33,11 @@ final class Doubts {
         && operations.stream().anyMatch(operation -> !operation.key().isNil())) {
       doubts.add("some operations have a key and some have none: those are about one more object");
     }
-    if (operations.stream().anyMatch(Doubts::looksRefused)) {
-      doubts.add(
-          "an answer of 0 or \"false\" counts as success; if the operation was refused, answer with"
-              + " false");
-    }
     alike(seen -> operations.forEach(operation -> keys(operation, seen)))
         .ifPresent(twins -> doubts.add(sentence("keys", twins)));
     alike(seen -> operations.forEach(operation -> values(operation, seen)))
         .ifPresent(twins -> doubts.add(sentence("values", twins)));
     return doubts;
-  }
-
-  private static boolean looksRefused(Operation operation) {
-    return operation.isOk()
-        && REFUSABLE.contains(operation.function())
-        && (operation.result().equals(new Value.Int(0))
-            || operation.result().equals(new Value.Text("false")))
-        && !operation.result().equals(operation.argument());
   }
 
   /** A text, and a value of another kind that is called the same. */

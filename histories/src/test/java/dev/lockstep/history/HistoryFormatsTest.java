@@ -127,14 +127,6 @@ class HistoryFormatsTest {
         .containsExactly("the last line has no line end, so its value may have been cut off");
   }
 
-  @Test
-  void an_answer_that_looks_like_a_refusal_is_told() throws Exception {
-    assertThat(read("0 :invoke :acquire nil\n0 :ok :acquire 0\n").warnings())
-        .singleElement()
-        .asString()
-        .contains("counts as success");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void texts_have_any_line_ends_and_a_mark_or_none(String name) throws Exception {

@@ -126,6 +126,13 @@ public enum Model {
           unless(
               answer.isNil() || answer instanceof Value.Bool || answer.equals(operation.argument()),
               repeats(operation) + "; or with false");
+      case "acquire", "release", "add", "remove", "delete" ->
+          unless(
+              !resemblesFalse(answer) || answer.equals(operation.argument()),
+              function
+                  + " is answered with "
+                  + answer
+                  + ", which may mean success or refusal; write true or false, without quotes");
       case "read" ->
           unless(
               this != SET || answer instanceof Value.Sequence,
@@ -136,6 +143,12 @@ public enum Model {
               "contains is answered with true or false, not " + answer);
       default -> Optional.empty();
     };
+  }
+
+  /** Some clients write 0 for false, and others for "no error". */
+  private static boolean resemblesFalse(Value answer) {
+    return !(answer instanceof Value.Bool)
+        && (answer.plain().equals("0") || answer.plain().equalsIgnoreCase("false"));
   }
 
   private static String repeats(Operation operation) {

@@ -70,6 +70,7 @@ class ModelsTest {
             + " read [2 1]",
         "SET          | 0i add 1; 0o add true; 0i add 1; 0o add false; 0i remove 1; 0o remove true;"
             + " 0i contains 1; 0o contains false",
+        "SET          | 0i add 0; 0o add 0; 0i contains 0; 0o contains true",
       })
   void allowed(Model model, String events) throws Exception {
     assertThat(check(model, events).verdict()).isEqualTo(HistoryVerdict.HOLDS);
@@ -138,6 +139,25 @@ class ModelsTest {
 
     assertThat(thrown.problem()).isEqualTo(problem);
     assertThat(thrown.line()).isPositive();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "MUTEX, 0i acquire; 0o acquire 0",
+    "MUTEX, 0i acquire; 0o acquire 0.0",
+    "MUTEX, 0i acquire; 0o acquire \"false\"",
+    "MUTEX, 0i acquire; 0o acquire :false",
+    "MUTEX, 0i release; 0o release \"False\"",
+    "SET, 0i add 1; 0o add 0",
+    "SET, 0i remove 1; 0o remove \"0\"",
+    "KEY_VALUE, 0i delete [:k nil]; 0o delete [:k 0]",
+  })
+  void an_answer_that_may_be_a_refusal_gets_no_verdict(Model model, String events) {
+    HistoryException thrown =
+        Assertions.catchThrowableOfType(HistoryException.class, () -> check(model, events));
+
+    assertThat(thrown.problem()).contains("may mean success or refusal; write true or false");
+    assertThat(thrown.line()).isEqualTo(2);
   }
 
   @ParameterizedTest
