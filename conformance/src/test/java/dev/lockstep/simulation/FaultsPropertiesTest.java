@@ -206,8 +206,8 @@ class FaultsPropertiesTest {
     Faults usual = Faults.DEFAULT;
     Dice once = Dice.ofRun(seed, 0);
     Dice again = Dice.ofRun(seed, 0);
-    Luck one = new Luck(usual, once);
-    Luck other = new Luck(usual.with(changed, 1), again);
+    FaultInjector one = new FaultInjector(usual, once);
+    FaultInjector other = new FaultInjector(usual.with(changed, 1), again);
     for (int i = 0; i < 100; i++) {
       for (Fault fault : Fault.values()) {
         boolean strikes = one.strikes(fault, 0);

@@ -181,16 +181,16 @@ public final class Comparison<M> {
     if (divergence.isPresent()) {
       return report(divergence, Optional.empty());
     }
-    try (Crew<M> crew = new Crew<>(matcher, options.threads())) {
+    try (WorkerPool<M> pool = new WorkerPool<>(matcher, options.threads())) {
       if (options.resume().isPresent()) {
         Checkpoint from = options.resume().get();
-        if (!resume(crew, from)) {
+        if (!resume(pool, from)) {
           return stillResuming(from);
         }
       }
-      while (crew.hasWork() || !queue.isEmpty()) {
-        crew.feed(queue, Long.MAX_VALUE, /* withSpec= */ true);
-        for (Expansion<M> expansion : crew.next()) {
+      while (pool.hasWork() || !queue.isEmpty()) {
+        pool.feed(queue, Long.MAX_VALUE, /* withSpec= */ true);
+        for (Expansion<M> expansion : pool.next()) {
           Optional<String> exhausted = exhausted();
           if (exhausted.isPresent()) {
             Optional<String> unsaved = save();
@@ -201,7 +201,7 @@ public final class Comparison<M> {
             return complete(report(divergence, Optional.empty()));
           }
         }
-        options.listener().accept(progress(crew.waiting(), /* resuming= */ false));
+        options.listener().accept(progress(pool.waiting(), /* resuming= */ false));
         if (elapsed().minus(saved).compareTo(BETWEEN_CHECKPOINTS) > 0) {
           save();
         }
@@ -317,22 +317,23 @@ public final class Comparison<M> {
   // Going on where another comparison ended.
 
   /** Returns whether it got there; it does not if it is interrupted on the way. */
-  private boolean resume(Crew<M> crew, Checkpoint from) throws SpecException, CheckpointException {
+  private boolean resume(WorkerPool<M> pool, Checkpoint from)
+      throws SpecException, CheckpointException {
     if (!from.model().equals(options.model())) {
       throw new CheckpointException(
           "it is of another comparison: of " + from.model() + ", not of " + options.model());
     }
     earlier = from.elapsed();
     saved = earlier;
-    while (expanded < from.expanded() && (crew.hasWork() || !queue.isEmpty())) {
-      crew.feed(queue, from.expanded() - expanded, /* withSpec= */ false);
-      for (Expansion<M> expansion : crew.next()) {
+    while (expanded < from.expanded() && (pool.hasWork() || !queue.isEmpty())) {
+      pool.feed(queue, from.expanded() - expanded, /* withSpec= */ false);
+      for (Expansion<M> expansion : pool.next()) {
         if (!expansion.mismatches().isEmpty()) {
           throw changed();
         }
         follow(expansion);
       }
-      options.listener().accept(progress(crew.waiting(), /* resuming= */ true));
+      options.listener().accept(progress(pool.waiting(), /* resuming= */ true));
       if (options.stop().getAsBoolean()) {
         return false;
       }

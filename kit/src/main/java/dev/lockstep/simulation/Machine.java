@@ -30,7 +30,7 @@ final class Machine<M> {
   List<Job<M>> group = List.of();
 
   /** When the disk will be done, or the power fails. */
-  Optional<Agenda.Entry<What<M>>> atDisk = Optional.empty();
+  Optional<Agenda.Entry<ScheduledEvent<M>>> atDisk = Optional.empty();
 
   /** What a disk that breaks its promise may fall back to. */
   Optional<Object> olderDisk = Optional.empty();
@@ -42,7 +42,7 @@ final class Machine<M> {
   long backAt;
 
   /** A timer that runs: when it runs out, by the node's own clock. */
-  record Armed<M>(long dueByClock, Agenda.Entry<What<M>> entry) {}
+  record Armed<M>(long dueByClock, Agenda.Entry<ScheduledEvent<M>> entry) {}
 
   /** Something that a node is to do. */
   record Job<M>(NodeId node, Event<M> event, Optional<Copy<M>> copy) {
@@ -76,7 +76,8 @@ final class Machine<M> {
   /** Starts a timer. */
   void arm(Run<M> run, Object input, long duration) {
     long due = clock.read(run.micros()) + duration;
-    armed.put(input, new Armed<>(due, run.put(clock.when(due), new What.Fire<>(node, input))));
+    armed.put(
+        input, new Armed<>(due, run.put(clock.when(due), new ScheduledEvent.Fire<>(node, input))));
   }
 
   /** Stops a timer, if it runs. */
@@ -98,7 +99,7 @@ final class Machine<M> {
             input,
             new Armed<>(
                 timer.dueByClock(),
-                run.put(clock.when(timer.dueByClock()), new What.Fire<>(node, input))));
+                run.put(clock.when(timer.dueByClock()), new ScheduledEvent.Fire<>(node, input))));
       }
     }
   }

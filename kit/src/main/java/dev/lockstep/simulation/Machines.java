@@ -43,7 +43,7 @@ final class Machines<M> {
 
   private final Run<M> run;
   private final Cluster<M> cluster;
-  private final Luck luck;
+  private final FaultInjector injector;
   private final Disk disk;
   private final Traffic<M> traffic;
   private final SequencedMap<NodeId, Machine<M>> machines = new LinkedHashMap<>();
@@ -52,7 +52,7 @@ final class Machines<M> {
   Machines(Run<M> run, Traffic<M> traffic) {
     this.run = run;
     this.cluster = run.cluster();
-    this.luck = run.luck();
+    this.injector = run.injector();
     this.disk = run.faults().disk();
     this.traffic = traffic;
     cluster
@@ -70,8 +70,8 @@ final class Machines<M> {
 
   /** Some nodes, {@code most} at most, are down until {@link #returnAll}. */
   void sendAway(int most) {
-    Dice dice = luck.of(Fault.CRASH);
-    if (!luck.isOn(Fault.CRASH, run.micros())) {
+    Dice dice = injector.of(Fault.CRASH);
+    if (!injector.isOn(Fault.CRASH, run.micros())) {
       return;
     }
     for (int count = dice.below(most + 1); count > 0; count--) {
@@ -207,12 +207,14 @@ final class Machines<M> {
       List<M> sent = step.get().sent();
       take(machine, job, step.get());
       int leaving = now == Sending.CUT_OFF ? 0 : sent.size();
-      if (now == Sending.AT_RISK && !sent.isEmpty() && luck.strikes(Fault.UNSENT, run.micros())) {
-        leaving = luck.of(Fault.UNSENT).below(sent.size());
+      if (now == Sending.AT_RISK
+          && !sent.isEmpty()
+          && injector.strikes(Fault.UNSENT, run.micros())) {
+        leaving = injector.of(Fault.UNSENT).below(sent.size());
         now = Sending.CUT_OFF;
       }
       if (leaving < sent.size()) {
-        luck.count(Fault.UNSENT);
+        injector.count(Fault.UNSENT);
         run.tell(Fault.UNSENT, machine.node(), () -> "crashes before all its messages have left");
       }
       for (int i = 0; i < sent.size(); i++) {
@@ -278,7 +280,7 @@ final class Machines<M> {
       if (isWanted(input) && run.apply(new Event.Local<>(machine.node(), input)).isPresent()) {
         possible.add(input);
         if (!machine.armed().containsKey(input)) {
-          long duration = luck.timer(run.subject().timer(machine.node(), input));
+          long duration = injector.timer(run.subject().timer(machine.node(), input));
           machine.arm(run, input, duration);
         }
       }
@@ -309,15 +311,16 @@ final class Machines<M> {
     List<Job<M>> jobs = List.copyOf(machine.inbox);
     machine.inbox.clear();
     machine.group = jobs;
-    long takes = luck.sync();
+    long takes = injector.sync();
     machine.backAt = run.micros() + takes;
-    boolean lost = luck.strikes(Fault.LOST_WRITE, run.micros()) && machine.mayCrash();
-    boolean torn = luck.strikes(Fault.TORN_WRITE, run.micros()) && machine.mayCrash();
+    boolean lost = injector.strikes(Fault.LOST_WRITE, run.micros()) && machine.mayCrash();
+    boolean torn = injector.strikes(Fault.TORN_WRITE, run.micros()) && machine.mayCrash();
     machine.atDisk =
         Optional.of(
             lost || torn
-                ? run.put(run.micros() + takes / 2, new What.PowerFails<>(machine.node(), torn))
-                : run.put(run.micros() + takes, new What.Synced<>(machine.node())));
+                ? run.put(
+                    run.micros() + takes / 2, new ScheduledEvent.PowerFails<>(machine.node(), torn))
+                : run.put(run.micros() + takes, new ScheduledEvent.Synced<>(machine.node())));
     if (disk == Disk.SENDS_EARLY) {
       machine.olderDisk = Optional.of(durable(machine));
       machine.group = List.of();
@@ -328,7 +331,8 @@ final class Machines<M> {
   void synced(NodeId node) {
     Machine<M> machine = machine(node);
     if (run.micros() < machine.stoppedUntil) {
-      machine.atDisk = Optional.of(run.put(machine.stoppedUntil, new What.Synced<>(node)));
+      machine.atDisk =
+          Optional.of(run.put(machine.stoppedUntil, new ScheduledEvent.Synced<>(node)));
       return;
     }
     machine.atDisk = Optional.empty();
@@ -342,15 +346,15 @@ final class Machines<M> {
   /** Before the sync: none of the records, or the first of them, are on disk. */
   void powerFails(NodeId node, boolean torn) {
     Machine<M> machine = machine(node);
-    luck.count(torn ? Fault.TORN_WRITE : Fault.LOST_WRITE);
+    injector.count(torn ? Fault.TORN_WRITE : Fault.LOST_WRITE);
     run.tell(
         torn ? Fault.TORN_WRITE : Fault.LOST_WRITE,
         node,
         () -> torn ? "the power fails during a write" : "the power fails before a sync");
     // Records that reached the disk are steps, whose messages have not left.
     int kept =
-        luck.isOn(Fault.UNSENT, run.micros()) && !machine.group.isEmpty()
-            ? luck.of(Fault.LOST_WRITE).below(machine.group.size())
+        injector.isOn(Fault.UNSENT, run.micros()) && !machine.group.isEmpty()
+            ? injector.of(Fault.LOST_WRITE).below(machine.group.size())
             : 0;
     keep(machine, kept);
     goDown(
@@ -372,8 +376,8 @@ final class Machines<M> {
   /** What a disk that forgets a sync has lost, this time. */
   private Optional<Object> forgotten(Machine<M> machine) {
     boolean forgets =
-        luck.of(Fault.LOST_WRITE).chance(0.5)
-            && luck.isOn(Fault.LOST_WRITE, run.micros())
+        injector.of(Fault.LOST_WRITE).chance(0.5)
+            && injector.isOn(Fault.LOST_WRITE, run.micros())
             && disk != Disk.SYNCS;
     return forgets ? machine.olderDisk : Optional.empty();
   }
@@ -381,19 +385,19 @@ final class Machines<M> {
   // Crashes, and what else befalls a node.
 
   private void maybeFail() {
-    if (luck.strikes(Fault.CRASH, run.micros())) {
+    if (injector.strikes(Fault.CRASH, run.micros())) {
       pick(Fault.CRASH, machines.values().stream().filter(Machine::mayCrash).toList())
           .ifPresent(this::crash);
     }
     traffic.maybePart();
-    if (luck.strikes(Fault.PAUSE, run.micros())) {
+    if (injector.strikes(Fault.PAUSE, run.micros())) {
       pick(Fault.PAUSE, List.copyOf(machines.values())).ifPresent(this::stop);
     }
-    if (luck.strikes(Fault.SKEW, run.micros())) {
-      luck.count(Fault.SKEW);
-      Dice dice = luck.of(Fault.SKEW);
+    if (injector.strikes(Fault.SKEW, run.micros())) {
+      injector.count(Fault.SKEW);
+      Dice dice = injector.of(Fault.SKEW);
       Machine<M> machine = new ArrayList<>(machines.values()).get(dice.below(machines.size()));
-      long jump = luck.duration(Fault.SKEW) * (dice.chance(0.5) ? 1 : -1);
+      long jump = injector.duration(Fault.SKEW) * (dice.chance(0.5) ? 1 : -1);
       run.tell(
           Fault.SKEW,
           machine.node(),
@@ -406,21 +410,24 @@ final class Machines<M> {
   /** One of those that are up. */
   private Optional<Machine<M>> pick(Fault fault, List<Machine<M>> from) {
     List<Machine<M>> up = from.stream().filter(machine -> !isDown(machine)).toList();
-    return up.isEmpty() ? Optional.empty() : Optional.of(up.get(luck.of(fault).below(up.size())));
+    return up.isEmpty()
+        ? Optional.empty()
+        : Optional.of(up.get(injector.of(fault).below(up.size())));
   }
 
   private void crash(Machine<M> machine) {
-    luck.count(Fault.CRASH);
+    injector.count(Fault.CRASH);
     if (!machine.group.isEmpty()) {
       boolean lost =
-          luck.of(Fault.LOST_WRITE).chance(0.5) && luck.isOn(Fault.LOST_WRITE, run.micros());
+          injector.of(Fault.LOST_WRITE).chance(0.5)
+              && injector.isOn(Fault.LOST_WRITE, run.micros());
       if (lost) {
-        luck.count(Fault.LOST_WRITE);
+        injector.count(Fault.LOST_WRITE);
         run.tell(Fault.LOST_WRITE, machine.node(), () -> "crashes before a sync");
       } else {
         List<Job<M>> group = machine.group;
         machine.group = List.of();
-        boolean unsent = luck.isOn(Fault.UNSENT, run.micros());
+        boolean unsent = injector.isOn(Fault.UNSENT, run.micros());
         perform(machine, group, unsent ? Sending.CUT_OFF : Sending.SAFE);
       }
     }
@@ -444,7 +451,8 @@ final class Machines<M> {
         machine.atDisk.ifPresent(
             entry -> {
               entry.strikeOut();
-              machine.atDisk = Optional.of(run.put(run.micros(), new What.Synced<>(node)));
+              machine.atDisk =
+                  Optional.of(run.put(run.micros(), new ScheduledEvent.Synced<>(node)));
             });
         return;
       }
@@ -452,7 +460,7 @@ final class Machines<M> {
     }
     machine.olderDisk = Optional.empty();
     List<Job<M>> undone = machine.forget();
-    restart(machine, luck.duration(Fault.CRASH));
+    restart(machine, injector.duration(Fault.CRASH));
     for (Job<M> job : undone) {
       run.busy(-1);
       job.copy().ifPresent(copy -> traffic.missed(copy, machine.backAt));
@@ -462,15 +470,15 @@ final class Machines<M> {
   private void restart(Machine<M> machine, long afterMicros) {
     machine.backAt = run.micros() + afterMicros;
     run.busy(1);
-    run.put(machine.backAt, new What.Restart<>(machine.node()));
+    run.put(machine.backAt, new ScheduledEvent.Restart<>(machine.node()));
   }
 
   private void stop(Machine<M> machine) {
-    luck.count(Fault.PAUSE);
-    long pause = luck.duration(Fault.PAUSE);
+    injector.count(Fault.PAUSE);
+    long pause = injector.duration(Fault.PAUSE);
     run.tell(Fault.PAUSE, machine.node(), () -> "stops for " + Span.text(pause));
     machine.stoppedUntil = Math.max(machine.stoppedUntil, run.micros() + pause);
-    run.put(machine.stoppedUntil, new What.Resume<>(machine.node()));
+    run.put(machine.stoppedUntil, new ScheduledEvent.Resume<>(machine.node()));
   }
 
   void resume(NodeId node) {

@@ -41,13 +41,13 @@ final class Respites<M> {
       if (since.isPresent()) {
         since = OptionalLong.empty();
         nextMicros = run.micros() + Faults.USUALLY_LAST_MICROS;
-        run.luck().rest(false);
+        run.injector().rest(false);
         machines.returnAll();
       }
     } else if (since.isEmpty() && run.micros() >= nextMicros) {
       since = OptionalLong.of(run.micros());
       machines.sendAway(progress.dispensable());
-      run.luck().rest(true);
+      run.injector().rest(true);
     }
     return since.isPresent() && run.micros() - since.getAsLong() > run.faults().calmMicros()
         ? Optional.of(progress.name())

@@ -32,8 +32,8 @@ final class Run<M> {
   private final Faults faults;
   private final long run;
   private final Witness<M> witness;
-  private final Luck luck;
-  private final Agenda<What<M>> agenda = new Agenda<>();
+  private final FaultInjector injector;
+  private final Agenda<ScheduledEvent<M>> agenda = new Agenda<>();
   private final Clocks<M> clocks;
   private final Traffic<M> traffic;
   private final Machines<M> machines;
@@ -58,7 +58,7 @@ final class Run<M> {
     this.witness = witness;
     this.world = start;
     this.clocks = new Clocks<>(cluster.nodes());
-    this.luck = new Luck(faults, dice);
+    this.injector = new FaultInjector(faults, dice);
     this.traffic = new Traffic<>(this);
     this.machines = new Machines<>(this, traffic);
   }
@@ -105,7 +105,7 @@ final class Run<M> {
         steps,
         micros,
         subject.outcome(world),
-        luck.counts(),
+        injector.counts(),
         actionCounts,
         violation);
   }
@@ -119,7 +119,7 @@ final class Run<M> {
           : busy == 0 && subject.isDone(world)) {
         return Ending.DONE;
       }
-      Optional<Agenda.Entry<What<M>>> next = agenda.next();
+      Optional<Agenda.Entry<ScheduledEvent<M>>> next = agenda.next();
       if (next.isEmpty()) {
         // What one node may do can depend on another: a clock waits for those that are up.
         machines.setAllTimers();
@@ -153,9 +153,9 @@ final class Run<M> {
     return simulation.endsAfter().isEmpty() && subject.isDone(world);
   }
 
-  private void happen(What<M> what) {
-    switch (what) {
-      case What.Arrival<M>(Copy<M> copy, boolean lost) -> {
+  private void happen(ScheduledEvent<M> event) {
+    switch (event) {
+      case ScheduledEvent.Arrival<M>(Copy<M> copy, boolean lost) -> {
         busy--;
         if (lost) {
           traffic.lose(copy);
@@ -163,16 +163,17 @@ final class Run<M> {
           traffic.arrive(copy).ifPresent(machines::accept);
         }
       }
-      case What.Fire<M>(NodeId node, Object input) ->
+      case ScheduledEvent.Fire<M>(NodeId node, Object input) ->
           machines.accept(new Machine.Job<>(node, new Event.Local<>(node, input)));
-      case What.Synced<M>(NodeId node) -> machines.synced(node);
-      case What.PowerFails<M>(NodeId node, boolean torn) -> machines.powerFails(node, torn);
-      case What.Resume<M>(NodeId node) -> machines.resume(node);
-      case What.Restart<M>(NodeId node) -> {
+      case ScheduledEvent.Synced<M>(NodeId node) -> machines.synced(node);
+      case ScheduledEvent.PowerFails<M>(NodeId node, boolean torn) ->
+          machines.powerFails(node, torn);
+      case ScheduledEvent.Resume<M>(NodeId node) -> machines.resume(node);
+      case ScheduledEvent.Restart<M>(NodeId node) -> {
         busy--;
         machines.accept(new Machine.Job<>(node, new Event.Restart<>(node)));
       }
-      case What.Heal<M> ignored -> traffic.heal();
+      case ScheduledEvent.Heal<M> ignored -> traffic.heal();
     }
   }
 
@@ -190,8 +191,8 @@ final class Run<M> {
     return faults;
   }
 
-  Luck luck() {
-    return luck;
+  FaultInjector injector() {
+    return injector;
   }
 
   Clocks<M> clocks() {
@@ -215,8 +216,8 @@ final class Run<M> {
   }
 
   /** Puts something on the agenda; nothing can be put into the past. */
-  Agenda.Entry<What<M>> put(long atMicros, What<M> what) {
-    return agenda.put(Math.max(atMicros, micros), what);
+  Agenda.Entry<ScheduledEvent<M>> put(long atMicros, ScheduledEvent<M> event) {
+    return agenda.put(Math.max(atMicros, micros), event);
   }
 
   /** Something that has to come to its end before the run can, begins or ends. */

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 final class Traffic<M> {
 
   private final Run<M> run;
-  private final Luck luck;
+  private final FaultInjector injector;
   private final Map<M, Integer> copies = new HashMap<>();
   private final Map<Link, Long> lastArrived = new HashMap<>();
   private Optional<Partition> partition = Optional.empty();
@@ -33,7 +33,7 @@ final class Traffic<M> {
 
   Traffic(Run<M> run) {
     this.run = run;
-    this.luck = run.luck();
+    this.injector = run.injector();
   }
 
   /** Sends a message, which is in the world's network already, to all who may receive it. */
@@ -44,7 +44,7 @@ final class Traffic<M> {
   }
 
   void send(NodeId from, M message, NodeId to) {
-    boolean lost = luck.strikes(Fault.LOSS, run.micros());
+    boolean lost = injector.strikes(Fault.LOSS, run.micros());
     depart(new Copy<>(from, to, message, run.clocks().of(from), sendings++), lost, run.micros());
   }
 
@@ -65,21 +65,21 @@ final class Traffic<M> {
   private void depart(Copy<M> copy, boolean lost, long atMicros) {
     copies.merge(copy.message(), 1, Integer::sum);
     run.busy(1);
-    long travels = luck.latency();
-    if (luck.strikes(Fault.DELAY, run.micros())) {
-      luck.count(Fault.DELAY);
-      long longer = luck.duration(Fault.DELAY);
+    long travels = injector.latency();
+    if (injector.strikes(Fault.DELAY, run.micros())) {
+      injector.count(Fault.DELAY);
+      long longer = injector.duration(Fault.DELAY);
       travels += longer;
       tell(Fault.DELAY, copy, name -> name + " is " + Span.text(longer) + " late");
     }
-    run.put(atMicros + travels, new What.Arrival<>(copy, lost));
+    run.put(atMicros + travels, new ScheduledEvent.Arrival<>(copy, lost));
   }
 
   /** A copy arrives: returns what its receiver has to do, if it gets it. */
   Optional<Machine.Job<M>> arrive(Copy<M> copy) {
     Optional<Partition> cut = partition.filter(p -> p.stops(copy.from(), copy.to()));
     if (cut.isPresent()) {
-      luck.count("message at a cut");
+      injector.count("message at a cut");
       tell(Fault.PARTITION, copy, name -> name + " does not get through");
       tryAgain(copy, cut.get().untilMicros());
       return Optional.empty();
@@ -95,15 +95,15 @@ final class Traffic<M> {
       }
       return Optional.empty();
     }
-    if (luck.strikes(Fault.DUPLICATION, run.micros()) && !keepsCopies(copy.message())) {
-      luck.count(Fault.DUPLICATION);
+    if (injector.strikes(Fault.DUPLICATION, run.micros()) && !keepsCopies(copy.message())) {
+      injector.count(Fault.DUPLICATION);
       tell(Fault.DUPLICATION, copy, name -> name + " will come again");
       depart(copy, false, run.micros());
     }
     long last = lastArrived.merge(new Link(copy.from(), copy.to()), copy.number(), Math::max);
     // In a channel, copies of one message are only told apart here.
     if (last > copy.number() && !(run.world().network() instanceof Channels)) {
-      luck.count("reordering");
+      injector.count("reordering");
     }
     return Optional.of(new Machine.Job<>(copy));
   }
@@ -152,14 +152,14 @@ final class Traffic<M> {
 
   /** A copy came to a node that is down or that crashes before it has done anything with it. */
   void missed(Copy<M> copy, long backAtMicros) {
-    luck.count("message to a node that is down");
+    injector.count("message to a node that is down");
     tell(Fault.CRASH, copy, name -> name + " comes, but it is down");
     tryAgain(copy, backAtMicros);
   }
 
   private void tryAgain(Copy<M> copy, long untilMicros) {
     arrived(copy);
-    boolean lost = luck.of(Fault.LOSS).chance(0.5) && luck.isOn(Fault.LOSS, run.micros());
+    boolean lost = injector.of(Fault.LOSS).chance(0.5) && injector.isOn(Fault.LOSS, run.micros());
     depart(copy, lost, lost ? run.micros() : Math.max(untilMicros, run.micros()) + 1);
   }
 
@@ -174,7 +174,7 @@ final class Traffic<M> {
     if (isSeen && loss.isEmpty() && network.contains(copy.message())) {
       depart(copy, !network.faults().isEmpty(), run.micros() + 1);
     } else {
-      luck.count(Fault.LOSS);
+      injector.count(Fault.LOSS);
       if (loss.isEmpty()) {
         tell(Fault.LOSS, copy, name -> "a copy of " + name + " is lost");
       }
@@ -206,21 +206,21 @@ final class Traffic<M> {
 
   /** Perhaps the network is cut now. */
   void maybePart() {
-    if (!luck.strikes(Fault.PARTITION, run.micros())
+    if (!injector.strikes(Fault.PARTITION, run.micros())
         || partition.isPresent()
         || run.cluster().nodes().size() < 2) {
       return;
     }
-    luck.count(Fault.PARTITION);
+    injector.count(Fault.PARTITION);
     Partition cut =
         Partition.draw(
             run.cluster().nodes(),
             run.micros(),
             run.faults().span(Fault.PARTITION),
-            luck.of(Fault.PARTITION));
+            injector.of(Fault.PARTITION));
     partition = Optional.of(cut);
     run.tell(Fault.PARTITION, Run.NETWORK, () -> cut.text(run.micros()));
-    run.put(cut.untilMicros(), new What.Heal<>());
+    run.put(cut.untilMicros(), new ScheduledEvent.Heal<>());
   }
 
   void heal() {

@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * Decides in a run what goes wrong, each fault from a source of its own, and counts it. Not safe
  * for use by several threads.
  */
-final class Luck {
+final class FaultInjector {
 
   private final Faults faults;
   private final Dice latencies;
@@ -21,7 +21,7 @@ final class Luck {
 
   private record Source(Dice dice, double rate) {}
 
-  Luck(Faults faults, Dice dice) {
+  FaultInjector(Faults faults, Dice dice) {
     this.faults = faults;
     this.latencies = dice.split();
     this.timers = dice.split();

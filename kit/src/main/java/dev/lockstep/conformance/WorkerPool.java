@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
  * it was handed out; while one portion is put together, the next ones are worked on. Its methods
  * are for one thread.
  */
-final class Crew<M> implements AutoCloseable {
+final class WorkerPool<M> implements AutoCloseable {
 
   private static final int MAX_PORTION = 128;
 
@@ -32,7 +32,7 @@ final class Crew<M> implements AutoCloseable {
 
   private record Portion<M>(int size, Future<List<Expansion<M>>> result) {}
 
-  Crew(StepMatcher<M> matcher, int threads) {
+  WorkerPool(StepMatcher<M> matcher, int threads) {
     this.matcher = matcher;
     this.threads = threads;
     this.workers = Executors.newFixedThreadPool(threads);
