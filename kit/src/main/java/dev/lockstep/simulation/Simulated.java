@@ -62,6 +62,10 @@ public final class Simulated<M> implements Subject<M> {
     private Set<String> timed = Set.of();
     private Predicate<Object> newWork = input -> false;
     private Optional<Clients<M>> clients = Optional.empty();
+    private List<String> outcomes = List.of(DONE, NOT_DONE);
+    private Optional<Function<World<M>, String>> outcome = Optional.empty();
+    private Optional<Function<NodeId, List<Place>>> observed = Optional.empty();
+    private boolean forgetsReceived = true;
 
     Parts(Binding<M> binding, SortedMap<String, Object> constants, Cluster<M> cluster) {
       this.binding = binding;
@@ -80,6 +84,10 @@ public final class Simulated<M> implements Subject<M> {
       copy.timed = timed;
       copy.newWork = newWork;
       copy.clients = clients;
+      copy.outcomes = outcomes;
+      copy.outcome = outcome;
+      copy.observed = observed;
+      copy.forgetsReceived = forgetsReceived;
       return copy;
     }
   }
@@ -198,6 +206,34 @@ public final class Simulated<M> implements Subject<M> {
     return changed(copy -> copy.clients = Optional.of(others));
   }
 
+  /**
+   * Returns the same, whose runs have other outcomes than {@code done} and {@code not done}.
+   *
+   * @param all every outcome, in the order in which reports list them
+   * @param outcome returns one of them, given the world in which a run ends
+   */
+  public Simulated<M> withOutcomes(List<String> all, Function<World<M>, String> outcome) {
+    return changed(
+        copy -> {
+          copy.outcomes = List.copyOf(all);
+          copy.outcome = Optional.of(outcome);
+        });
+  }
+
+  /** Returns the same, in which a node logs these places instead of its part of each variable. */
+  public Simulated<M> logging(Function<NodeId, List<Place>> places) {
+    return changed(copy -> copy.observed = Optional.of(places));
+  }
+
+  /**
+   * Returns the same, whose network keeps the messages that have arrived.
+   *
+   * @see Subject#forgetsReceived
+   */
+  public Simulated<M> keepingReceived() {
+    return changed(copy -> copy.forgetsReceived = false);
+  }
+
   @Override
   public Optional<Clients<M>> clients() {
     return parts.clients;
@@ -251,7 +287,7 @@ public final class Simulated<M> implements Subject<M> {
   /** Messages that nobody will receive would only make the spec's values larger. */
   @Override
   public boolean forgetsReceived() {
-    return true;
+    return parts.forgetsReceived;
   }
 
   @Override
@@ -271,16 +307,22 @@ public final class Simulated<M> implements Subject<M> {
 
   @Override
   public String outcome(World<M> world) {
-    return parts.done.test(world) ? DONE : NOT_DONE;
+    return parts
+        .outcome
+        .map(of -> of.apply(world))
+        .orElseGet(() -> isDone(world) ? DONE : NOT_DONE);
   }
 
   @Override
   public List<String> outcomes() {
-    return List.of(DONE, NOT_DONE);
+    return parts.outcomes;
   }
 
   @Override
   public List<Place> observed(NodeId node) {
+    if (parts.observed.isPresent()) {
+      return parts.observed.get().apply(node);
+    }
     List<Place> places = new ArrayList<>();
     Variables.seenBy(node, parts.binding.variables(), parts.cluster.initial())
         .forEach(

@@ -5,9 +5,7 @@ import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.consensus.raftlease.LeaseBinding;
-import dev.lockstep.conformance.consensus.raftlease.LeaseSubject;
 import dev.lockstep.conformance.consensus.rafttransfer.RaftTransferBinding;
-import dev.lockstep.conformance.consensus.rafttransfer.RaftTransferSubject;
 import dev.lockstep.consensus.raft.Extension;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Lease;
@@ -94,8 +92,8 @@ public final class RaftLeaseTransferCode implements ProtocolCode<Message> {
   public Subject<Message> subject(int size) {
     return new PairSubject(
         this,
-        new LeaseSubject.Factory().subject(size),
-        new RaftTransferSubject.Factory().subject(size),
+        LEASE.subject(size),
+        new RaftTransferBinding().subject(size),
         input ->
             input instanceof Input.TransferLeadership
                 || input instanceof Input.SendTimeoutNow

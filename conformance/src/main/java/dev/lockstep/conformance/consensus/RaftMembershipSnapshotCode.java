@@ -7,7 +7,6 @@ import dev.lockstep.conformance.consensus.raft.RaftBinding;
 import dev.lockstep.conformance.consensus.raftmembership.RaftMembershipBinding;
 import dev.lockstep.conformance.consensus.raftmembership.RaftMembershipSubject;
 import dev.lockstep.conformance.consensus.raftsnapshot.RaftSnapshotBinding;
-import dev.lockstep.conformance.consensus.raftsnapshot.RaftSnapshotSubject;
 import dev.lockstep.consensus.raft.Configuration;
 import dev.lockstep.consensus.raft.Extension;
 import dev.lockstep.consensus.raft.Input;
@@ -94,7 +93,7 @@ public final class RaftMembershipSnapshotCode implements ProtocolCode<Message> {
   public Subject<Message> subject(int size) {
     return new PairSubject(
         this,
-        new RaftSnapshotSubject.Factory().subject(size),
+        new RaftSnapshotBinding().subject(size),
         new RaftMembershipSubject(size),
         input ->
             input instanceof Input.AddLearner

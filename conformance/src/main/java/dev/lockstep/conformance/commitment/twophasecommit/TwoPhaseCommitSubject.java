@@ -5,24 +5,22 @@ import dev.lockstep.commitment.twophasecommit.Message;
 import dev.lockstep.commitment.twophasecommit.Participant;
 import dev.lockstep.commitment.twophasecommit.RmState;
 import dev.lockstep.commitment.twophasecommit.TmState;
-import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.ForwardingFactory;
+import dev.lockstep.conformance.internal.ForwardingSubject;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.simulation.Property;
+import dev.lockstep.simulation.Simulated;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
 import dev.lockstep.trace.Place;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -32,9 +30,7 @@ import java.util.stream.IntStream;
  *
  * @see "TwoPhaseCommit.tla, whose invariants are the properties here"
  */
-public final class TwoPhaseCommitSubject implements Subject<Message> {
-
-  private static final TwoPhaseCommitBinding BINDING = new TwoPhaseCommitBinding();
+public final class TwoPhaseCommitSubject extends ForwardingSubject<Message> {
 
   /** A participant that is in doubt asks, and a coordinator that is undecided asks again. */
   private static final Timer REPEAT = Timer.after(Span.ofMillis(40, 200));
@@ -55,28 +51,10 @@ public final class TwoPhaseCommitSubject implements Subject<Message> {
 
   private static final Set<RmState> RM_DECISION = EnumSet.of(RmState.COMMITTED, RmState.ABORTED);
 
-  private final List<NodeId> rm;
-  private final Cluster<Message> cluster;
-
-  /** The coordinator waits for the missing votes. */
-  private final Timer votes;
-
-  /** The application refuses early, or only when it has waited for a request for long. */
-  private final Timer refuse;
-
-  private final List<Property<Message>> properties;
-
   /** Makes the same subjects as {@link TwoPhaseCommitBinding}, where the tools find them. */
-  public static final class Factory implements SubjectFactory {
-
-    @Override
-    public String protocol() {
-      return BINDING.protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return of(size);
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new TwoPhaseCommitBinding());
     }
   }
 
@@ -88,39 +66,39 @@ public final class TwoPhaseCommitSubject implements Subject<Message> {
   }
 
   private TwoPhaseCommitSubject(Cluster<Message> cluster) {
-    this.rm = cluster.nodes().stream().filter(node -> !node.equals(Message.TM)).toList();
+    super(simulated(cluster));
+  }
+
+  private static Subject<Message> simulated(Cluster<Message> cluster) {
+    List<NodeId> rm = cluster.nodes().stream().filter(node -> !node.equals(Message.TM)).toList();
     int more = Math.max(0, rm.size() - FEW);
-    this.votes =
+    // The coordinator waits for the missing votes.
+    Timer votes =
         Timer.after(
             Span.ofMillis(
                 50 + MORE_PATIENCE_MILLIS * more, PATIENCE_MILLIS + MORE_PATIENCE_MILLIS * more));
-    this.refuse =
+    // The application refuses early, or only when it has waited for a request for long.
+    Timer refuse =
         Timer.after(
                 Span.ofMillis(
                     2_000 + MORE_PATIENCE_MILLIS * more, 5_000 + MORE_PATIENCE_MILLIS * more))
             .orHastily(Math.min(1, EARLY_REFUSALS / rm.size()), Span.ofMillis(0, 60));
-    this.cluster = cluster;
     // In Java and not from the spec, because benchmarks and long runs depend on their speed.
-    this.properties =
+    List<Property<Message>> properties =
         List.of(
-            Property.invariant("OneDecision", this::oneDecision),
-            Property.invariant("CommitOnlyIfAllVotedYes", this::commitOnlyIfAllVotedYes),
-            Property.step("DecisionStable", this::decisionStable));
-  }
-
-  @Override
-  public Binding<Message> binding() {
-    return BINDING;
-  }
-
-  @Override
-  public SortedMap<String, Object> constants() {
-    return new TreeMap<>(Map.of("RM", new TreeSet<>(rm)));
-  }
-
-  @Override
-  public Cluster<Message> cluster() {
-    return cluster;
+            Property.invariant("OneDecision", world -> oneDecision(rm, world)),
+            Property.invariant(
+                "CommitOnlyIfAllVotedYes", world -> commitOnlyIfAllVotedYes(rm, world)),
+            Property.step("DecisionStable", (before, after) -> decisionStable(rm, before, after)));
+    Map<String, Object> constants = Map.of("RM", new TreeSet<>(rm));
+    return Simulated.of(new TwoPhaseCommitBinding(), constants)
+        .waiting(input -> timerOf(input, votes, refuse))
+        .checking(properties)
+        .until("Termination", world -> hasEnded(rm, world))
+        .withOutcomes(List.of("committed", "aborted", "undecided"), world -> outcomeOf(rm, world))
+        .logging(TwoPhaseCommitSubject::placesOf)
+        .keepingReceived()
+        .with(cluster);
   }
 
   @Override
@@ -128,69 +106,51 @@ public final class TwoPhaseCommitSubject implements Subject<Message> {
     return new TwoPhaseCommitSubject(other);
   }
 
-  @Override
-  public Timer timer(NodeId node, Object input) {
+  private static Timer timerOf(Object input, Timer votes, Timer refuse) {
     return switch (input) {
       case Coordinator.Input.Begin ignored -> BEGIN;
       case Coordinator.Input.Conclude ignored -> Timer.AT_ONCE;
       case Coordinator.Input.Timeout ignored -> votes;
       case Participant.Input.Refuse ignored -> refuse;
       case Participant.Input.Timeout ignored -> REPEAT;
-      default -> throw new IllegalArgumentException(node + " has no input " + input);
+      default -> throw new IllegalArgumentException("no timer for " + input);
     };
   }
 
-  @Override
-  public List<Property<Message>> properties() {
-    return properties;
-  }
-
-  @Override
-  public Optional<String> liveness() {
-    return Optional.of("Termination");
-  }
-
-  @Override
-  public boolean isDone(World<Message> world) {
-    return cluster.nodes().stream().allMatch(node -> world.status(node) instanceof NodeStatus.Up)
+  private static boolean hasEnded(List<NodeId> rm, World<Message> world) {
+    return world.nodes().stream().allMatch(node -> world.status(node) instanceof NodeStatus.Up)
         && tmLog(world) != TmState.INIT
         && rm.stream().allMatch(r -> RM_DECISION.contains(rmLog(world, r)));
   }
 
-  @Override
-  public String outcome(World<Message> world) {
-    if (isCommitted(world)) {
+  private static String outcomeOf(List<NodeId> rm, World<Message> world) {
+    if (isCommitted(rm, world)) {
       return "committed";
     }
-    return isDone(world) ? "aborted" : "undecided";
+    return hasEnded(rm, world) ? "aborted" : "undecided";
   }
 
-  @Override
-  public List<String> outcomes() {
-    return List.of("committed", "aborted", "undecided");
-  }
-
-  @Override
-  public List<Place> observed(NodeId node) {
+  private static List<Place> placesOf(NodeId node) {
     return node.equals(Message.TM)
         ? List.of(Place.of("tmState"), Place.of("tmLog"), Place.of("tmPrepared"))
         : List.of(Place.of("rmState", node.name()), Place.of("rmLog", node.name()));
   }
 
-  private boolean oneDecision(World<Message> world) {
-    return !(isCommitted(world)
+  private static boolean oneDecision(List<NodeId> rm, World<Message> world) {
+    return !(isCommitted(rm, world)
         && (tmLog(world) == TmState.ABORTED
             || rm.stream().anyMatch(r -> rmLog(world, r) == RmState.ABORTED)));
   }
 
-  private boolean commitOnlyIfAllVotedYes(World<Message> world) {
-    return !isCommitted(world)
+  private static boolean commitOnlyIfAllVotedYes(List<NodeId> rm, World<Message> world) {
+    return !isCommitted(rm, world)
         || rm.stream()
             .map(r -> rmLog(world, r))
             .allMatch(log -> log == RmState.PREPARED || log == RmState.COMMITTED);
   }
 
-  private boolean decisionStable(World<Message> before, World<Message> after) {
+  private static boolean decisionStable(
+      List<NodeId> rm, World<Message> before, World<Message> after) {
     return (tmLog(before) == TmState.INIT || tmLog(before) == tmLog(after))
         && rm.stream()
             .allMatch(
@@ -198,7 +158,7 @@ public final class TwoPhaseCommitSubject implements Subject<Message> {
                     !RM_DECISION.contains(rmLog(before, r)) || rmLog(before, r) == rmLog(after, r));
   }
 
-  private boolean isCommitted(World<Message> world) {
+  private static boolean isCommitted(List<NodeId> rm, World<Message> world) {
     return tmLog(world) == TmState.COMMITTED
         || rm.stream().anyMatch(r -> rmLog(world, r) == RmState.COMMITTED);
   }

@@ -4,6 +4,7 @@ import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.consensus.raft.Entry;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Message;
@@ -15,7 +16,6 @@ import dev.lockstep.simulation.Progress;
 import dev.lockstep.simulation.Property;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Subjects;
 import dev.lockstep.simulation.Timer;
 import dev.lockstep.trace.Place;
@@ -59,16 +59,9 @@ public class RaftSubject implements Subject<Message> {
   private final Cluster<Message> cluster;
 
   /** Makes the same subjects as {@link RaftCode}, where the tools find them. */
-  public static final class Factory implements SubjectFactory {
-
-    @Override
-    public String protocol() {
-      return new RaftBinding().protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return new RaftSubject(new RaftBinding(), size);
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new RaftCode());
     }
   }
 

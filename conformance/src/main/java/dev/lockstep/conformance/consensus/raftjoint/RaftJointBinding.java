@@ -11,6 +11,9 @@ import dev.lockstep.consensus.raft.JointConsensus;
 import dev.lockstep.consensus.raft.Message;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -21,7 +24,7 @@ import java.util.function.Function;
  *
  * @see "RaftJoint.tla and MCRaftJoint.tla"
  */
-public final class RaftJointBinding extends RaftBinding {
+public final class RaftJointBinding extends RaftBinding implements ProtocolCode<Message> {
 
   private final Function<Collection<NodeId>, JointConsensus> joint;
 
@@ -38,6 +41,16 @@ public final class RaftJointBinding extends RaftBinding {
   @Override
   public String protocol() {
     return "raft-joint";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return new RaftJointSubject(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new RaftJointMutants().mutants();
   }
 
   @Override

@@ -1,17 +1,18 @@
 package dev.lockstep.conformance.consensus.raftjoint;
 
 import dev.lockstep.conformance.Cluster;
-import dev.lockstep.conformance.consensus.raft.RaftSubject;
+import dev.lockstep.conformance.consensus.raft.internal.ExtensionSubject;
+import dev.lockstep.conformance.consensus.raft.internal.OneChangeAtATime;
+import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.consensus.raft.Input;
+import dev.lockstep.consensus.raft.JointConfiguration;
 import dev.lockstep.consensus.raft.JointConsensus;
 import dev.lockstep.consensus.raft.Message;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.simulation.Property;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +23,7 @@ import java.util.Set;
  *
  * @see "RaftJoint.tla, whose properties are those here"
  */
-public final class RaftJointSubject extends RaftSubject {
+public final class RaftJointSubject extends ExtensionSubject {
 
   private static final Timer CHANGE = Timer.after(Span.ofMillis(200, 15_000));
   private static final Timer LEAVE = Timer.after(Span.ofMillis(0, 100));
@@ -30,31 +31,20 @@ public final class RaftJointSubject extends RaftSubject {
   /** One of so many servers has no vote in the beginning. */
   private static final int NEWCOMERS = 3;
 
-  private final RaftJointProperties properties;
-
-  /** Makes it for whoever looks for the protocol by name. */
-  public static final class Factory implements SubjectFactory {
-
-    @Override
-    public String protocol() {
-      return new RaftJointBinding().protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return new RaftJointSubject(size);
+  /** Makes the same subjects as {@link RaftJointBinding}, where the tools find them. */
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new RaftJointBinding());
     }
   }
 
   /** Creates the subject with servers s1, s2 and so on; the last ones have no vote at first. */
   public RaftJointSubject(int size) {
-    super(new RaftJointBinding(), size, Map.of("InitialVoters", initialVoters(size)));
-    this.properties = new RaftJointProperties(new JointConsensus(initialVoters(size)));
+    super(new RaftJointBinding(), size, Map.of("InitialVoters", initialVoters(size)), added(size));
   }
 
   private RaftJointSubject(RaftJointSubject subject, Cluster<Message> cluster) {
     super(subject, cluster);
-    this.properties = subject.properties;
   }
 
   private static Set<NodeId> initialVoters(int size) {
@@ -81,11 +71,12 @@ public final class RaftJointSubject extends RaftSubject {
     };
   }
 
-  @Override
-  public List<Property<Message>> properties() {
-    List<Property<Message>> all = new ArrayList<>(super.properties());
-    all.add(Property.invariant("ThroughJoint", properties::throughJoint));
-    all.add(Property.invariant("OneChangeAtATime", properties::oneChangeAtATime));
-    return List.copyOf(all);
+  private static List<Property<Message>> added(int size) {
+    RaftJointProperties properties =
+        new RaftJointProperties(new JointConsensus(initialVoters(size)));
+    return List.of(
+        Property.invariant("ThroughJoint", properties::throughJoint),
+        Property.invariant(
+            "OneChangeAtATime", new OneChangeAtATime(JointConfiguration.class)::holds));
   }
 }

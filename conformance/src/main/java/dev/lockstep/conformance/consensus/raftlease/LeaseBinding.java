@@ -15,6 +15,9 @@ import dev.lockstep.consensus.raft.Message;
 import dev.lockstep.consensus.raft.State;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import dev.lockstep.value.TlaValue;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +31,7 @@ import java.util.stream.Collectors;
  *
  * @see "RaftLease.tla and MCRaftLease.tla"
  */
-public final class LeaseBinding extends RaftBinding {
+public final class LeaseBinding extends RaftBinding implements ProtocolCode<Message> {
 
   /**
    * A lease, given the names of the reads, for how long servers are patient, and how long it is.
@@ -57,6 +60,16 @@ public final class LeaseBinding extends RaftBinding {
   @Override
   public String protocol() {
     return "raft-lease";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return new LeaseSubject(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new LeaseMutants().mutants();
   }
 
   @Override

@@ -3,8 +3,8 @@ package dev.lockstep.conformance.consensus.raftlease;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.World;
-import dev.lockstep.conformance.consensus.raft.RaftBinding;
-import dev.lockstep.conformance.consensus.raft.RaftSubject;
+import dev.lockstep.conformance.consensus.raft.internal.ExtensionSubject;
+import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Message;
 import dev.lockstep.consensus.raft.Value;
@@ -12,13 +12,10 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.simulation.Property;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
-import dev.lockstep.trace.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A cluster that elects leaders while clients ask for a few values, and ask again and again to
@@ -30,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @see "RaftLease.tla, whose properties are those here, with those of Raft.tla"
  */
-public final class LeaseSubject extends RaftSubject {
+public final class LeaseSubject extends ExtensionSubject {
 
   private static final int ELECTION_TIMEOUT = 4;
   private static final int LEASE_TIME = 2;
@@ -52,24 +49,26 @@ public final class LeaseSubject extends RaftSubject {
 
   private static final Set<Value> READS = Set.of(new Value("r1"), new Value("r2"));
 
-  /** Makes it for whoever looks for the protocol by name. */
-  public static final class Factory implements SubjectFactory {
+  private static final List<Property<Message>> ADDED =
+      List.of(
+          Property.invariant("OnlyLeadersLease", LeaseProperties::onlyLeadersLease),
+          Property.invariant("AppliedIsCommitted", LeaseProperties::appliedIsCommitted),
+          Property.invariant("RoundsAreAsked", LeaseProperties::roundsAreAsked),
+          Property.invariant("PatientWhileLeased", PROPERTIES::patientWhileLeased),
+          Property.step("PatienceIsKept", PROPERTIES::patienceIsKept),
+          Property.step("LinearizableReads", LeaseProperties::linearizableReads));
 
-    @Override
-    public String protocol() {
-      return new LeaseBinding().protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return new LeaseSubject(new LeaseBinding(), size);
+  /** Makes the same subjects as {@link LeaseBinding}, where the tools find them. */
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new LeaseBinding());
     }
   }
 
   /** Creates the subject with servers s1, s2 and so on. */
-  LeaseSubject(RaftBinding binding, int size) {
+  LeaseSubject(int size) {
     super(
-        binding,
+        new LeaseBinding(),
         size,
         Map.of(
             "Read",
@@ -79,7 +78,14 @@ public final class LeaseSubject extends RaftSubject {
             "LeaseTime",
             LEASE_TIME,
             "MaxDrift",
-            MAX_DRIFT));
+            MAX_DRIFT),
+        ADDED,
+        "lastApplied",
+        "reads",
+        "quiet",
+        "leaseRound",
+        "rounds",
+        "leaseAcked");
   }
 
   private LeaseSubject(LeaseSubject subject, Cluster<Message> cluster) {
@@ -111,28 +117,5 @@ public final class LeaseSubject extends RaftSubject {
       case "Tick", "RcvLeaseHeartbeat", "RcvAppendEntries", "Crash", "Restart" -> true;
       default -> !Clocks.leaders(before).equals(Clocks.leaders(step.target()));
     };
-  }
-
-  @Override
-  public List<Property<Message>> properties() {
-    return Stream.concat(
-            super.properties().stream(),
-            Stream.of(
-                Property.invariant("OnlyLeadersLease", LeaseProperties::onlyLeadersLease),
-                Property.invariant("AppliedIsCommitted", LeaseProperties::appliedIsCommitted),
-                Property.invariant("RoundsAreAsked", LeaseProperties::roundsAreAsked),
-                Property.invariant("PatientWhileLeased", PROPERTIES::patientWhileLeased),
-                Property.step("PatienceIsKept", PROPERTIES::patienceIsKept),
-                Property.<Message>step("LinearizableReads", LeaseProperties::linearizableReads)))
-        .toList();
-  }
-
-  @Override
-  public List<Place> observed(NodeId node) {
-    return Stream.concat(
-            super.observed(node).stream(),
-            Stream.of("lastApplied", "reads", "quiet", "leaseRound", "rounds", "leaseAcked")
-                .map(variable -> Place.of(variable, node.name())))
-        .toList();
   }
 }

@@ -10,6 +10,9 @@ import dev.lockstep.consensus.raft.Membership;
 import dev.lockstep.consensus.raft.Message;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -20,7 +23,7 @@ import java.util.function.Function;
  *
  * @see "RaftMembership.tla and MCRaftMembership.tla"
  */
-public final class RaftMembershipBinding extends RaftBinding {
+public final class RaftMembershipBinding extends RaftBinding implements ProtocolCode<Message> {
 
   private final Function<Collection<NodeId>, Membership> membership;
 
@@ -37,6 +40,16 @@ public final class RaftMembershipBinding extends RaftBinding {
   @Override
   public String protocol() {
     return "raft-membership";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return new RaftMembershipSubject(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new RaftMembershipMutants().mutants();
   }
 
   @Override

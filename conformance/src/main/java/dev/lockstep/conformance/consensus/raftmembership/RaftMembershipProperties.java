@@ -38,27 +38,6 @@ record RaftMembershipProperties(Membership membership) {
     return true;
   }
 
-  boolean oneChangeAtATime(World<Message> world) {
-    return world.nodes().stream()
-        .allMatch(
-            i ->
-                !(world.status(i) instanceof NodeStatus.Up(State state))
-                    || state.role() != Role.LEADER
-                    || oneChangeAtATime(state));
-  }
-
-  private static boolean oneChangeAtATime(State leader) {
-    int open = 0;
-    boolean own = false;
-    for (long n = leader.commitIndex() + 1; n <= leader.log().lastIndex(); n++) {
-      if (leader.log().at(n).value() instanceof Configuration) {
-        open++;
-        own |= leader.log().termAt(n) == leader.currentTerm();
-      }
-    }
-    return !own || open == 1;
-  }
-
   boolean votersHaveCaughtUp(World<Message> before, World<Message> after) {
     return before.nodes().stream()
         .allMatch(

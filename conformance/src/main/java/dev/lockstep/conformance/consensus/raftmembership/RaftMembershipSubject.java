@@ -1,7 +1,10 @@
 package dev.lockstep.conformance.consensus.raftmembership;
 
 import dev.lockstep.conformance.Cluster;
-import dev.lockstep.conformance.consensus.raft.RaftSubject;
+import dev.lockstep.conformance.consensus.raft.internal.ExtensionSubject;
+import dev.lockstep.conformance.consensus.raft.internal.OneChangeAtATime;
+import dev.lockstep.conformance.internal.ForwardingFactory;
+import dev.lockstep.consensus.raft.Configuration;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Membership;
 import dev.lockstep.consensus.raft.Message;
@@ -9,9 +12,7 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.simulation.Property;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +24,7 @@ import java.util.Set;
  *
  * @see "RaftMembership.tla, whose properties are those here"
  */
-public final class RaftMembershipSubject extends RaftSubject {
+public final class RaftMembershipSubject extends ExtensionSubject {
 
   private static final Timer ADD = Timer.after(Span.ofMillis(100, 2_000));
   private static final Timer PROMOTE = Timer.after(Span.ofMillis(50, 500));
@@ -32,31 +33,24 @@ public final class RaftMembershipSubject extends RaftSubject {
   /** One of so many servers is not there in the beginning. */
   private static final int NEWCOMERS = 4;
 
-  private final RaftMembershipProperties properties;
-
-  /** Makes it for whoever looks for the protocol by name. */
-  public static final class Factory implements SubjectFactory {
-
-    @Override
-    public String protocol() {
-      return new RaftMembershipBinding().protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return new RaftMembershipSubject(size);
+  /** Makes the same subjects as {@link RaftMembershipBinding}, where the tools find them. */
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new RaftMembershipBinding());
     }
   }
 
   /** Creates the subject with servers s1, s2 and so on; the last ones are not there at first. */
   public RaftMembershipSubject(int size) {
-    super(new RaftMembershipBinding(), size, Map.of("InitialVoters", initialVoters(size)));
-    this.properties = new RaftMembershipProperties(new Membership(initialVoters(size)));
+    super(
+        new RaftMembershipBinding(),
+        size,
+        Map.of("InitialVoters", initialVoters(size)),
+        added(size));
   }
 
   private RaftMembershipSubject(RaftMembershipSubject subject, Cluster<Message> cluster) {
     super(subject, cluster);
-    this.properties = subject.properties;
   }
 
   private static Set<NodeId> initialVoters(int size) {
@@ -84,12 +78,12 @@ public final class RaftMembershipSubject extends RaftSubject {
     };
   }
 
-  @Override
-  public List<Property<Message>> properties() {
-    List<Property<Message>> all = new ArrayList<>(super.properties());
-    all.add(Property.invariant("OneVoterAtATime", properties::oneVoterAtATime));
-    all.add(Property.invariant("OneChangeAtATime", properties::oneChangeAtATime));
-    all.add(Property.step("VotersHaveCaughtUp", properties::votersHaveCaughtUp));
-    return List.copyOf(all);
+  private static List<Property<Message>> added(int size) {
+    RaftMembershipProperties properties =
+        new RaftMembershipProperties(new Membership(initialVoters(size)));
+    return List.of(
+        Property.invariant("OneVoterAtATime", properties::oneVoterAtATime),
+        Property.invariant("OneChangeAtATime", new OneChangeAtATime(Configuration.class)::holds),
+        Property.step("VotersHaveCaughtUp", properties::votersHaveCaughtUp));
   }
 }

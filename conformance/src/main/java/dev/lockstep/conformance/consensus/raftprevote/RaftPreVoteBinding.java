@@ -15,6 +15,9 @@ import dev.lockstep.consensus.raft.PreVote.Touch;
 import dev.lockstep.consensus.raft.State;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +27,7 @@ import java.util.Set;
  *
  * @see "RaftPreVote.tla and MCRaftPreVote.tla"
  */
-public final class RaftPreVoteBinding extends RaftBinding {
+public final class RaftPreVoteBinding extends RaftBinding implements ProtocolCode<Message> {
 
   private final PreVote preVote;
 
@@ -41,6 +44,16 @@ public final class RaftPreVoteBinding extends RaftBinding {
   @Override
   public String protocol() {
     return "raft-pre-vote";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return new RaftPreVoteSubject(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new RaftPreVoteMutants().mutants();
   }
 
   @Override

@@ -2,20 +2,17 @@ package dev.lockstep.conformance.consensus.raftprevote;
 
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Transition;
-import dev.lockstep.conformance.consensus.raft.RaftSubject;
+import dev.lockstep.conformance.consensus.raft.internal.ExtensionSubject;
+import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Message;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.simulation.Property;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
-import dev.lockstep.trace.Place;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A cluster whose servers ask before they begin an election, and whose leaders look whom they
@@ -26,28 +23,29 @@ import java.util.stream.Stream;
  *
  * @see "RaftPreVote.tla, whose properties are those here"
  */
-public final class RaftPreVoteSubject extends RaftSubject {
+public final class RaftPreVoteSubject extends ExtensionSubject {
 
   private static final Timer PATIENCE = Timer.after(Span.ofMillis(150, 150));
   private static final Timer ELECTION = Timer.after(Span.ofMillis(150, 300));
   private static final Timer CHECK = Timer.after(Span.ofMillis(200, 300));
 
-  /** Makes it for whoever looks for the protocol by name. */
-  public static final class Factory implements SubjectFactory {
+  private static final List<Property<Message>> ADDED =
+      List.of(
+          Property.invariant("TouchByRole", RaftPreVoteProperties::touchByRole),
+          Property.step("PreVotedByQuorum", RaftPreVoteProperties::preVotedByQuorum),
+          Property.step("ContentWithLeader", RaftPreVoteProperties::contentWithLeader),
+          Property.step("StepsDownInNeed", RaftPreVoteProperties::stepsDownInNeed),
+          Property.step("GoesOnInContact", RaftPreVoteProperties::goesOnInContact));
 
-    @Override
-    public String protocol() {
-      return new RaftPreVoteBinding().protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return new RaftPreVoteSubject(size);
+  /** Makes the same subjects as {@link RaftPreVoteBinding}, where the tools find them. */
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new RaftPreVoteBinding());
     }
   }
 
-  private RaftPreVoteSubject(int size) {
-    super(new RaftPreVoteBinding(), size, Map.of());
+  RaftPreVoteSubject(int size) {
+    super(new RaftPreVoteBinding(), size, Map.of(), ADDED, "heard", "preVotes", "contacts");
   }
 
   private RaftPreVoteSubject(RaftPreVoteSubject subject, Cluster<Message> cluster) {
@@ -76,25 +74,5 @@ public final class RaftPreVoteSubject extends RaftSubject {
   public boolean restarts(NodeId node, Object input, Transition<Message> step) {
     return (input instanceof Input.LosePatience || input instanceof Input.AskForPreVotes)
         && super.restarts(node, new Input.Timeout(), step);
-  }
-
-  @Override
-  public List<Property<Message>> properties() {
-    List<Property<Message>> all = new ArrayList<>(super.properties());
-    all.add(Property.invariant("TouchByRole", RaftPreVoteProperties::touchByRole));
-    all.add(Property.step("PreVotedByQuorum", RaftPreVoteProperties::preVotedByQuorum));
-    all.add(Property.step("ContentWithLeader", RaftPreVoteProperties::contentWithLeader));
-    all.add(Property.step("StepsDownInNeed", RaftPreVoteProperties::stepsDownInNeed));
-    all.add(Property.step("GoesOnInContact", RaftPreVoteProperties::goesOnInContact));
-    return all;
-  }
-
-  @Override
-  public List<Place> observed(NodeId node) {
-    return Stream.concat(
-            super.observed(node).stream(),
-            Stream.of("heard", "preVotes", "contacts")
-                .map(variable -> Place.of(variable, node.name())))
-        .toList();
   }
 }

@@ -14,6 +14,9 @@ import dev.lockstep.consensus.raft.ReadIndex.Reads;
 import dev.lockstep.consensus.raft.State;
 import dev.lockstep.consensus.raft.Value;
 import dev.lockstep.core.Action;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import dev.lockstep.value.TlaValue;
 import java.util.Collection;
 import java.util.List;
@@ -27,7 +30,7 @@ import java.util.function.Function;
  *
  * @see "RaftReadIndex.tla and MCRaftReadIndex.tla"
  */
-public final class ReadIndexBinding extends RaftBinding {
+public final class ReadIndexBinding extends RaftBinding implements ProtocolCode<Message> {
 
   private final Function<Collection<Value>, ReadIndex> readIndex;
 
@@ -44,6 +47,16 @@ public final class ReadIndexBinding extends RaftBinding {
   @Override
   public String protocol() {
     return "raft-read-index";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return new ReadIndexSubject(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new ReadIndexMutants().mutants();
   }
 
   @Override

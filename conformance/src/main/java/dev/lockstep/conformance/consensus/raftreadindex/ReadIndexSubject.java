@@ -1,8 +1,8 @@
 package dev.lockstep.conformance.consensus.raftreadindex;
 
 import dev.lockstep.conformance.Cluster;
-import dev.lockstep.conformance.consensus.raft.RaftBinding;
-import dev.lockstep.conformance.consensus.raft.RaftSubject;
+import dev.lockstep.conformance.consensus.raft.internal.ExtensionSubject;
+import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Message;
 import dev.lockstep.consensus.raft.Value;
@@ -10,13 +10,10 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.simulation.Property;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
-import dev.lockstep.trace.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A cluster that elects leaders while clients ask for a few values, and ask again and again to
@@ -24,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @see "RaftReadIndex.tla, whose properties are those here, with those of Raft.tla"
  */
-public final class ReadIndexSubject extends RaftSubject {
+public final class ReadIndexSubject extends ExtensionSubject {
 
   /** A client reads. */
   private static final Timer READ = Timer.after(Span.ofMillis(30, 600));
@@ -37,23 +34,32 @@ public final class ReadIndexSubject extends RaftSubject {
 
   private static final Set<Value> READS = Set.of(new Value("r1"), new Value("r2"));
 
-  /** Makes it for whoever looks for the protocol by name. */
-  public static final class Factory implements SubjectFactory {
+  private static final List<Property<Message>> ADDED =
+      List.of(
+          Property.invariant("OnlyLeadersRead", ReadProperties::onlyLeadersRead),
+          Property.invariant("AppliedIsCommitted", ReadProperties::appliedIsCommitted),
+          Property.invariant("RoundsAreAsked", ReadProperties::roundsAreAsked),
+          Property.invariant("AckIsOfTheTerm", ReadProperties::ackIsOfTheTerm),
+          Property.step("LinearizableReads", ReadProperties::linearizableReads));
 
-    @Override
-    public String protocol() {
-      return new ReadIndexBinding().protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return new ReadIndexSubject(new ReadIndexBinding(), size);
+  /** Makes the same subjects as {@link ReadIndexBinding}, where the tools find them. */
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new ReadIndexBinding());
     }
   }
 
   /** Creates the subject with servers s1, s2 and so on. */
-  ReadIndexSubject(RaftBinding binding, int size) {
-    super(binding, size, Map.of("Read", READS));
+  ReadIndexSubject(int size) {
+    super(
+        new ReadIndexBinding(),
+        size,
+        Map.of("Read", READS),
+        ADDED,
+        "lastApplied",
+        "reads",
+        "readRound",
+        "readAcked");
   }
 
   private ReadIndexSubject(ReadIndexSubject subject, Cluster<Message> cluster) {
@@ -74,27 +80,5 @@ public final class ReadIndexSubject extends RaftSubject {
       case Input.Apply ignored -> SOON;
       default -> super.timer(node, input);
     };
-  }
-
-  @Override
-  public List<Property<Message>> properties() {
-    return Stream.concat(
-            super.properties().stream(),
-            Stream.of(
-                Property.invariant("OnlyLeadersRead", ReadProperties::onlyLeadersRead),
-                Property.invariant("AppliedIsCommitted", ReadProperties::appliedIsCommitted),
-                Property.invariant("RoundsAreAsked", ReadProperties::roundsAreAsked),
-                Property.invariant("AckIsOfTheTerm", ReadProperties::ackIsOfTheTerm),
-                Property.<Message>step("LinearizableReads", ReadProperties::linearizableReads)))
-        .toList();
-  }
-
-  @Override
-  public List<Place> observed(NodeId node) {
-    return Stream.concat(
-            super.observed(node).stream(),
-            Stream.of("lastApplied", "reads", "readRound", "readAcked")
-                .map(variable -> Place.of(variable, node.name())))
-        .toList();
   }
 }

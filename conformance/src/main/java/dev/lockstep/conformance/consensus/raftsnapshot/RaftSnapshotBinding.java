@@ -16,6 +16,9 @@ import dev.lockstep.consensus.raft.State;
 import dev.lockstep.consensus.raft.StateMachine;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -26,7 +29,7 @@ import java.util.TreeMap;
  *
  * @see "RaftSnapshot.tla and MCRaftSnapshot.tla"
  */
-public final class RaftSnapshotBinding extends RaftBinding {
+public final class RaftSnapshotBinding extends RaftBinding implements ProtocolCode<Message> {
 
   private static final int CHUNK = 1;
 
@@ -36,6 +39,16 @@ public final class RaftSnapshotBinding extends RaftBinding {
   @Override
   public String protocol() {
     return "raft-snapshot";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return new RaftSnapshotSubject(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new RaftSnapshotMutants().mutants();
   }
 
   @Override

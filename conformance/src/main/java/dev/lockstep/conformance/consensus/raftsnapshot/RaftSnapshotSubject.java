@@ -4,7 +4,8 @@ import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.World;
-import dev.lockstep.conformance.consensus.raft.RaftSubject;
+import dev.lockstep.conformance.consensus.raft.internal.ExtensionSubject;
+import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Message;
 import dev.lockstep.consensus.raft.State;
@@ -12,13 +13,9 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.simulation.Property;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
-import dev.lockstep.trace.Place;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A cluster whose servers compact their logs, until everybody has applied enough. A value that is
@@ -26,9 +23,9 @@ import java.util.stream.Stream;
  *
  * @see "RaftSnapshot.tla, whose properties are those here"
  */
-public final class RaftSnapshotSubject extends RaftSubject {
+public final class RaftSnapshotSubject extends ExtensionSubject {
 
-  private static final Map<String, Object> CONSTANTS = Map.of("ImageSize", 3);
+  private static final int IMAGE_SIZE = 3;
 
   /** Often enough for those who were down to be far behind. */
   private static final Timer COMPACT = Timer.after(Span.ofMillis(20, 150));
@@ -38,22 +35,31 @@ public final class RaftSnapshotSubject extends RaftSubject {
   /** How many entries everybody has to have applied. */
   private static final long ENOUGH = 6;
 
-  /** Makes it for whoever looks for the protocol by name. */
-  public static final class Factory implements SubjectFactory {
+  private static final List<Property<Message>> ADDED =
+      List.of(
+          Property.invariant("SnapshotIsCommitted", RaftSnapshotProperties::snapshotIsCommitted),
+          Property.invariant(
+              "ImagesAgree", world -> RaftSnapshotProperties.imagesAgree(world, IMAGE_SIZE)),
+          Property.step("SnapshotGrows", RaftSnapshotProperties::snapshotGrows),
+          Property.step("LogIsKept", RaftSnapshotProperties::logIsKept));
 
-    @Override
-    public String protocol() {
-      return new RaftSnapshotBinding().protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return new RaftSnapshotSubject(size);
+  /** Makes the same subjects as {@link RaftSnapshotBinding}, where the tools find them. */
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new RaftSnapshotBinding());
     }
   }
 
-  private RaftSnapshotSubject(int size) {
-    super(new RaftSnapshotBinding(), size, CONSTANTS);
+  RaftSnapshotSubject(int size) {
+    super(
+        new RaftSnapshotBinding(),
+        size,
+        Map.of("ImageSize", IMAGE_SIZE),
+        ADDED,
+        "snapshot",
+        "image",
+        "incoming",
+        "nextOffset");
   }
 
   private RaftSnapshotSubject(RaftSnapshotSubject subject, Cluster<Message> cluster) {
@@ -82,21 +88,6 @@ public final class RaftSnapshotSubject extends RaftSubject {
   }
 
   @Override
-  public List<Property<Message>> properties() {
-    List<Property<Message>> all = new ArrayList<>(super.properties());
-    all.add(Property.invariant("SnapshotIsCommitted", RaftSnapshotProperties::snapshotIsCommitted));
-    all.add(Property.invariant("ImagesAgree", this::imagesAgree));
-    all.add(Property.step("SnapshotGrows", RaftSnapshotProperties::snapshotGrows));
-    all.add(Property.step("LogIsKept", RaftSnapshotProperties::logIsKept));
-    return all;
-  }
-
-  private boolean imagesAgree(World<Message> world) {
-    return RaftSnapshotProperties.imagesAgree(
-        world, (int) constants().getOrDefault("ImageSize", 1));
-  }
-
-  @Override
   public boolean isDone(World<Message> world) {
     return world.nodes().stream().allMatch(i -> commitIndex(world, i) >= ENOUGH);
   }
@@ -105,15 +96,6 @@ public final class RaftSnapshotSubject extends RaftSubject {
   public String outcome(World<Message> world) {
     boolean something = world.nodes().stream().anyMatch(i -> commitIndex(world, i) > 0);
     return isDone(world) ? "everything everywhere" : something ? "something" : "nothing";
-  }
-
-  @Override
-  public List<Place> observed(NodeId node) {
-    return Stream.concat(
-            super.observed(node).stream(),
-            Stream.of("snapshot", "image", "incoming", "nextOffset")
-                .map(variable -> Place.of(variable, node.name())))
-        .toList();
   }
 
   private static long commitIndex(World<Message> world, NodeId i) {

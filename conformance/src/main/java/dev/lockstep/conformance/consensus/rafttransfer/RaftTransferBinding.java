@@ -12,6 +12,9 @@ import dev.lockstep.consensus.raft.State;
 import dev.lockstep.consensus.raft.Transfer;
 import dev.lockstep.consensus.raft.Transfer.Target;
 import dev.lockstep.core.Action;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import java.util.List;
 
 /**
@@ -19,7 +22,7 @@ import java.util.List;
  *
  * @see "RaftTransfer.tla and MCRaftTransfer.tla"
  */
-public final class RaftTransferBinding extends RaftBinding {
+public final class RaftTransferBinding extends RaftBinding implements ProtocolCode<Message> {
 
   private final Transfer transfer;
 
@@ -36,6 +39,16 @@ public final class RaftTransferBinding extends RaftBinding {
   @Override
   public String protocol() {
     return "raft-transfer";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return new RaftTransferSubject(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new RaftTransferMutants().mutants();
   }
 
   @Override

@@ -5,7 +5,8 @@ import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.consensus.raft.RaftBinding;
 import dev.lockstep.conformance.consensus.raft.RaftProperties;
-import dev.lockstep.conformance.consensus.raft.RaftSubject;
+import dev.lockstep.conformance.consensus.raft.internal.ExtensionSubject;
+import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.consensus.raft.Disk;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Log;
@@ -17,13 +18,9 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.simulation.Property;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
-import dev.lockstep.trace.Place;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A cluster whose leaders are asked now and then to hand over, until everybody has what clients
@@ -31,28 +28,27 @@ import java.util.stream.Stream;
  *
  * @see "RaftTransfer.tla, whose properties are those here"
  */
-public final class RaftTransferSubject extends RaftSubject {
+public final class RaftTransferSubject extends ExtensionSubject {
 
   private static final Timer ASKED = Timer.after(Span.ofMillis(300, 3_000));
   private static final Timer TELL = Timer.after(Span.ofMillis(50, 100)).orHastily(0.5, Span.NONE);
   private static final Timer GIVE_UP = Timer.after(Span.ofMillis(150, 300));
 
-  /** Makes it for whoever looks for the protocol by name. */
-  public static final class Factory implements SubjectFactory {
+  private static final List<Property<Message>> ADDED =
+      List.of(
+          Property.invariant("OnlyLeadersTransfer", RaftTransferSubject::onlyLeadersTransfer),
+          Property.step("AcceptsNothing", RaftTransferSubject::acceptsNothing),
+          Property.step("ToldWhenComplete", RaftTransferSubject::toldWhenComplete));
 
-    @Override
-    public String protocol() {
-      return new RaftTransferBinding().protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return new RaftTransferSubject(size);
+  /** Makes the same subjects as {@link RaftTransferBinding}, where the tools find them. */
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new RaftTransferBinding());
     }
   }
 
-  private RaftTransferSubject(int size) {
-    super(new RaftTransferBinding(), size, Map.of());
+  RaftTransferSubject(int size) {
+    super(new RaftTransferBinding(), size, Map.of(), ADDED, "transferTo");
   }
 
   private RaftTransferSubject(RaftTransferSubject subject, Cluster<Message> cluster) {
@@ -72,15 +68,6 @@ public final class RaftTransferSubject extends RaftSubject {
       case Input.AbandonTransfer ignored -> GIVE_UP;
       default -> super.timer(node, input);
     };
-  }
-
-  @Override
-  public List<Property<Message>> properties() {
-    List<Property<Message>> all = new ArrayList<>(super.properties());
-    all.add(Property.invariant("OnlyLeadersTransfer", RaftTransferSubject::onlyLeadersTransfer));
-    all.add(Property.step("AcceptsNothing", RaftTransferSubject::acceptsNothing));
-    all.add(Property.step("ToldWhenComplete", RaftTransferSubject::toldWhenComplete));
-    return all;
   }
 
   private static boolean onlyLeadersTransfer(World<Message> world) {
@@ -114,12 +101,5 @@ public final class RaftTransferSubject extends RaftSubject {
     Disk targets = RaftBinding.disk(world, m.to());
     return targets.currentTerm() != m.term()
         || RaftProperties.sameUpTo(leaders, targets.log(), leaders.lastIndex());
-  }
-
-  @Override
-  public List<Place> observed(NodeId node) {
-    return Stream.concat(
-            super.observed(node).stream(), Stream.of(Place.of("transferTo", node.name())))
-        .toList();
   }
 }

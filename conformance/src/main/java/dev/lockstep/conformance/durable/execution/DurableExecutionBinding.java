@@ -1,6 +1,5 @@
 package dev.lockstep.conformance.durable.execution;
 
-import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -18,6 +17,9 @@ import dev.lockstep.durable.execution.ExecutionStore;
 import dev.lockstep.durable.execution.ExecutionWorker;
 import dev.lockstep.durable.execution.Message;
 import dev.lockstep.durable.execution.Program;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -32,7 +34,7 @@ import java.util.function.Function;
  *
  * @see "DurableExecution.tla and MCDurableExecution.tla"
  */
-public final class DurableExecutionBinding implements Binding<Message> {
+public final class DurableExecutionBinding implements ProtocolCode<Message> {
 
   /** The values of the spec's constants. */
   record Choices(
@@ -77,6 +79,16 @@ public final class DurableExecutionBinding implements Binding<Message> {
   @Override
   public String protocol() {
     return "durable-execution";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return DurableExecutionSubject.of(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new DurableExecutionMutants().mutants();
   }
 
   @Override

@@ -2,10 +2,10 @@ package dev.lockstep.conformance.durable.execution;
 
 import static dev.lockstep.conformance.durable.execution.DurableExecutionBinding.store;
 
-import dev.lockstep.conformance.Binding;
-import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.execution.DurableExecutionBinding.Choices;
+import dev.lockstep.conformance.internal.ForwardingFactory;
+import dev.lockstep.conformance.internal.ForwardingSubject;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.durable.PromiseId;
 import dev.lockstep.durable.PromiseState;
@@ -15,15 +15,13 @@ import dev.lockstep.durable.execution.ExecutionStore;
 import dev.lockstep.durable.execution.ExecutionWorker;
 import dev.lockstep.durable.execution.Message;
 import dev.lockstep.durable.execution.Program;
-import dev.lockstep.simulation.Property;
+import dev.lockstep.simulation.Simulated;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
 import dev.lockstep.trace.Place;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -40,9 +38,7 @@ import java.util.stream.Stream;
  *
  * @see "DurableExecution.tla, whose properties are the properties here"
  */
-public final class DurableExecutionSubject implements Subject<Message> {
-
-  private static final DurableExecutionBinding BINDING = new DurableExecutionBinding();
+public final class DurableExecutionSubject extends ForwardingSubject<Message> {
 
   private static final List<PromiseId> EXECUTION =
       List.of(new PromiseId("e1"), new PromiseId("e2"));
@@ -78,20 +74,10 @@ public final class DurableExecutionSubject implements Subject<Message> {
 
   private static final Timer PROCEED = Timer.after(Span.ofMillis(50, 500));
 
-  private final Choices choices;
-  private final Cluster<Message> cluster;
-
-  /** Makes it for whoever looks for the protocol by name. */
-  public static final class Factory implements SubjectFactory {
-
-    @Override
-    public String protocol() {
-      return BINDING.protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return of(size);
+  /** Makes the same subjects as {@link DurableExecutionBinding}, where the tools find them. */
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new DurableExecutionBinding());
     }
   }
 
@@ -109,26 +95,6 @@ public final class DurableExecutionSubject implements Subject<Message> {
             STEP_DEADLINE,
             PROGRAM,
             1);
-    return new DurableExecutionSubject(
-        choices, DurableExecutionBinding.cluster(choices, choices.store(), choices::worker));
-  }
-
-  private DurableExecutionSubject(Choices choices, Cluster<Message> cluster) {
-    this.choices = choices;
-    this.cluster = cluster;
-  }
-
-  private static SortedSet<Integer> steps(Integer... steps) {
-    return new TreeSet<>(List.of(steps));
-  }
-
-  @Override
-  public Binding<Message> binding() {
-    return BINDING;
-  }
-
-  @Override
-  public SortedMap<String, Object> constants() {
     SortedMap<String, Object> constants =
         new TreeMap<>(
             Map.of(
@@ -144,21 +110,27 @@ public final class DurableExecutionSubject implements Subject<Message> {
     constants.put("Timer", new TreeSet<>(PROGRAM.timer()));
     constants.put("Fork", PROGRAM.fork());
     constants.put("StepDeadline", new TreeSet<>(choices.stepDeadline()));
-    return constants;
+    return new DurableExecutionSubject(
+        Simulated.of(new DurableExecutionBinding(), constants)
+            .waiting(DurableExecutionSubject::timerOf)
+            .checking(DurableExecutionProperties.of(choices.program()))
+            .until("EveryExecutionEnds", DurableExecutionSubject::hasEnded)
+            .withOutcomes(
+                List.of("all ended", "some too late", "open"), DurableExecutionSubject::outcomeOf)
+            .logging(DurableExecutionSubject::placesOf)
+            .keepingReceived()
+            .with(DurableExecutionBinding.cluster(choices, choices.store(), choices::worker)));
   }
 
-  @Override
-  public Cluster<Message> cluster() {
-    return cluster;
+  private DurableExecutionSubject(Subject<Message> subject) {
+    super(subject);
   }
 
-  @Override
-  public Subject<Message> with(Cluster<Message> other) {
-    return new DurableExecutionSubject(choices, other);
+  private static SortedSet<Integer> steps(Integer... steps) {
+    return new TreeSet<>(List.of(steps));
   }
 
-  @Override
-  public Timer timer(NodeId node, Object input) {
+  private static Timer timerOf(Object input) {
     return switch (input) {
       case ExecutionStore.Input.Advance ignored -> ADVANCE;
       case ExecutionStore.Input.Start ignored -> START;
@@ -175,29 +147,17 @@ public final class DurableExecutionSubject implements Subject<Message> {
       case ExecutionWorker.Input.Suspend ignored -> STEP;
       case ExecutionWorker.Input.Fulfill ignored -> STEP;
       case ExecutionWorker.Input.Mismatch ignored -> STEP;
-      default -> throw new IllegalArgumentException(node + " has no input " + input);
+      default -> throw new IllegalArgumentException("no timer for " + input);
     };
   }
 
-  @Override
-  public List<Property<Message>> properties() {
-    return DurableExecutionProperties.of(choices.program());
-  }
-
-  @Override
-  public Optional<String> liveness() {
-    return Optional.of("EveryExecutionEnds");
-  }
-
-  @Override
-  public boolean isDone(World<Message> world) {
+  private static boolean hasEnded(World<Message> world) {
     return store(world).executions().values().stream()
         .allMatch(execution -> execution.state() == TaskState.FULFILLED);
   }
 
-  @Override
-  public String outcome(World<Message> world) {
-    if (!isDone(world)) {
+  private static String outcomeOf(World<Message> world) {
+    if (!hasEnded(world)) {
       return "open";
     }
     return store(world).executions().values().stream()
@@ -206,13 +166,7 @@ public final class DurableExecutionSubject implements Subject<Message> {
         : "all ended";
   }
 
-  @Override
-  public List<String> outcomes() {
-    return List.of("all ended", "some too late", "open");
-  }
-
-  @Override
-  public List<Place> observed(NodeId node) {
+  private static List<Place> placesOf(NodeId node) {
     return node.equals(Message.STORE)
         ? Stream.of("now", "promise", "steps", "taskState", "version", "awaited")
             .map(Place::of)

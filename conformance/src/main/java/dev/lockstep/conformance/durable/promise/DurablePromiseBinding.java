@@ -1,6 +1,5 @@
 package dev.lockstep.conformance.durable.promise;
 
-import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -15,6 +14,9 @@ import dev.lockstep.durable.Value;
 import dev.lockstep.durable.promise.Message;
 import dev.lockstep.durable.promise.PromiseClient;
 import dev.lockstep.durable.promise.PromiseStore;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.BiFunction;
@@ -25,7 +27,7 @@ import java.util.function.Function;
  *
  * @see "DurablePromise.tla and MCDurablePromise.tla"
  */
-public final class DurablePromiseBinding implements Binding<Message> {
+public final class DurablePromiseBinding implements ProtocolCode<Message> {
 
   /** The values of the spec's constants, which say what may be asked for. */
   record Choices(
@@ -56,6 +58,16 @@ public final class DurablePromiseBinding implements Binding<Message> {
   @Override
   public String protocol() {
     return "durable-promise";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return DurablePromiseSubject.of(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new DurablePromiseMutants().mutants();
   }
 
   @Override

@@ -3,11 +3,11 @@ package dev.lockstep.conformance.durable.promise;
 import static dev.lockstep.conformance.durable.promise.DurablePromiseBinding.client;
 import static dev.lockstep.conformance.durable.promise.DurablePromiseBinding.store;
 
-import dev.lockstep.conformance.Binding;
-import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.promise.DurablePromiseBinding.Choices;
+import dev.lockstep.conformance.internal.ForwardingFactory;
+import dev.lockstep.conformance.internal.ForwardingSubject;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.durable.Promise;
 import dev.lockstep.durable.PromiseId;
@@ -15,18 +15,14 @@ import dev.lockstep.durable.Value;
 import dev.lockstep.durable.promise.Message;
 import dev.lockstep.durable.promise.PromiseClient;
 import dev.lockstep.durable.promise.PromiseStore;
-import dev.lockstep.simulation.Property;
+import dev.lockstep.simulation.Simulated;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
 import dev.lockstep.trace.Place;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -37,9 +33,7 @@ import java.util.stream.IntStream;
  *
  * @see "DurablePromise.tla, whose properties are the properties here"
  */
-public final class DurablePromiseSubject implements Subject<Message> {
-
-  private static final DurablePromiseBinding BINDING = new DurablePromiseBinding();
+public final class DurablePromiseSubject extends ForwardingSubject<Message> {
 
   private static final List<PromiseId> ID =
       List.of(new PromiseId("p1"), new PromiseId("p2"), new PromiseId("p3"));
@@ -60,20 +54,10 @@ public final class DurablePromiseSubject implements Subject<Message> {
 
   private static final Timer READ = Timer.after(Span.ofMillis(40, 300));
 
-  private final Choices choices;
-  private final Cluster<Message> cluster;
-
-  /** Makes it for whoever looks for the protocol by name. */
-  public static final class Factory implements SubjectFactory {
-
-    @Override
-    public String protocol() {
-      return BINDING.protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return of(size);
+  /** Makes the same subjects as {@link DurablePromiseBinding}, where the tools find them. */
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new DurablePromiseBinding());
     }
   }
 
@@ -86,77 +70,53 @@ public final class DurablePromiseSubject implements Subject<Message> {
             VALUE,
             DEADLINE,
             1);
-    return new DurablePromiseSubject(
-        choices, DurablePromiseBinding.cluster(choices, choices.store(), choices::client));
-  }
-
-  private DurablePromiseSubject(Choices choices, Cluster<Message> cluster) {
-    this.choices = choices;
-    this.cluster = cluster;
-  }
-
-  @Override
-  public Binding<Message> binding() {
-    return BINDING;
-  }
-
-  @Override
-  public SortedMap<String, Object> constants() {
-    return new TreeMap<>(
+    Map<String, Object> constants =
         Map.of(
             "Client", new TreeSet<>(choices.client()),
             "Id", new TreeSet<>(choices.id()),
             "Value", new TreeSet<>(choices.value()),
             "NoValue", Value.NO_VALUE,
             "Deadline", new TreeSet<>(choices.deadline()),
-            "MaxJump", choices.maxJump()));
+            "MaxJump", choices.maxJump());
+    return new DurablePromiseSubject(
+        Simulated.of(new DurablePromiseBinding(), constants)
+            .waiting(DurablePromiseSubject::timerOf)
+            .checking(DurablePromiseProperties.all())
+            .until("EveryAskerLearns", DurablePromiseSubject::hasEnded)
+            .withOutcomes(List.of("kept", "over", "open"), DurablePromiseSubject::outcomeOf)
+            .logging(DurablePromiseSubject::placesOf)
+            .keepingReceived()
+            .with(DurablePromiseBinding.cluster(choices, choices.store(), choices::client)));
   }
 
-  @Override
-  public Cluster<Message> cluster() {
-    return cluster;
+  private DurablePromiseSubject(Subject<Message> subject) {
+    super(subject);
   }
 
-  @Override
-  public Subject<Message> with(Cluster<Message> other) {
-    return new DurablePromiseSubject(choices, other);
-  }
-
-  @Override
-  public Timer timer(NodeId node, Object input) {
+  private static Timer timerOf(Object input) {
     return switch (input) {
       case PromiseStore.Input.Advance ignored -> ADVANCE;
       case PromiseStore.Input.Expire ignored -> EXPIRE;
       case PromiseClient.Input.Create ignored -> CREATE;
       case PromiseClient.Input.Settle ignored -> SETTLE;
       case PromiseClient.Input.Read ignored -> READ;
-      default -> throw new IllegalArgumentException(node + " has no input " + input);
+      default -> throw new IllegalArgumentException("no timer for " + input);
     };
   }
 
-  @Override
-  public List<Property<Message>> properties() {
-    return DurablePromiseProperties.all();
-  }
-
-  @Override
-  public Optional<String> liveness() {
-    return Optional.of("EveryAskerLearns");
-  }
-
-  @Override
-  public boolean isDone(World<Message> world) {
+  private static boolean hasEnded(World<Message> world) {
     return world.status(Message.STORE) instanceof NodeStatus.Up
         && areSettled(store(world).promises().values())
-        && choices.client().stream().allMatch(c -> areSettled(client(world, c).known().values()));
+        && world.nodes().stream()
+            .filter(node -> !node.equals(Message.STORE))
+            .allMatch(c -> areSettled(client(world, c).known().values()));
   }
 
   private static boolean areSettled(Collection<Promise> promises) {
     return promises.stream().allMatch(Promise::isSettled);
   }
 
-  @Override
-  public String outcome(World<Message> world) {
+  private static String outcomeOf(World<Message> world) {
     Collection<Promise> promises = store(world).promises().values();
     if (!areSettled(promises)) {
       return "open";
@@ -164,13 +124,7 @@ public final class DurablePromiseSubject implements Subject<Message> {
     return promises.stream().anyMatch(p -> p.settledAt() < p.deadline()) ? "kept" : "over";
   }
 
-  @Override
-  public List<String> outcomes() {
-    return List.of("kept", "over", "open");
-  }
-
-  @Override
-  public List<Place> observed(NodeId node) {
+  private static List<Place> placesOf(NodeId node) {
     return node.equals(Message.STORE)
         ? List.of(Place.of("now"), Place.of("promise"), Place.of("storeState"))
         : List.of(Place.of("known", node.name()));

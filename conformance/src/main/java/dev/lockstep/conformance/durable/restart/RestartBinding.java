@@ -1,6 +1,5 @@
 package dev.lockstep.conformance.durable.restart;
 
-import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -17,6 +16,9 @@ import dev.lockstep.durable.restart.Key;
 import dev.lockstep.durable.restart.Message;
 import dev.lockstep.durable.restart.ProcessId;
 import dev.lockstep.durable.restart.ProgramRunner;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
@@ -30,7 +32,7 @@ import java.util.function.Function;
  *
  * @see "Restart.tla and MCRestart.tla"
  */
-public final class RestartBinding implements Binding<Message> {
+public final class RestartBinding implements ProtocolCode<Message> {
 
   /** The values of the spec's constants. */
   record Choices(
@@ -64,6 +66,16 @@ public final class RestartBinding implements Binding<Message> {
   @Override
   public String protocol() {
     return "restart";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return RestartSubject.of(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new RestartMutants().mutants();
   }
 
   @Override

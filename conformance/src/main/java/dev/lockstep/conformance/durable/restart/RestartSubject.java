@@ -1,26 +1,22 @@
 package dev.lockstep.conformance.durable.restart;
 
-import dev.lockstep.conformance.Binding;
-import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.restart.RestartBinding.Choices;
+import dev.lockstep.conformance.internal.ForwardingFactory;
+import dev.lockstep.conformance.internal.ForwardingSubject;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.durable.Value;
 import dev.lockstep.durable.restart.EffectService;
 import dev.lockstep.durable.restart.Message;
 import dev.lockstep.durable.restart.ProcessId;
 import dev.lockstep.durable.restart.ProgramRunner;
-import dev.lockstep.simulation.Property;
+import dev.lockstep.simulation.Simulated;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
 import dev.lockstep.trace.Place;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,9 +27,7 @@ import java.util.stream.Stream;
  *
  * @see "Restart.tla, whose properties are the properties here"
  */
-public final class RestartSubject implements Subject<Message> {
-
-  private static final RestartBinding BINDING = new RestartBinding();
+public final class RestartSubject extends ForwardingSubject<Message> {
 
   private static final List<ProcessId> PROCESS = List.of(new ProcessId("p1"), new ProcessId("p2"));
   private static final int STEPS = 3;
@@ -52,20 +46,10 @@ public final class RestartSubject implements Subject<Message> {
 
   private static final Timer CHANGE = Timer.after(Span.ofMillis(100, 1_500));
 
-  private final Choices choices;
-  private final Cluster<Message> cluster;
-
-  /** Makes it for whoever looks for the protocol by name. */
-  public static final class Factory implements SubjectFactory {
-
-    @Override
-    public String protocol() {
-      return BINDING.protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return of(size);
+  /** Makes the same subjects as {@link RestartBinding}, where the tools find them. */
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new RestartBinding());
     }
   }
 
@@ -78,80 +62,48 @@ public final class RestartSubject implements Subject<Message> {
             STEPS,
             VALUE,
             DRAW);
-    return new RestartSubject(
-        choices, RestartBinding.cluster(choices, choices.service(), choices::runner));
-  }
-
-  private RestartSubject(Choices choices, Cluster<Message> cluster) {
-    this.choices = choices;
-    this.cluster = cluster;
-  }
-
-  @Override
-  public Binding<Message> binding() {
-    return BINDING;
-  }
-
-  @Override
-  public SortedMap<String, Object> constants() {
-    return new TreeMap<>(
+    Map<String, Object> constants =
         Map.of(
             "Runner", new TreeSet<>(choices.runner()),
             "Process", new TreeSet<>(choices.process()),
             "Steps", choices.steps(),
             "Value", new TreeSet<>(choices.value()),
             "NoValue", Value.NO_VALUE,
-            "Draw", new TreeSet<>(choices.draw())));
+            "Draw", new TreeSet<>(choices.draw()));
+    return new RestartSubject(
+        Simulated.of(new RestartBinding(), constants)
+            .waiting(RestartSubject::timerOf)
+            .checking(RestartProperties.all(choices))
+            .until("EveryProcessEnds", RestartSubject::hasEnded)
+            .withOutcomes(List.of("ended", "open"), RestartSubject::outcomeOf)
+            .logging(RestartSubject::placesOf)
+            .keepingReceived()
+            .with(RestartBinding.cluster(choices, choices.service(), choices::runner)));
   }
 
-  @Override
-  public Cluster<Message> cluster() {
-    return cluster;
+  private RestartSubject(Subject<Message> subject) {
+    super(subject);
   }
 
-  @Override
-  public Subject<Message> with(Cluster<Message> other) {
-    return new RestartSubject(choices, other);
-  }
-
-  @Override
-  public Timer timer(NodeId node, Object input) {
+  private static Timer timerOf(Object input) {
     return switch (input) {
       case ProgramRunner.Input.Start ignored -> START;
       case ProgramRunner.Input.Ask ignored -> ASK;
       case ProgramRunner.Input.Finish ignored -> FINISH;
       case EffectService.Input.Change ignored -> CHANGE;
-      default -> throw new IllegalArgumentException(node + " has no input " + input);
+      default -> throw new IllegalArgumentException("no timer for " + input);
     };
   }
 
-  @Override
-  public List<Property<Message>> properties() {
-    return RestartProperties.all(choices);
+  private static boolean hasEnded(World<Message> world) {
+    return PROCESS.stream().allMatch(p -> RestartProperties.hasEnded(world, p));
   }
 
-  @Override
-  public Optional<String> liveness() {
-    return Optional.of("EveryProcessEnds");
+  private static String outcomeOf(World<Message> world) {
+    return hasEnded(world) ? "ended" : "open";
   }
 
-  @Override
-  public boolean isDone(World<Message> world) {
-    return choices.process().stream().allMatch(p -> RestartProperties.hasEnded(world, p));
-  }
-
-  @Override
-  public String outcome(World<Message> world) {
-    return isDone(world) ? "ended" : "open";
-  }
-
-  @Override
-  public List<String> outcomes() {
-    return List.of("ended", "open");
-  }
-
-  @Override
-  public List<Place> observed(NodeId node) {
+  private static List<Place> placesOf(NodeId node) {
     if (node.equals(Message.SERVICE)) {
       return Stream.of("serviceState", "current", "effects", "recorded").map(Place::of).toList();
     }

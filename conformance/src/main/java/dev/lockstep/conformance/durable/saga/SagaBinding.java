@@ -1,6 +1,5 @@
 package dev.lockstep.conformance.durable.saga;
 
-import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.MessageSet;
@@ -12,6 +11,9 @@ import dev.lockstep.durable.saga.Message;
 import dev.lockstep.durable.saga.Orchestrator;
 import dev.lockstep.durable.saga.Position;
 import dev.lockstep.durable.saga.Service;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -26,7 +28,7 @@ import java.util.stream.IntStream;
  *
  * @see "Saga.tla"
  */
-public final class SagaBinding implements Binding<Message> {
+public final class SagaBinding implements ProtocolCode<Message> {
 
   /** What the spec calls the position of an orchestrator that is down. */
   private record Down(String phase, List<Integer> done) {}
@@ -36,6 +38,16 @@ public final class SagaBinding implements Binding<Message> {
   @Override
   public String protocol() {
     return "saga";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return SagaSubject.of(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new SagaMutants().mutants();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.lockstep.conformance.durable.task;
 
-import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -16,6 +15,9 @@ import dev.lockstep.durable.task.Message;
 import dev.lockstep.durable.task.Task;
 import dev.lockstep.durable.task.TaskStore;
 import dev.lockstep.durable.task.TaskWorker;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.simulation.ProtocolCode;
+import dev.lockstep.simulation.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -28,7 +30,7 @@ import java.util.function.Function;
  *
  * @see "DurableTask.tla and MCDurableTask.tla"
  */
-public final class DurableTaskBinding implements Binding<Message> {
+public final class DurableTaskBinding implements ProtocolCode<Message> {
 
   /** The values of the spec's constants. */
   record Choices(
@@ -61,6 +63,16 @@ public final class DurableTaskBinding implements Binding<Message> {
   @Override
   public String protocol() {
     return "durable-task";
+  }
+
+  @Override
+  public Subject<Message> subject(int size) {
+    return DurableTaskSubject.of(size);
+  }
+
+  @Override
+  public List<Mutant<Message>> mutants() {
+    return new DurableTaskMutants().mutants();
   }
 
   @Override

@@ -2,10 +2,10 @@ package dev.lockstep.conformance.durable.task;
 
 import static dev.lockstep.conformance.durable.task.DurableTaskBinding.store;
 
-import dev.lockstep.conformance.Binding;
-import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.task.DurableTaskBinding.Choices;
+import dev.lockstep.conformance.internal.ForwardingFactory;
+import dev.lockstep.conformance.internal.ForwardingSubject;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.durable.PromiseId;
 import dev.lockstep.durable.PromiseState;
@@ -14,17 +14,13 @@ import dev.lockstep.durable.Value;
 import dev.lockstep.durable.task.Message;
 import dev.lockstep.durable.task.TaskStore;
 import dev.lockstep.durable.task.TaskWorker;
-import dev.lockstep.simulation.Property;
+import dev.lockstep.simulation.Simulated;
 import dev.lockstep.simulation.Span;
 import dev.lockstep.simulation.Subject;
-import dev.lockstep.simulation.SubjectFactory;
 import dev.lockstep.simulation.Timer;
 import dev.lockstep.trace.Place;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,9 +31,7 @@ import java.util.stream.Stream;
  *
  * @see "DurableTask.tla, whose properties are the properties here"
  */
-public final class DurableTaskSubject implements Subject<Message> {
-
-  private static final DurableTaskBinding BINDING = new DurableTaskBinding();
+public final class DurableTaskSubject extends ForwardingSubject<Message> {
 
   private static final List<PromiseId> TASK =
       List.of(new PromiseId("t1"), new PromiseId("t2"), new PromiseId("t3"));
@@ -71,20 +65,10 @@ public final class DurableTaskSubject implements Subject<Message> {
 
   private static final Timer PROCEED = Timer.after(Span.ofMillis(50, 500));
 
-  private final Choices choices;
-  private final Cluster<Message> cluster;
-
-  /** Makes it for whoever looks for the protocol by name. */
-  public static final class Factory implements SubjectFactory {
-
-    @Override
-    public String protocol() {
-      return BINDING.protocol();
-    }
-
-    @Override
-    public Subject<Message> subject(int size) {
-      return of(size);
+  /** Makes the same subjects as {@link DurableTaskBinding}, where the tools find them. */
+  public static final class Factory extends ForwardingFactory<Message> {
+    public Factory() {
+      super(new DurableTaskBinding());
     }
   }
 
@@ -98,23 +82,7 @@ public final class DurableTaskSubject implements Subject<Message> {
             DEADLINE,
             TIME_TO_LIVE,
             1);
-    return new DurableTaskSubject(
-        choices, DurableTaskBinding.cluster(choices, choices.store(), choices::worker));
-  }
-
-  private DurableTaskSubject(Choices choices, Cluster<Message> cluster) {
-    this.choices = choices;
-    this.cluster = cluster;
-  }
-
-  @Override
-  public Binding<Message> binding() {
-    return BINDING;
-  }
-
-  @Override
-  public SortedMap<String, Object> constants() {
-    return new TreeMap<>(
+    Map<String, Object> constants =
         Map.of(
             "Worker", new TreeSet<>(choices.worker()),
             "Task", new TreeSet<>(choices.task()),
@@ -122,21 +90,24 @@ public final class DurableTaskSubject implements Subject<Message> {
             "NoValue", Value.NO_VALUE,
             "Deadline", new TreeSet<>(choices.deadline()),
             "TimeToLive", choices.timeToLive(),
-            "MaxJump", choices.maxJump()));
+            "MaxJump", choices.maxJump());
+    return new DurableTaskSubject(
+        Simulated.of(new DurableTaskBinding(), constants)
+            .waiting(DurableTaskSubject::timerOf)
+            .checking(DurableTaskProperties.all(choices.timeToLive()))
+            .until("EveryTaskIsDone", DurableTaskSubject::hasEnded)
+            .withOutcomes(
+                List.of("all done", "some too late", "open"), DurableTaskSubject::outcomeOf)
+            .logging(DurableTaskSubject::placesOf)
+            .keepingReceived()
+            .with(DurableTaskBinding.cluster(choices, choices.store(), choices::worker)));
   }
 
-  @Override
-  public Cluster<Message> cluster() {
-    return cluster;
+  private DurableTaskSubject(Subject<Message> subject) {
+    super(subject);
   }
 
-  @Override
-  public Subject<Message> with(Cluster<Message> other) {
-    return new DurableTaskSubject(choices, other);
-  }
-
-  @Override
-  public Timer timer(NodeId node, Object input) {
+  private static Timer timerOf(Object input) {
     return switch (input) {
       case TaskStore.Input.Advance ignored -> ADVANCE;
       case TaskStore.Input.Create ignored -> CREATE;
@@ -150,29 +121,17 @@ public final class DurableTaskSubject implements Subject<Message> {
       case TaskWorker.Input.Release ignored -> GIVE_UP;
       case TaskWorker.Input.Suspend ignored -> GIVE_UP;
       case TaskWorker.Input.Fulfill ignored -> FULFILL;
-      default -> throw new IllegalArgumentException(node + " has no input " + input);
+      default -> throw new IllegalArgumentException("no timer for " + input);
     };
   }
 
-  @Override
-  public List<Property<Message>> properties() {
-    return DurableTaskProperties.all(choices.timeToLive());
-  }
-
-  @Override
-  public Optional<String> liveness() {
-    return Optional.of("EveryTaskIsDone");
-  }
-
-  @Override
-  public boolean isDone(World<Message> world) {
+  private static boolean hasEnded(World<Message> world) {
     return store(world).tasks().values().stream()
         .allMatch(task -> task.state() == TaskState.FULFILLED);
   }
 
-  @Override
-  public String outcome(World<Message> world) {
-    if (!isDone(world)) {
+  private static String outcomeOf(World<Message> world) {
+    if (!hasEnded(world)) {
       return "open";
     }
     return store(world).tasks().values().stream()
@@ -181,13 +140,7 @@ public final class DurableTaskSubject implements Subject<Message> {
         : "all done";
   }
 
-  @Override
-  public List<String> outcomes() {
-    return List.of("all done", "some too late", "open");
-  }
-
-  @Override
-  public List<Place> observed(NodeId node) {
+  private static List<Place> placesOf(NodeId node) {
     return node.equals(Message.STORE)
         ? Stream.of("now", "promise", "taskState", "version", "leaseUntil", "resumed")
             .map(Place::of)

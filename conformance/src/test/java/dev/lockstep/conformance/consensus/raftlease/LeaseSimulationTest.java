@@ -12,7 +12,7 @@ class LeaseSimulationTest {
 
   private static final SimulatedReads READS =
       new SimulatedReads(
-          new LeaseSubject(new LeaseBinding(), 3),
+          new LeaseSubject(3),
           leader ->
               LeaseBinding.timing(leader).waiting().stream()
                   .map(waiting -> waiting.read().toString())

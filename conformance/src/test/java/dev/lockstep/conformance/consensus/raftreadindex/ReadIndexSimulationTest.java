@@ -12,7 +12,7 @@ class ReadIndexSimulationTest {
 
   private static final SimulatedReads READS =
       new SimulatedReads(
-          new ReadIndexSubject(new ReadIndexBinding(), 3),
+          new ReadIndexSubject(3),
           leader ->
               ReadIndexBinding.reads(leader).waiting().stream()
                   .map(waiting -> waiting.read().toString())

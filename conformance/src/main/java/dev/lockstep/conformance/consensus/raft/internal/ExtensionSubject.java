@@ -1,0 +1,49 @@
+package dev.lockstep.conformance.consensus.raft.internal;
+
+import dev.lockstep.conformance.Cluster;
+import dev.lockstep.conformance.consensus.raft.RaftBinding;
+import dev.lockstep.conformance.consensus.raft.RaftSubject;
+import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.simulation.Property;
+import dev.lockstep.trace.Place;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The subject of an extension of Raft: it checks and logs all that Raft does, and more. */
+public abstract class ExtensionSubject extends RaftSubject {
+
+  private final List<Property<Message>> properties;
+  private final List<String> variables;
+
+  /** Creates it with the constants, properties and logged variables that the extension adds. */
+  protected ExtensionSubject(
+      RaftBinding binding,
+      int size,
+      Map<String, Object> constants,
+      List<Property<Message>> properties,
+      String... variables) {
+    super(binding, size, constants);
+    this.properties = properties;
+    this.variables = List.of(variables);
+  }
+
+  /** Creates the same with another cluster. */
+  protected ExtensionSubject(ExtensionSubject subject, Cluster<Message> cluster) {
+    super(subject, cluster);
+    this.properties = subject.properties;
+    this.variables = subject.variables;
+  }
+
+  @Override
+  public List<Property<Message>> properties() {
+    return Stream.concat(super.properties().stream(), properties.stream()).toList();
+  }
+
+  @Override
+  public List<Place> observed(NodeId node) {
+    Stream<Place> own = variables.stream().map(variable -> Place.of(variable, node.name()));
+    return Stream.concat(super.observed(node).stream(), own).toList();
+  }
+}
