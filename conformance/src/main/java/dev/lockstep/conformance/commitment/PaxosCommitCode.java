@@ -16,6 +16,7 @@ import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
@@ -38,7 +39,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -209,22 +209,14 @@ public final class PaxosCommitCode implements ProtocolCode<Message> {
     return Simulated.of(
             this,
             Map.of(
-                "RM", names("rm", size),
-                "Acceptor", names("a", 3),
-                "FirstQuorum", names("a", 2),
+                "RM", NodeIds.sorted("rm", size),
+                "Acceptor", NodeIds.sorted("a", 3),
+                "FirstQuorum", NodeIds.sorted("a", 2),
                 "Rank", TlaValue.record(Map.of("tm1", TlaValue.of(1), "tm2", TlaValue.of(2)))))
         .waiting(input -> input instanceof Participant.Input.Refuse ? refuse : timer(input))
         .until("NonBlocking", PaxosCommitCode::allDecided)
         .givenWorkBy(input -> input instanceof Leader.Input.Timeout)
         .seenBy(Clients.isolated(Consistency.STRICT_SERIALIZABLE, PaxosCommitCode::seen));
-  }
-
-  private static SortedSet<NodeId> names(String prefix, int count) {
-    SortedSet<NodeId> names = new TreeSet<>();
-    for (int i = 1; i <= count; i++) {
-      names.add(new NodeId(prefix + i));
-    }
-    return names;
   }
 
   private static Timer timer(Object input) {

@@ -1,6 +1,7 @@
 package dev.lockstep.conformance.commitment;
 
 import static dev.lockstep.commitment.threephasecommit.Message.TM;
+import static dev.lockstep.conformance.internal.Steps.withState;
 
 import dev.lockstep.commitment.threephasecommit.Coordinator;
 import dev.lockstep.commitment.threephasecommit.Message;
@@ -274,15 +275,14 @@ public final class ThreePhaseCommitCode implements ProtocolCode<Message> {
             Coordinator.class,
             "TMCommit",
             (Step<Coordinator.State, Message> step) ->
-                new Step<>(
-                    step.action(),
+                withState(
+                    step,
                     new Coordinator.State(
                         TmState.COMMITTED,
                         TmState.PRECOMMITTED,
                         false,
                         step.state().tmPrepared(),
-                        step.state().tmHeard()),
-                    step.messages()))
+                        step.state().tmHeard())))
         .from("martinkalema/horizontal-scaling-convex issue 101, in two-phase commit")
         .twin("commit-before-log")
         .add(

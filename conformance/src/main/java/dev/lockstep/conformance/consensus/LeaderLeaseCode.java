@@ -6,6 +6,7 @@ import dev.lockstep.conformance.Limits;
 import dev.lockstep.conformance.MessageSet;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.consensus.leaderlease.Client;
 import dev.lockstep.consensus.leaderlease.Message;
 import dev.lockstep.consensus.leaderlease.Message.Grant;
@@ -126,10 +127,7 @@ public final class LeaderLeaseCode implements ProtocolCode<Message> {
    */
   @Override
   public Subject<Message> subject(int size) {
-    SortedSet<NodeId> clients = new TreeSet<>();
-    for (int i = 1; i <= size; i++) {
-      clients.add(new NodeId("c" + i));
-    }
+    SortedSet<NodeId> clients = NodeIds.sorted("c", size);
     SortedSet<Integer> values = new TreeSet<>(List.of(1, 2));
     return Simulated.of(this, Map.of("Client", clients, "Nobody", Service.NOBODY, "Value", values))
         .waiting(LeaderLeaseCode::timer)

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.consensus;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.World;
@@ -228,10 +230,8 @@ public final class RaftMembershipSnapshotCode implements ProtocolCode<Message> {
                             Step<State, Message> step =
                                 super.addLearner(raft, state.with(forgetful), j);
                             Log wrong = step.state().log();
-                            return new Step<>(
-                                step.action(),
-                                state.with(state.log().append(wrong.at(wrong.lastIndex()))),
-                                step.messages());
+                            return withState(
+                                step, state.with(state.log().append(wrong.at(wrong.lastIndex()))));
                           }
                         },
                     Snapshots::new))

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.consistency;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Channels;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
@@ -288,8 +290,7 @@ public final class CapRegisterCode implements ProtocolCode<Message> {
             "a node acknowledges a copy that it does not keep",
             CapRegister.class,
             "RcvAsk",
-            (State before, Step<State, Message> step) ->
-                new Step<>(step.action(), before, step.messages()))
+            (State before, Step<State, Message> step) -> withState(step, before))
         .all();
   }
 

@@ -7,6 +7,7 @@ import dev.lockstep.conformance.Limits;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.consistency.sessionguarantees.Client;
 import dev.lockstep.consistency.sessionguarantees.Client.Asked;
 import dev.lockstep.consistency.sessionguarantees.Entry;
@@ -126,10 +127,7 @@ public final class SessionGuaranteesCode implements ProtocolCode<Message> {
    */
   @Override
   public Subject<Message> subject(int size) {
-    Set<NodeId> replicas = new TreeSet<>();
-    for (int i = 1; i <= size; i++) {
-      replicas.add(new NodeId("r" + i));
-    }
+    Set<NodeId> replicas = NodeIds.sorted("r", size);
     return Simulated.of(this, Map.of("Replica", replicas, "Client", new TreeSet<>(CLIENTS)))
         .waiting(input -> input instanceof Replica.Input.Push ? LAG : CLIENT)
         .until("Served", SessionGuaranteesCode::isDone)

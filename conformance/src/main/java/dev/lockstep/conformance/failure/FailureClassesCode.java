@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.failure;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.MessageBag;
@@ -131,10 +133,7 @@ public final class FailureClassesCode implements ProtocolCode<Message> {
             Server.class,
             "Answer",
             step ->
-                new Step<>(
-                    step.action(),
-                    step.state(),
-                    List.of(step.messages().getFirst(), step.messages().getFirst())))
+                withMessages(step, List.of(step.messages().getFirst(), step.messages().getFirst())))
         .twin("answers-twice")
         .replace(
             "question-forgotten",

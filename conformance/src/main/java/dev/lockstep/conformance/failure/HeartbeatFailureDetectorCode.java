@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.failure;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Bounds;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
@@ -285,10 +287,7 @@ public final class HeartbeatFailureDetectorCode implements ProtocolCode<Message>
             Detector.class,
             "Receive",
             (Detector.State before, Step<Detector.State, Message> step) ->
-                new Step<>(
-                    step.action(),
-                    new Detector.State(0, before.timeout(), before.suspected()),
-                    step.messages()))
+                withState(step, new Detector.State(0, before.timeout(), before.suspected())))
         .twin("final-suspicion")
         .add(
             "unlearns",
@@ -341,11 +340,10 @@ public final class HeartbeatFailureDetectorCode implements ProtocolCode<Message>
             Detector.class,
             "Receive",
             (Detector.State before, Step<Detector.State, Message> step) ->
-                new Step<>(
-                    step.action(),
+                withState(
+                    step,
                     new Detector.State(
-                        before.suspected() ? before.silence() : 0, step.state().timeout(), false),
-                    step.messages()))
+                        before.suspected() ? before.silence() : 0, step.state().timeout(), false)))
         .twin("counts-on-after-all")
         .replace(
             "adds-up",
@@ -353,11 +351,10 @@ public final class HeartbeatFailureDetectorCode implements ProtocolCode<Message>
             Detector.class,
             "Receive",
             (Detector.State before, Step<Detector.State, Message> step) ->
-                new Step<>(
-                    step.action(),
+                withState(
+                    step,
                     new Detector.State(
-                        before.suspected() ? 0 : before.silence(), step.state().timeout(), false),
-                    step.messages()))
+                        before.suspected() ? 0 : before.silence(), step.state().timeout(), false)))
         .from("pika/pika issue 243")
         .twin("adds-up")
         .add(

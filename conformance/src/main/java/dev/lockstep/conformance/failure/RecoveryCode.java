@@ -1,5 +1,8 @@
 package dev.lockstep.conformance.failure;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -201,8 +204,7 @@ public final class RecoveryCode implements ProtocolCode<Message> {
             "a compensation that did not work is skipped",
             Service.class,
             "Compensate",
-            (Service.State before, Step<Service.State, Message> step) ->
-                new Step<>(step.action(), before, step.messages()))
+            (Service.State before, Step<Service.State, Message> step) -> withState(step, before))
         .twin("skipped-compensation")
         .add(
             "timeout",
@@ -213,11 +215,10 @@ public final class RecoveryCode implements ProtocolCode<Message> {
                         Service.class,
                         "FailBefore",
                         (Service.State before, Step<Service.State, Message> step) ->
-                            new Step<>(
-                                step.action(),
+                            withState(
+                                step,
                                 new Service.State(
-                                    before.attempt(), before.effects(), step.state().broken()),
-                                step.messages()))
+                                    before.attempt(), before.effects(), step.state().broken())))
                     .bounded((Limits<Message>) RecoveryCode::mayTimeOut))
         .from("changmingxie/tcc-transaction issue 249")
         .twin("timeout")
@@ -226,13 +227,13 @@ public final class RecoveryCode implements ProtocolCode<Message> {
             "the client begins again with the first step, not with the one that failed",
             Client.class,
             "Retry",
-            step -> new Step<>(step.action(), step.state(), List.of(new Execute(1))))
+            step -> withMessages(step, List.of(new Execute(1))))
         .replace(
             "retry-in-silence",
             "the client wants to try again, and never asks",
             Client.class,
             "Retry",
-            step -> new Step<>(step.action(), step.state(), List.of()))
+            step -> withMessages(step, List.of()))
         .replace(
             "stops-after-one-compensation",
             "the client is content with one compensation",

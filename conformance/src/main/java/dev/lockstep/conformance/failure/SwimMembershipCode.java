@@ -1,5 +1,8 @@
 package dev.lockstep.conformance.failure;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Bounds;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
@@ -7,6 +10,7 @@ import dev.lockstep.conformance.Limits;
 import dev.lockstep.conformance.MessageBag;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
@@ -256,10 +260,7 @@ public final class SwimMembershipCode implements ProtocolCode<Message> {
    */
   @Override
   public dev.lockstep.simulation.Subject<Message> subject(int size) {
-    Set<NodeId> observers = new TreeSet<>();
-    for (int i = 1; i <= size; i++) {
-      observers.add(new NodeId("o" + i));
-    }
+    Set<NodeId> observers = NodeIds.sorted("o", size);
     return Simulated.of(
             this, Map.of("Observer", observers, "Synchronous", false, "Cut", Set.of(), "Leap", 2))
         .waiting(SwimMembershipCode::timer)
@@ -286,8 +287,7 @@ public final class SwimMembershipCode implements ProtocolCode<Message> {
             "the subject refutes a suspicion without a new incarnation",
             Subject.class,
             "Refute",
-            (Subject.State before, Step<Subject.State, Message> step) ->
-                new Step<>(step.action(), before, step.messages()))
+            (Subject.State before, Step<Subject.State, Message> step) -> withState(step, before))
         .twin("same-incarnation")
         .add(
             "expire-anyhow",
@@ -325,9 +325,7 @@ public final class SwimMembershipCode implements ProtocolCode<Message> {
             Observer.class,
             "Spread",
             (Observer.State before, Step<Observer.State, Message> step) ->
-                before.view().status() == Status.DEAD
-                    ? new Step<>(step.action(), step.state(), List.of())
-                    : step)
+                before.view().status() == Status.DEAD ? withMessages(step, List.of()) : step)
         .from("hashicorp/memberlist issue 311: the accusation did not reach who could refute it")
         .twin("silent-death")
         .replace(
@@ -335,7 +333,7 @@ public final class SwimMembershipCode implements ProtocolCode<Message> {
             "the incarnation does not survive a crash",
             Subject.class,
             "Restart",
-            step -> new Step<>(step.action(), new Subject.State(true, 0), step.messages()))
+            step -> withState(step, new Subject.State(true, 0)))
         .from("habitat-sh/habitat issue 5581")
         .twin("forgotten-incarnation")
         .add(
@@ -369,11 +367,11 @@ public final class SwimMembershipCode implements ProtocolCode<Message> {
             Observer.class,
             "RcvAck",
             (Observer.State before, Step<Observer.State, Message> step) ->
-                new Step<>(
-                    step.action(),
+                withState(
+                    step,
                     new Observer.State(
-                        new Rumour(Status.ALIVE, before.view().incarnation()), Observer.Probe.NONE),
-                    step.messages()))
+                        new Rumour(Status.ALIVE, before.view().incarnation()),
+                        Observer.Probe.NONE)))
         .twin("answer-as-news")
         .add(
             "forget-the-dead",

@@ -1,5 +1,8 @@
 package dev.lockstep.conformance.failure;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Channels;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
@@ -131,7 +134,7 @@ public final class TokenRingCode implements ProtocolCode<Message> {
     @Override
     protected Step<State, Message> pass(State state, int number) {
       Step<State, Message> step = super.pass(state, number);
-      return new Step<>(step.action(), step.state(), tell(step.state()).messages());
+      return withMessages(step, tell(step.state()).messages());
     }
   }
 
@@ -195,8 +198,7 @@ public final class TokenRingCode implements ProtocolCode<Message> {
             "a node that has the token does not hand it on",
             TokenRing.class,
             "Pass",
-            (State before, Step<State, Message> step) ->
-                new Step<>(step.action(), before, step.messages()))
+            (State before, Step<State, Message> step) -> withState(step, before))
         .never(
             "keeps-old-messages",
             "a message that is not the token stays on the link, and nothing else gets through",

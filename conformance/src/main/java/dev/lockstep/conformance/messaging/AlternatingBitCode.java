@@ -1,5 +1,8 @@
 package dev.lockstep.conformance.messaging;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Channels;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
@@ -148,17 +151,16 @@ public final class AlternatingBitCode implements ProtocolCode<Message> {
             Receiver.class,
             "Deliver",
             (before, step) ->
-                new Step<>(
-                    step.action(),
+                withState(
+                    step,
                     new Receiver.State(
-                        step.state().delivered(), step.state().latest(), before.expected()),
-                    step.messages()))
+                        step.state().delivered(), step.state().latest(), before.expected())))
         .replace(
             "ack-once",
             "the receiver acknowledges each message once, and the sender repeats it for ever",
             Receiver.class,
             "AckAgain",
-            step -> new Step<>(step.action(), step.state(), List.of()))
+            step -> withMessages(step, List.of()))
         .from("status-im/nim-eth pull request 462")
         .twin("no-second-ack")
         .replace(
@@ -171,6 +173,6 @@ public final class AlternatingBitCode implements ProtocolCode<Message> {
   }
 
   private static <S> Step<S, Message> sending(Step<S, Message> step, Message other) {
-    return new Step<>(step.action(), step.state(), List.of(other));
+    return withMessages(step, List.of(other));
   }
 }

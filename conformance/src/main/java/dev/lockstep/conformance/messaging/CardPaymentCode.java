@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.messaging;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -260,7 +262,7 @@ public final class CardPaymentCode implements ProtocolCode<Message> {
                 + " down",
             Provider.class,
             "Cancel",
-            (before, step) -> new Step<>(step.action(), before, step.messages()))
+            (before, step) -> withState(step, before))
         .twin("no-tombstone")
         .add(
             "always-cancelled",

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.messaging;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -405,14 +407,13 @@ public final class ExactlyOnceCode implements ProtocolCode<Message> {
     @Override
     protected Step<Server.State, Message> process(Server.State state, long number) {
       Step<Server.State, Message> right = super.process(state, number);
-      return new Step<>(
-          right.action(),
+      return withState(
+          right,
           new Server.State(
               right.state().running(),
               right.state().effects(),
               state.responses(),
-              state.forgotten()),
-          right.messages());
+              state.forgotten()));
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.messaging;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -217,8 +219,7 @@ public final class OutboxCode implements ProtocolCode<Message> {
                       @Override
                       protected Step<Outbox.State, Message> relay(Outbox.State state, long number) {
                         Step<Outbox.State, Message> right = super.relay(state, number);
-                        return new Step<>(
-                            right.action(), mark(state, new Ack(number)).state(), right.messages());
+                        return withState(right, mark(state, new Ack(number)).state());
                       }
                     },
                     new Inbox()))

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.messaging;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.MessageSet;
@@ -7,7 +9,6 @@ import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
 import dev.lockstep.core.NodeId;
-import dev.lockstep.core.Step;
 import dev.lockstep.messaging.slidingwindow.Message;
 import dev.lockstep.messaging.slidingwindow.Message.Ack;
 import dev.lockstep.messaging.slidingwindow.Message.Data;
@@ -161,8 +162,7 @@ public final class SlidingWindowCode implements ProtocolCode<Message> {
             "an acknowledgement has the number of the last message that was delivered",
             Receiver.class,
             "Receive",
-            step ->
-                new Step<>(step.action(), step.state(), List.of(new Ack(step.state().delivered()))))
+            step -> withMessages(step, List.of(new Ack(step.state().delivered()))))
         .all();
   }
 }

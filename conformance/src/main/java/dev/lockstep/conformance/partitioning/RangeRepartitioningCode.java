@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.partitioning;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -7,6 +9,7 @@ import dev.lockstep.conformance.MessageSet;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
@@ -164,10 +167,7 @@ public final class RangeRepartitioningCode implements ProtocolCode<Message> {
    */
   @Override
   public Subject<Message> subject(int size) {
-    SortedSet<NodeId> servers = new TreeSet<>();
-    for (int i = 1; i <= size; i++) {
-      servers.add(new NodeId("s" + i));
-    }
+    SortedSet<NodeId> servers = NodeIds.sorted("s", size);
     return Simulated.of(this, Map.of("Server", servers, "First", servers.first(), "KeyCount", KEYS))
         .waiting(RangeRepartitioningCode::timer)
         .until("ServedAgain", RangeRepartitioningCode::isDone)
@@ -298,7 +298,7 @@ public final class RangeRepartitioningCode implements ProtocolCode<Message> {
     Table known = step.state().known();
     List<Integer> data = new ArrayList<>(step.state().data());
     Collections.fill(data.subList(known.change().first().lo(), known.change().first().hi()), 0);
-    return new Step<>(step.action(), new Server.State(known, true, data), step.messages());
+    return withState(step, new Server.State(known, true, data));
   }
 
   private static Function<Constants, Cluster<Message>> withDirectory(DirectoryMaker maker) {

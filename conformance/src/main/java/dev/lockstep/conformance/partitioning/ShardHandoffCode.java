@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.partitioning;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -7,6 +9,7 @@ import dev.lockstep.conformance.MessageSet;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
@@ -229,7 +232,7 @@ public final class ShardHandoffCode implements ProtocolCode<Message> {
    */
   @Override
   public Subject<Message> subject(int size) {
-    SortedSet<NodeId> servers = named("s", size);
+    SortedSet<NodeId> servers = NodeIds.sorted("s", size);
     SortedSet<Integer> values =
         new TreeSet<>(IntStream.rangeClosed(1, CLIENTS * REQUESTS).boxed().toList());
     return Simulated.of(
@@ -240,18 +243,13 @@ public final class ShardHandoffCode implements ProtocolCode<Message> {
                 "First",
                 servers.first(),
                 "Client",
-                named("c", CLIENTS),
+                NodeIds.sorted("c", CLIENTS),
                 "Value",
                 values))
         .waiting(ShardHandoffCode::timer)
         .givenWorkBy(Directory.Input.class::isInstance)
         .until("MoveEnds", ShardHandoffCode::isDone)
         .seenBy(Clients.linearizable(Model.REGISTER, ShardHandoffCode::seen));
-  }
-
-  private static SortedSet<NodeId> named(String prefix, int count) {
-    return new TreeSet<>(
-        IntStream.rangeClosed(1, count).mapToObj(i -> new NodeId(prefix + i)).toList());
   }
 
   private static Timer timer(Object input) {
@@ -343,8 +341,7 @@ public final class ShardHandoffCode implements ProtocolCode<Message> {
             "only the first read or write of the new owner raises the fence",
             Store.class,
             "RcvLoad",
-            (Store.State before, Step<Store.State, Message> step) ->
-                new Step<>(step.action(), before, step.messages()))
+            (Store.State before, Step<Store.State, Message> step) -> withState(step, before))
         .twin("loads-first")
         .add(
             "empty-read",
@@ -384,8 +381,7 @@ public final class ShardHandoffCode implements ProtocolCode<Message> {
     if (fence.isNewerThan(before.fence())) {
       applied.replaceAll((client, number) -> 0);
     }
-    return new Step<>(
-        step.action(), new Store.State(fence, before.stored(), applied), step.messages());
+    return withState(step, new Store.State(fence, before.stored(), applied));
   }
 
   private static Server stoppingAtEveryRefusal(NodeId self, NodeId first) {

@@ -1,5 +1,8 @@
 package dev.lockstep.conformance.replication;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -178,18 +181,15 @@ public final class AntiEntropyCode implements ProtocolCode<Message> {
             Replica.class,
             "Delete",
             (Step<State, Message> step) ->
-                new Step<>(
-                    step.action(),
-                    without(step.state(), Set.of((Key) step.action().arguments().getLast())),
-                    step.messages()))
+                withState(
+                    step, without(step.state(), Set.of((Key) step.action().arguments().getLast()))))
         .twin("forgets-deleted")
         .replace(
             "drops-certificate",
             "a replica drops a death certificate as soon as somebody else may have it",
             Replica.class,
             "RcvDigest",
-            (Step<State, Message> step) ->
-                new Step<>(step.action(), without(step.state(), deletedIn(step)), step.messages()))
+            (Step<State, Message> step) -> withState(step, without(step.state(), deletedIn(step))))
         .from("scylladb/scylladb issue 15243")
         .twin("drops-certificate")
         .replace(
@@ -201,10 +201,7 @@ public final class AntiEntropyCode implements ProtocolCode<Message> {
               SortedSet<Version<Object>> delta =
                   ((Delta) step.action().arguments().getLast()).delta();
               Set<Key> keys = delta.stream().map(Version::key).collect(Collectors.toSet());
-              return new Step<>(
-                  step.action(),
-                  new State(without(before, keys).store().merge(delta)),
-                  step.messages());
+              return withState(step, new State(without(before, keys).store().merge(delta)));
             })
         .twin("last-arrival-wins")
         .replace(
@@ -236,10 +233,8 @@ public final class AntiEntropyCode implements ProtocolCode<Message> {
                 .anyMatch(
                     stamp ->
                         stamp.key().equals(version.key()) && stamp.number() == version.number()));
-    return new Step<>(
-        step.action(),
-        step.state(),
-        newer.isEmpty() ? List.of() : List.of(new Delta(asked.to(), asked.from(), newer)));
+    return withMessages(
+        step, newer.isEmpty() ? List.of() : List.of(new Delta(asked.to(), asked.from(), newer)));
   }
 
   private static State without(State state, Set<Key> keys) {

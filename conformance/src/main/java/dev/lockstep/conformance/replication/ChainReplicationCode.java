@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.replication;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -9,7 +11,6 @@ import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
-import dev.lockstep.core.Step;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.mutants.Mutant;
 import dev.lockstep.mutants.Mutants;
@@ -319,10 +320,9 @@ public final class ChainReplicationCode implements ProtocolCode<Message> {
             "RcvLayout",
             step -> {
               Server.State right = step.state();
-              return new Step<>(
-                  step.action(),
-                  new Server.State(Status.SERVING, right.known(), right.hist(), right.acked()),
-                  step.messages());
+              return withState(
+                  step,
+                  new Server.State(Status.SERVING, right.known(), right.hist(), right.acked()));
             })
         .twin("serves-early")
         .add(

@@ -7,6 +7,7 @@ import dev.lockstep.conformance.MessageSet;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
@@ -203,8 +204,7 @@ public final class PrimaryBackupCode implements ProtocolCode<Message> {
   }
 
   private Simulated<Message> register(int size, boolean synchronous) {
-    SortedSet<NodeId> nodes = new TreeSet<>();
-    IntStream.rangeClosed(1, size).forEach(i -> nodes.add(new NodeId("n" + i)));
+    SortedSet<NodeId> nodes = NodeIds.sorted("n", size);
     Set<Integer> values = new TreeSet<>();
     IntStream.rangeClosed(1, PER_EPOCH * LAST_EPOCH).forEach(values::add);
     return Simulated.of(

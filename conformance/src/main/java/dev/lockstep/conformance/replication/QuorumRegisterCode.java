@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.replication;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -8,6 +10,7 @@ import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
@@ -172,10 +175,7 @@ public final class QuorumRegisterCode implements ProtocolCode<Message> {
    */
   @Override
   public Subject<Message> subject(int size) {
-    Set<NodeId> replicas = new TreeSet<>();
-    for (int i = 1; i <= size; i++) {
-      replicas.add(new NodeId("r" + i));
-    }
+    Set<NodeId> replicas = NodeIds.sorted("r", size);
     List<NodeId> clients = Stream.concat(WRITERS.stream(), READERS.stream()).toList();
     Map<String, TlaValue> rank = new TreeMap<>();
     clients.forEach(c -> rank.put(c.name(), TlaValue.of(clients.indexOf(c) + 1)));
@@ -303,19 +303,16 @@ public final class QuorumRegisterCode implements ProtocolCode<Message> {
             Replica.class,
             "RcvStore",
             step ->
-                new Step<>(
-                    step.action(),
-                    new Replica.State(((Store) step.action().arguments().getLast()).version()),
-                    step.messages()))
+                withState(
+                    step,
+                    new Replica.State(((Store) step.action().arguments().getLast()).version())))
         .twin("last-arrival-wins")
         .replace(
             "forgets",
             "a replica restarts with an empty disk",
             Replica.class,
             "Restart",
-            step ->
-                new Step<>(
-                    step.action(), new Replica.State(Version.first(INITIAL)), step.messages()))
+            step -> withState(step, new Replica.State(Version.first(INITIAL))))
         .twin("forgets")
         .all();
   }

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.time;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -7,6 +9,7 @@ import dev.lockstep.conformance.MessageSet;
 import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
@@ -26,8 +29,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Causal broadcast on a network that delays, reorders and repeats messages.
@@ -91,15 +92,7 @@ public final class CausalBroadcastCode implements ProtocolCode<Message> {
    */
   @Override
   public Subject<Message> subject(int size) {
-    return Simulated.of(
-        this,
-        Map.of(
-            "Process",
-            IntStream.rangeClosed(1, size)
-                .mapToObj(i -> new NodeId("p" + i))
-                .collect(Collectors.toCollection(TreeSet::new)),
-            "Room",
-            ROOM));
+    return Simulated.of(this, Map.of("Process", NodeIds.sorted("p", size), "Room", ROOM));
   }
 
   private static State state(World<Message> world, NodeId p) {
@@ -153,10 +146,7 @@ public final class CausalBroadcastCode implements ProtocolCode<Message> {
               State after = step.state();
               SortedMap<NodeId, Long> clock = new TreeMap<>(after.clock());
               clock.merge((NodeId) step.action().arguments().getFirst(), 1L, Math::addExact);
-              return new Step<>(
-                  step.action(),
-                  new State(clock, after.waiting(), after.delivered()),
-                  step.messages());
+              return withState(step, new State(clock, after.waiting(), after.delivered()));
             })
         .twin("deliveries-counted")
         .add(

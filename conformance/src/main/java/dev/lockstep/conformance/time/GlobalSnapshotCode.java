@@ -1,5 +1,8 @@
 package dev.lockstep.conformance.time;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Channels;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
@@ -180,7 +183,7 @@ public final class GlobalSnapshotCode implements ProtocolCode<Message> {
                           @Override
                           protected Step<State, Message> receiveMarker(State state, Marker m) {
                             Step<State, Message> step = super.receiveMarker(state, m);
-                            return new Step<>(step.action(), step.state(), markers(m.snapshot()));
+                            return withMessages(step, markers(m.snapshot()));
                           }
                         }))
         .twin("every-marker-passed-on")
@@ -189,22 +192,21 @@ public final class GlobalSnapshotCode implements ProtocolCode<Message> {
             "a process that hears of a snapshot records its state and passes no marker on",
             GlobalSnapshot.class,
             "ReceiveMarker",
-            step -> new Step<>(step.action(), step.state(), List.of()))
+            step -> withMessages(step, List.of()))
         .twin("no-marker-passed-on")
         .replace(
             "move-state",
             "the state goes into the snapshot, and the process is left without",
             GlobalSnapshot.class,
             "Begin",
-            step ->
-                new Step<>(step.action(), new State(0, step.state().recorded()), step.messages()))
+            step -> withState(step, new State(0, step.state().recorded())))
         .twin("state-moved")
         .all();
   }
 
   private static Step<State, Message> recorded(
       Step<State, Message> step, Recordings<Integer, Integer> recorded) {
-    return new Step<>(step.action(), new State(step.state().tokens(), recorded), step.messages());
+    return withState(step, new State(step.state().tokens(), recorded));
   }
 
   private static Recordings<Integer, Integer> changed(

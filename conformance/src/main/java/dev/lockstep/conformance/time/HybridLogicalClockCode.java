@@ -7,6 +7,7 @@ import dev.lockstep.conformance.MessageSet;
 import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -147,10 +147,7 @@ public final class HybridLogicalClockCode implements ProtocolCode<Message> {
    */
   @Override
   public Subject<Message> subject(int size) {
-    SortedSet<NodeId> process = new TreeSet<>();
-    for (int i = 1; i <= size; i++) {
-      process.add(new NodeId("p" + i));
-    }
+    SortedSet<NodeId> process = NodeIds.sorted("p", size);
     return Simulated.of(
             this, Map.of("Process", process, "MaxOffset", 3, "Ahead", 2, "Batch", 3, "MaxCount", 5))
         .waiting(

@@ -1,5 +1,8 @@
 package dev.lockstep.conformance.time;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Channels;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
@@ -146,17 +149,16 @@ public final class LamportMutexCode implements ProtocolCode<Message> {
             LamportMutex.class,
             "Request",
             (State before, Step<State, Message> step) ->
-                new Step<>(
-                    step.action(),
-                    new State(step.state().clock(), step.state().requests(), before.acks(), false),
-                    step.messages()))
+                withState(
+                    step,
+                    new State(step.state().clock(), step.state().requests(), before.acks(), false)))
         .twin("old-acks")
         .replace(
             "exit-silently",
             "a process leaves and tells nobody",
             LamportMutex.class,
             "Exit",
-            step -> new Step<>(step.action(), step.state(), List.of()))
+            step -> withMessages(step, List.of()))
         .twin("silent-exit")
         .replace(
             "receive-request-without-max",
@@ -175,11 +177,10 @@ public final class LamportMutexCode implements ProtocolCode<Message> {
                       protected Step<State, Message> receiveAck(State state, Ack m) {
                         Step<State, Message> step = super.receiveAck(state, m);
                         State after = step.state();
-                        return new Step<>(
-                            step.action(),
+                        return withState(
+                            step,
                             new State(
-                                m.clock() + 1, after.requests(), after.acks(), after.inside()),
-                            step.messages());
+                                m.clock() + 1, after.requests(), after.acks(), after.inside()));
                       }
                     }))
         .twin("ack-takes-stamp")
@@ -189,14 +190,13 @@ public final class LamportMutexCode implements ProtocolCode<Message> {
             LamportMutex.class,
             "ReceiveRelease",
             (State before, Step<State, Message> step) ->
-                new Step<>(
-                    step.action(),
+                withState(
+                    step,
                     new State(
                         step.state().clock(),
                         before.requests(),
                         step.state().acks(),
-                        step.state().inside()),
-                    step.messages()))
+                        step.state().inside())))
         .replace(
             "receive-release-of-first",
             "a release strikes out the first request that its receiver knows of others",
@@ -215,10 +215,7 @@ public final class LamportMutexCode implements ProtocolCode<Message> {
         .min(Map.Entry.comparingByValue())
         .ifPresent(first -> requests.put(first.getKey(), 0L));
     State after = step.state();
-    return new Step<>(
-        step.action(),
-        new State(after.clock(), requests, after.acks(), after.inside()),
-        step.messages());
+    return withState(step, new State(after.clock(), requests, after.acks(), after.inside()));
   }
 
   private static Step<State, Message> withoutMax(State before, Step<State, Message> step) {

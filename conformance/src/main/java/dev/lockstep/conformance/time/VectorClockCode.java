@@ -1,5 +1,8 @@
 package dev.lockstep.conformance.time;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -7,6 +10,7 @@ import dev.lockstep.conformance.MessageSet;
 import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
@@ -23,10 +27,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Vector clocks on a network where receiving takes the message out.
@@ -87,13 +88,7 @@ public final class VectorClockCode implements ProtocolCode<Message> {
    */
   @Override
   public Subject<Message> subject(int size) {
-    return Simulated.of(
-        this,
-        Map.of(
-            "Process",
-            IntStream.rangeClosed(1, size)
-                .mapToObj(i -> new NodeId("p" + i))
-                .collect(Collectors.toCollection(TreeSet::new))));
+    return Simulated.of(this, Map.of("Process", NodeIds.sorted("p", size)));
   }
 
   @Override
@@ -153,9 +148,8 @@ public final class VectorClockCode implements ProtocolCode<Message> {
             ClockedProcess.class,
             "Send",
             (State before, Step<State, Message> step) ->
-                new Step<>(
-                    step.action(),
-                    step.state(),
+                withMessages(
+                    step,
                     step.messages().stream()
                         .map(m -> new Message(m.from(), m.to(), before.clock()))
                         .toList()))
@@ -168,6 +162,6 @@ public final class VectorClockCode implements ProtocolCode<Message> {
 
   private static Step<State, Message> with(
       Step<State, Message> step, SortedMap<NodeId, Long> clock) {
-    return new Step<>(step.action(), new State(clock), step.messages());
+    return withState(step, new State(clock));
   }
 }

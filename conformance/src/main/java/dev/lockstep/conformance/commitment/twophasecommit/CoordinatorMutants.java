@@ -3,6 +3,8 @@ package dev.lockstep.conformance.commitment.twophasecommit;
 import static dev.lockstep.commitment.twophasecommit.TmState.ABORTED;
 import static dev.lockstep.commitment.twophasecommit.TmState.COMMITTED;
 import static dev.lockstep.commitment.twophasecommit.TmState.INIT;
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
 
 import dev.lockstep.commitment.twophasecommit.Coordinator;
 import dev.lockstep.commitment.twophasecommit.Message;
@@ -118,7 +120,7 @@ final class CoordinatorMutants {
         "the coordinator tells its decision to the first participant only",
         Coordinator.class,
         "TMCommit",
-        step -> new Step<>(step.action(), step.state(), step.messages().subList(0, 1)));
+        step -> withMessages(step, step.messages().subList(0, 1)));
   }
 
   private void answers() {
@@ -142,9 +144,7 @@ final class CoordinatorMutants {
         "the coordinator answers abort whatever it has decided",
         Coordinator.class,
         "TMAnswer",
-        step ->
-            new Step<>(
-                step.action(), step.state(), List.of(new Abort(step.messages().getFirst().rm()))));
+        step -> withMessages(step, List.of(new Abort(step.messages().getFirst().rm()))));
     mutants
         .never("no-answer", "the coordinator drops votes that come after its decision", "TMAnswer")
         .twin("no-answer");
@@ -191,10 +191,8 @@ final class CoordinatorMutants {
                   @Override
                   protected Step<State, Message> tmRestart(TmState tmLog) {
                     Step<State, Message> aborted = super.tmRestart(ABORTED);
-                    return new Step<>(
-                        aborted.action(),
-                        new State(ABORTED, tmLog, aborted.state().tmPrepared()),
-                        aborted.messages());
+                    return withState(
+                        aborted, new State(ABORTED, tmLog, aborted.state().tmPrepared()));
                   }
                 })
         .from(
@@ -206,17 +204,14 @@ final class CoordinatorMutants {
         "a coordinator that restarts does not repeat its decision",
         Coordinator.class,
         "TMRestart",
-        step -> new Step<>(step.action(), step.state(), List.of()));
+        step -> withMessages(step, List.of()));
   }
 
   /** A step whose log record is missing. */
   private static Step<Coordinator.State, Message> unlogged(
       Step<Coordinator.State, Message> step, TmState tmLog) {
     Coordinator.State state = step.state();
-    return new Step<>(
-        step.action(),
-        new Coordinator.State(state.tmState(), tmLog, state.tmPrepared()),
-        step.messages());
+    return withState(step, new Coordinator.State(state.tmState(), tmLog, state.tmPrepared()));
   }
 
   private Mutants<Message> add(

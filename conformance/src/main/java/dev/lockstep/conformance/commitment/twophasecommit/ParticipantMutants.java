@@ -4,6 +4,8 @@ import static dev.lockstep.commitment.twophasecommit.RmState.ABORTED;
 import static dev.lockstep.commitment.twophasecommit.RmState.COMMITTED;
 import static dev.lockstep.commitment.twophasecommit.RmState.PREPARED;
 import static dev.lockstep.commitment.twophasecommit.RmState.WORKING;
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
 
 import dev.lockstep.commitment.twophasecommit.Coordinator;
 import dev.lockstep.commitment.twophasecommit.Message;
@@ -90,7 +92,7 @@ final class ParticipantMutants {
         "a participant that votes no does not say so",
         Participant.class,
         "RMChooseToAbort",
-        step -> new Step<>(step.action(), step.state(), List.of()));
+        step -> withMessages(step, List.of()));
     add(
         "yes-and-no",
         "a participant that votes no sends both answers",
@@ -99,8 +101,7 @@ final class ParticipantMutants {
               @Override
               protected Step<State, Message> rmChooseToAbort(State state) {
                 Step<State, Message> step = super.rmChooseToAbort(state);
-                return new Step<>(
-                    step.action(), step.state(), List.of(new Aborted(r), new Prepared(r)));
+                return withMessages(step, List.of(new Aborted(r), new Prepared(r)));
               }
             });
   }
@@ -175,8 +176,7 @@ final class ParticipantMutants {
   /** A step whose log record is missing. */
   private static Step<Participant.State, Message> unlogged(
       Step<Participant.State, Message> step, RmState rmLog) {
-    return new Step<>(
-        step.action(), new Participant.State(step.state().rmState(), rmLog), step.messages());
+    return withState(step, new Participant.State(step.state().rmState(), rmLog));
   }
 
   private Mutants<Message> add(String id, String fault, Function<NodeId, Participant> faulty) {

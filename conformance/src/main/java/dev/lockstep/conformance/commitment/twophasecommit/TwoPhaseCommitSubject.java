@@ -10,6 +10,7 @@ import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.conformance.internal.ForwardingSubject;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.simulation.Property;
 import dev.lockstep.simulation.Simulated;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /**
  * One transaction: the coordinator asks for votes, a participant now and then refuses, everybody
@@ -60,8 +60,7 @@ public final class TwoPhaseCommitSubject extends ForwardingSubject<Message> {
 
   /** Creates the subject with participants rm1, rm2 and so on. */
   public static TwoPhaseCommitSubject of(int participants) {
-    List<NodeId> rm =
-        IntStream.rangeClosed(1, participants).mapToObj(i -> new NodeId("rm" + i)).toList();
+    List<NodeId> rm = NodeIds.numbered("rm", participants);
     return new TwoPhaseCommitSubject(TwoPhaseCommitBinding.cluster(rm));
   }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.consensus.raft;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.consensus.raft.Disk;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Message;
@@ -84,7 +86,7 @@ final class ElectionMutants extends Faults {
             "RcvRequestVote",
             step ->
                 step.messages().getFirst() instanceof Vote vote && vote.granted()
-                    ? with(step, unvoted(step.state()))
+                    ? withState(step, unvoted(step.state()))
                     : step)
         .from("wenweihu86/raft-java issue 57: term and vote are in memory only");
   }
@@ -127,7 +129,7 @@ final class ElectionMutants extends Faults {
                     Step<State, Message> step = super.timeout(state);
                     NavigableSet<NodeId> votes = new TreeSet<>(state.votesGranted());
                     votes.add(i);
-                    return with(step, step.state().with(Role.CANDIDATE, votes));
+                    return withState(step, step.state().with(Role.CANDIDATE, votes));
                   }
                 })
         .from("ktoso/akka-raft issue 45: votes of two elections are added up");
@@ -161,7 +163,7 @@ final class ElectionMutants extends Faults {
         "a new leader does not begin with an entry of its own term",
         "BecomeLeader",
         step ->
-            with(
+            withState(
                 step,
                 step.state().with(step.state().log().upTo(step.state().log().lastIndex() - 1))));
   }
@@ -183,7 +185,7 @@ final class ElectionMutants extends Faults {
             "steps-down-without-vote",
             "a leader that gives up in its term forgets whom it voted for",
             "StepDown",
-            step -> with(step, unvoted(step.state())))
+            step -> withState(step, unvoted(step.state())))
         .twin("steps-down-without-vote")
         .from("hazelcast/hazelcast PR 16643: the vote is erased in the same term");
     add(
@@ -195,7 +197,7 @@ final class ElectionMutants extends Faults {
                   protected Step<State, Message> rcvAppendEntries(State state, AppendEntries m) {
                     Step<State, Message> step = super.rcvAppendEntries(state, m);
                     return isCurrent(state, m, Role.CANDIDATE)
-                        ? with(step, unvoted(step.state()))
+                        ? withState(step, unvoted(step.state()))
                         : step;
                   }
                 })
@@ -205,13 +207,13 @@ final class ElectionMutants extends Faults {
         "candidate-votes-for-nobody",
         "a candidate does not write down that it votes for itself",
         "Timeout",
-        step -> with(step, unvoted(step.state())));
+        step -> withState(step, unvoted(step.state())));
     replace(
         "term-stays",
         "a candidate stands in the old term",
         "Timeout",
         step ->
-            with(
+            withState(
                 step,
                 step.state()
                     .with(
@@ -228,7 +230,7 @@ final class ElectionMutants extends Faults {
               protected Step<State, Message> rcvRequestVote(State state, RequestVote m) {
                 Step<State, Message> step = super.rcvRequestVote(state, m);
                 return state.role() == Role.LEADER
-                    ? with(step, state.with(step.state().disk()))
+                    ? withState(step, state.with(step.state().disk()))
                     : step;
               }
             });

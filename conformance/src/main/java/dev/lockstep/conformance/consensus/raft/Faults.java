@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.consensus.raft;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+
 import dev.lockstep.consensus.raft.Message;
 import dev.lockstep.consensus.raft.Raft;
 import dev.lockstep.consensus.raft.State;
@@ -33,13 +35,8 @@ class Faults {
     return mutants.all();
   }
 
-  /** Returns a step to another state. */
-  static Step<State, Message> with(Step<State, Message> step, State state) {
-    return new Step<>(step.action(), state, step.messages());
-  }
-
   /** Returns a step with another message, or none, in the place of all. */
   static Step<State, Message> sending(Step<State, Message> step, Message... messages) {
-    return new Step<>(step.action(), step.state(), List.of(messages));
+    return withMessages(step, List.of(messages));
   }
 }

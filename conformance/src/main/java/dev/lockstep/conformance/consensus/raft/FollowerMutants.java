@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.consensus.raft;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.consensus.raft.Disk;
 import dev.lockstep.consensus.raft.Entry;
 import dev.lockstep.consensus.raft.Log;
@@ -89,7 +91,7 @@ final class FollowerMutants extends Faults {
             "RcvAppendEntries",
             step ->
                 step.messages().getFirst() instanceof Appended && step.state().log().lastIndex() > 0
-                    ? with(
+                    ? withState(
                         step,
                         step.state()
                             .with(step.state().log().upTo(step.state().log().lastIndex() - 1))
@@ -105,7 +107,7 @@ final class FollowerMutants extends Faults {
               protected Step<State, Message> rcvAppendEntries(State state, AppendEntries m) {
                 Step<State, Message> step = super.rcvAppendEntries(state, m);
                 return m.term() == state.currentTerm()
-                    ? with(step, step.state().with(state.role(), state.votesGranted()))
+                    ? withState(step, step.state().with(state.role(), state.votesGranted()))
                     : step;
               }
             });
@@ -176,7 +178,7 @@ final class FollowerMutants extends Faults {
         step ->
             step.state().log().lastIndex() == 0
                 ? step
-                : with(
+                : withState(
                     step,
                     step.state()
                         .with(
@@ -217,7 +219,7 @@ final class FollowerMutants extends Faults {
         "RcvAppendEntries",
         step ->
             step.messages().getFirst() instanceof Appended
-                ? with(
+                ? withState(
                     step,
                     step.state()
                         .withCommitIndex(
@@ -233,7 +235,7 @@ final class FollowerMutants extends Faults {
                   @Override
                   public Step<State, Message> restart(Disk disk) {
                     Step<State, Message> step = super.restart(disk);
-                    return with(step, step.state().withCommitIndex(disk.log().lastIndex()));
+                    return withState(step, step.state().withCommitIndex(disk.log().lastIndex()));
                   }
                 })
         .from("aeron-io/aeron PR 1898: a restarted follower replays its whole log");

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.consensus.raft;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.consensus.raft.Entry;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Log;
@@ -48,7 +50,7 @@ final class LeaderMutants extends Faults {
           Entry last = log.at(log.lastIndex());
           Log other =
               log.upTo(log.lastIndex() - 1).append(new Entry(last.term() - 1, last.value()));
-          return with(step, step.state().with(other));
+          return withState(step, step.state().with(other));
         });
     replace(
         "previous-off-by-one",

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.consensus.raftjoint;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.consensus.raft.RaftBinding.ServerOf;
 import dev.lockstep.consensus.raft.Input;
@@ -112,10 +114,9 @@ public final class RaftJointMutants implements MutantSet<Message> {
                     Step<State, Message> step = super.timeout(state);
                     return voters(state).stream().allMatch(all -> all.contains(i()))
                         ? step
-                        : new Step<>(
-                            step.action(),
-                            step.state().with(Role.CANDIDATE, Collections.emptyNavigableSet()),
-                            step.messages());
+                        : withState(
+                            step,
+                            step.state().with(Role.CANDIDATE, Collections.emptyNavigableSet()));
                   }
                 })
         .from(

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.consensus.raftlease;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.consensus.raftlease.LeaseBinding.LeaseOf;
 import dev.lockstep.consensus.raft.Input;
@@ -109,7 +111,7 @@ public final class LeaseMutants implements MutantSet<Message> {
                   protected Step<State, Message> rcvLeaseHeartbeat(
                       Raft raft, State state, Timing mine, LeaseHeartbeat m) {
                     Step<State, Message> step = super.rcvLeaseHeartbeat(raft, state, mine, m);
-                    return new Step<>(step.action(), state, step.messages());
+                    return withState(step, state);
                   }
                 })
         .twin("acks-impatiently");
@@ -160,10 +162,10 @@ public final class LeaseMutants implements MutantSet<Message> {
                     ages.put(m.round(), 0);
                     Step<State, Message> step = super.rcvLeaseAck(raft, state, mine, m);
                     Timing counted = LeaseBinding.timing(step.state());
-                    return new Step<>(
-                        step.action(),
-                        step.state().withExtras(List.of(counted.withRounds(counted.round(), ages))),
-                        step.messages());
+                    return withState(
+                        step,
+                        step.state()
+                            .withExtras(List.of(counted.withRounds(counted.round(), ages))));
                   }
                 })
         .twin("from-arrival");

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.consensus.raftmembership;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.consensus.raft.RaftBinding.ServerOf;
 import dev.lockstep.consensus.raft.Configuration;
@@ -105,17 +107,14 @@ public final class RaftMembershipMutants implements MutantSet<Message> {
         "RemoveServer",
         step ->
             step.action().arguments().getFirst().equals(step.action().arguments().getLast())
-                ? new Step<>(
-                    step.action(),
-                    step.state().with(Role.FOLLOWER, Collections.emptyNavigableSet()),
-                    step.messages())
+                ? withState(step, step.state().with(Role.FOLLOWER, Collections.emptyNavigableSet()))
                 : step);
     mutants.replace(
         "change-in-place",
         "a change is written over the latest entry, for nobody may have it yet",
         Raft.class,
         "AddLearner",
-        step -> new Step<>(step.action(), inPlace(step.state()), step.messages()));
+        step -> withState(step, inPlace(step.state())));
   }
 
   /** The last two entries become one: the last. */
@@ -207,10 +206,7 @@ public final class RaftMembershipMutants implements MutantSet<Message> {
                 Step<State, Message> step = super.advanceCommitIndex(state);
                 return super.canCommit(state)
                     ? step
-                    : new Step<>(
-                        step.action(),
-                        state.withCommitIndex(state.log().lastIndex()),
-                        step.messages());
+                    : withState(step, state.withCommitIndex(state.log().lastIndex()));
               }
             });
   }

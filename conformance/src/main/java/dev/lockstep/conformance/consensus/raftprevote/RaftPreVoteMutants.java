@@ -1,5 +1,8 @@
 package dev.lockstep.conformance.consensus.raftprevote;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.consensus.raft.Disk;
 import dev.lockstep.consensus.raft.Input;
@@ -171,10 +174,8 @@ public final class RaftPreVoteMutants implements MutantSet<Message> {
             "StepDown",
             step -> {
               Disk disk = step.state().disk();
-              return new Step<>(
-                  step.action(),
-                  step.state().with(new Disk(disk.currentTerm(), Raft.NOBODY, disk.log())),
-                  step.messages());
+              return withState(
+                  step, step.state().with(new Disk(disk.currentTerm(), Raft.NOBODY, disk.log())));
             })
         .from(
             "hazelcast/hazelcast pull request 16643: a leader that lost its quorum went back to"
@@ -201,7 +202,7 @@ public final class RaftPreVoteMutants implements MutantSet<Message> {
             (Step<State, Message> step) ->
                 step.action().arguments().get(1) instanceof AppendEntries m
                         && m.term() < step.state().currentTerm()
-                    ? new Step<>(step.action(), step.state(), List.of())
+                    ? withMessages(step, List.of())
                     : step)
         .from(
             "etcd-io/etcd pull request 5468: with check quorum a server in a newer term could"

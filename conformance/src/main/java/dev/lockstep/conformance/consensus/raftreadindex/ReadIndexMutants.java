@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.consensus.raftreadindex;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.consensus.raft.Message;
@@ -130,10 +132,7 @@ public final class ReadIndexMutants implements MutantSet<Message> {
       Reads reads = ReadIndexBinding.reads(step.state());
       Waiting late = reads.find(read).orElseThrow();
       Waiting early = new Waiting(read, late.index(), Math.max(1, mine.round()));
-      return new Step<>(
-          step.action(),
-          step.state().withExtras(List.of(reads.without(late).with(early))),
-          step.messages());
+      return withState(step, step.state().withExtras(List.of(reads.without(late).with(early))));
     }
   }
 

@@ -1,5 +1,8 @@
 package dev.lockstep.conformance.consensus.raftsnapshot;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
@@ -88,8 +91,7 @@ public final class RaftSnapshotMutants implements MutantSet<Message> {
                   Raft raft, State state, Transfers mine, long n) {
                 Transfers kept = new Transfers(mine.incoming(), mine.nextOffset());
                 Step<State, Message> step = super.compact(raft, state, mine, n);
-                return new Step<>(
-                    step.action(), step.state().withExtras(List.of(kept)), step.messages());
+                return withState(step, step.state().withExtras(List.of(kept)));
               }
             });
   }
@@ -210,9 +212,8 @@ public final class RaftSnapshotMutants implements MutantSet<Message> {
                   Raft raft, State state, Transfers mine, InstallSnapshot m) {
                 Step<State, Message> step = super.rcvInstallSnapshot(raft, state, mine, m);
                 return step.messages().getFirst() instanceof Stored
-                    ? new Step<>(
-                        step.action(),
-                        step.state(),
+                    ? withMessages(
+                        step,
                         List.of(new Message.Appended(m.term(), raft.i(), m.from(), m.lastIndex())))
                     : step;
               }
@@ -251,10 +252,8 @@ public final class RaftSnapshotMutants implements MutantSet<Message> {
                           @Override
                           public Step<State, Message> restart(Disk disk) {
                             Step<State, Message> step = super.restart(disk);
-                            return new Step<>(
-                                step.action(),
-                                step.state().withCommitIndex(disk.log().lastIndex()),
-                                step.messages());
+                            return withState(
+                                step, step.state().withCommitIndex(disk.log().lastIndex()));
                           }
                         }))
         .from(

@@ -6,6 +6,7 @@ import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.execution.DurableExecutionBinding.Choices;
 import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.conformance.internal.ForwardingSubject;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.durable.PromiseId;
 import dev.lockstep.durable.PromiseState;
@@ -27,7 +28,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -83,8 +83,7 @@ public final class DurableExecutionSubject extends ForwardingSubject<Message> {
 
   /** Creates the subject with workers w1, w2 and so on. */
   public static DurableExecutionSubject of(int workers) {
-    List<NodeId> names =
-        IntStream.rangeClosed(1, workers).mapToObj(i -> new NodeId("w" + i)).toList();
+    List<NodeId> names = NodeIds.numbered("w", workers);
     Choices choices =
         new Choices(
             names,

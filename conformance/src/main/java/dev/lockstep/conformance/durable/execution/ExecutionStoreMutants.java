@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.durable.execution;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
 import static dev.lockstep.durable.TaskState.ACQUIRED;
 import static dev.lockstep.durable.TaskState.PENDING;
 import static dev.lockstep.durable.TaskState.SUSPENDED;
@@ -152,9 +154,7 @@ final class ExecutionStoreMutants {
               @Override
               protected Step<State, Message> rcvDone(State state, Done m) {
                 Step<State, Message> step = super.rcvDone(state, m);
-                return isValid(state, m)
-                    ? new Step<>(step.action(), step.state(), List.of())
-                    : step;
+                return isValid(state, m) ? withMessages(step, List.of()) : step;
               }
             });
   }
@@ -183,13 +183,12 @@ final class ExecutionStoreMutants {
                     Execution after = step.state().execution(m.execution());
                     return after.awaited().isEmpty() || !isValid(state, m)
                         ? step
-                        : new Step<>(
-                            step.action(),
+                        : withState(
+                            step,
                             step.state()
                                 .with(
                                     m.execution(),
-                                    after.suspended(new TreeSet<>(List.of(m.on().first())))),
-                            step.messages());
+                                    after.suspended(new TreeSet<>(List.of(m.on().first())))));
                   }
                 })
         .twin("suspend-on-first");
@@ -210,7 +209,7 @@ final class ExecutionStoreMutants {
                         after = after.with(e, state.execution(e).left(SUSPENDED));
                       }
                     }
-                    return new Step<>(step.action(), after, step.messages());
+                    return withState(step, after);
                   }
                 })
         .twin("suspend-one-at-a-time");
@@ -286,10 +285,9 @@ final class ExecutionStoreMutants {
               protected Step<State, Message> rcvMismatch(State state, Mismatch m) {
                 Step<State, Message> step = super.rcvMismatch(state, m);
                 return isValid(state, m)
-                    ? new Step<>(
-                        step.action(),
-                        state.with(m.execution(), state.execution(m.execution()).left(PENDING)),
-                        step.messages())
+                    ? withState(
+                        step,
+                        state.with(m.execution(), state.execution(m.execution()).left(PENDING)))
                     : step;
               }
             });
@@ -334,10 +332,8 @@ final class ExecutionStoreMutants {
   private static Step<State, Message> answering(
       Step<State, Message> step, Acquire m, List<ProgramStep> steps) {
     Acquired right = (Acquired) step.messages().getFirst();
-    return new Step<>(
-        step.action(),
-        step.state(),
-        List.of(new Acquired(m.from(), m.execution(), right.version(), steps)));
+    return withMessages(
+        step, List.of(new Acquired(m.from(), m.execution(), right.version(), steps)));
   }
 
   private static Step<State, Message> suspending(Step<State, Message> step, Suspend m) {

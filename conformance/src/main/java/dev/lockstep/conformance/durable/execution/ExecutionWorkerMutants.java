@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.durable.execution;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+
 import dev.lockstep.conformance.durable.execution.DurableExecutionBinding.Choices;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
@@ -63,9 +65,8 @@ final class ExecutionWorkerMutants {
                   State state, PromiseId e, PromiseState as, Value value) {
                 Step<State, Message> step = super.execute(state, e, as, value);
                 Done done = (Done) step.messages().getFirst();
-                return new Step<>(
-                    step.action(),
-                    step.state(),
+                return withMessages(
+                    step,
                     List.of(
                         new Done(
                             w, e, done.version(), 1, done.name(), done.state(), done.value())));

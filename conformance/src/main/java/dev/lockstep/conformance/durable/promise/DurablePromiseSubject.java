@@ -8,6 +8,7 @@ import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.promise.DurablePromiseBinding.Choices;
 import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.conformance.internal.ForwardingSubject;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.durable.Promise;
 import dev.lockstep.durable.PromiseId;
@@ -24,7 +25,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /**
  * Clients that all want the same few promises, on different terms, settle some of them and wait for
@@ -63,13 +63,7 @@ public final class DurablePromiseSubject extends ForwardingSubject<Message> {
 
   /** Creates the subject with clients c1, c2 and so on. */
   public static DurablePromiseSubject of(int clients) {
-    Choices choices =
-        new Choices(
-            IntStream.rangeClosed(1, clients).mapToObj(i -> new NodeId("c" + i)).toList(),
-            ID,
-            VALUE,
-            DEADLINE,
-            1);
+    Choices choices = new Choices(NodeIds.numbered("c", clients), ID, VALUE, DEADLINE, 1);
     Map<String, Object> constants =
         Map.of(
             "Client", new TreeSet<>(choices.client()),

@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.durable.promise;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
 import static dev.lockstep.durable.PromiseState.ABSENT;
 import static dev.lockstep.durable.PromiseState.PENDING;
 import static dev.lockstep.durable.PromiseState.RESOLVED;
@@ -73,7 +75,7 @@ final class PromiseStoreMutants {
                   @Override
                   protected Step<State, Message> rcvSettle(State state, Settle m) {
                     Step<State, Message> step = super.rcvSettle(state, m);
-                    return new Step<>(step.action(), state, step.messages());
+                    return withState(step, state);
                   }
                 })
         .twin("settle-unwritten");
@@ -310,7 +312,7 @@ final class PromiseStoreMutants {
 
   private static Step<State, Message> answering(
       Step<State, Message> step, Message m, Promise told) {
-    return new Step<>(step.action(), step.state(), List.of(new Answer(m.client(), m.id(), told)));
+    return withMessages(step, List.of(new Answer(m.client(), m.id(), told)));
   }
 
   /** The step with another record for the promise that is its argument. */
@@ -323,7 +325,7 @@ final class PromiseStoreMutants {
   }
 
   private static Step<State, Message> backAt(long now, Step<State, Message> step) {
-    return new Step<>(step.action(), step.state().at(now), step.messages());
+    return withState(step, step.state().at(now));
   }
 
   private Mutants<Message> store(

@@ -1,5 +1,8 @@
 package dev.lockstep.conformance.durable.restart;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.durable.restart.RestartBinding.Choices;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
@@ -172,10 +175,7 @@ final class ProgramRunnerMutants {
               @Override
               protected Step<State, Message> start(State state, ProcessId p, Value draw) {
                 Step<State, Message> step = super.start(state, p, draw);
-                return new Step<>(
-                    step.action(),
-                    step.state().with(p, step.state().run(p).told(draw)),
-                    step.messages());
+                return withState(step, step.state().with(p, step.state().run(p).told(draw)));
               }
             });
     mutants.never("keeps-its-result", "a runner does not tell the caller", "Finish");
@@ -192,7 +192,7 @@ final class ProgramRunnerMutants {
       Step<ProgramRunner.State, Message> step, Message more) {
     List<Message> messages = new ArrayList<>(step.messages());
     messages.add(more);
-    return new Step<>(step.action(), step.state(), messages);
+    return withMessages(step, messages);
   }
 
   private Mutants<Message> runner(

@@ -4,6 +4,7 @@ import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.restart.RestartBinding.Choices;
 import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.conformance.internal.ForwardingSubject;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.durable.Value;
 import dev.lockstep.durable.restart.EffectService;
@@ -18,7 +19,6 @@ import dev.lockstep.trace.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -55,13 +55,7 @@ public final class RestartSubject extends ForwardingSubject<Message> {
 
   /** Creates the subject with runners r1, r2 and so on. */
   public static RestartSubject of(int runners) {
-    Choices choices =
-        new Choices(
-            IntStream.rangeClosed(1, runners).mapToObj(i -> new NodeId("r" + i)).toList(),
-            PROCESS,
-            STEPS,
-            VALUE,
-            DRAW);
+    Choices choices = new Choices(NodeIds.numbered("r", runners), PROCESS, STEPS, VALUE, DRAW);
     Map<String, Object> constants =
         Map.of(
             "Runner", new TreeSet<>(choices.runner()),

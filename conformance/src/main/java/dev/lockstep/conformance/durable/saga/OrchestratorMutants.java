@@ -1,5 +1,6 @@
 package dev.lockstep.conformance.durable.saga;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
 import static dev.lockstep.durable.saga.Phase.CANCELLING;
 import static dev.lockstep.durable.saga.Phase.COMPENSATED;
 import static dev.lockstep.durable.saga.Phase.COMPENSATING;
@@ -285,7 +286,7 @@ final class OrchestratorMutants {
       Step<Orchestrator.State, Message> right, Position log, Phase phase) {
     Position position = right.state().position();
     return position.phase() == phase
-        ? new Step<>(right.action(), new Orchestrator.State(position, log), right.messages())
+        ? withState(right, new Orchestrator.State(position, log))
         : right;
   }
 

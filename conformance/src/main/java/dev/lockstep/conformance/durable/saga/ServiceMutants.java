@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.durable.saga;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+import static dev.lockstep.conformance.internal.Steps.withState;
 import static dev.lockstep.durable.saga.StepRecord.CANCELLED;
 import static dev.lockstep.durable.saga.StepRecord.COMPENSATED;
 import static dev.lockstep.durable.saga.StepRecord.DONE;
@@ -82,7 +84,7 @@ final class ServiceMutants {
         "a step that fails leaves its effect",
         Service.class,
         "Refuse",
-        step -> new Step<>(step.action(), step.state().executed(FAILED), step.messages()));
+        step -> withState(step, step.state().executed(FAILED)));
     add(
         "refusal-forgotten",
         "a step that failed is executed when it is asked for again",
@@ -172,16 +174,13 @@ final class ServiceMutants {
         Service.class,
         "RcvCompensate",
         step ->
-            new Step<>(
-                step.action(),
-                new Service.State(step.state().record(), step.state().executed(), 0),
-                step.messages()));
+            withState(step, new Service.State(step.state().record(), step.state().executed(), 0)));
     mutants.replace(
         "compensates-in-silence",
         "a service does not say that a step is undone",
         Service.class,
         "RcvCompensate",
-        step -> new Step<>(step.action(), step.state(), List.of()));
+        step -> withMessages(step, List.of()));
   }
 
   private void disk() {

@@ -6,6 +6,7 @@ import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.task.DurableTaskBinding.Choices;
 import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.conformance.internal.ForwardingSubject;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.durable.PromiseId;
 import dev.lockstep.durable.PromiseState;
@@ -22,7 +23,6 @@ import dev.lockstep.trace.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -75,13 +75,7 @@ public final class DurableTaskSubject extends ForwardingSubject<Message> {
   /** Creates the subject with workers w1, w2 and so on. */
   public static DurableTaskSubject of(int workers) {
     Choices choices =
-        new Choices(
-            IntStream.rangeClosed(1, workers).mapToObj(i -> new NodeId("w" + i)).toList(),
-            TASK,
-            VALUE,
-            DEADLINE,
-            TIME_TO_LIVE,
-            1);
+        new Choices(NodeIds.numbered("w", workers), TASK, VALUE, DEADLINE, TIME_TO_LIVE, 1);
     Map<String, Object> constants =
         Map.of(
             "Worker", new TreeSet<>(choices.worker()),

@@ -1,5 +1,6 @@
 package dev.lockstep.conformance.durable.task;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
 import static dev.lockstep.durable.TaskState.ACQUIRED;
 import static dev.lockstep.durable.TaskState.FULFILLED;
 import static dev.lockstep.durable.TaskState.HALTED;
@@ -147,8 +148,7 @@ final class TaskStoreMutants {
                   protected Step<State, Message> rcvRelease(State state, Release m) {
                     Step<State, Message> step = super.rcvRelease(state, m);
                     return isValid(state, m)
-                        ? new Step<>(
-                            step.action(), counted(step.state(), m.task()), step.messages())
+                        ? withState(step, counted(step.state(), m.task()))
                         : step;
                   }
                 })
@@ -309,10 +309,7 @@ final class TaskStoreMutants {
                     Step<State, Message> step = super.rcvSuspend(state, m);
                     Task task = step.state().task(m.task());
                     long until = state.task(m.task()).leaseUntil();
-                    return new Step<>(
-                        step.action(),
-                        step.state().with(m.task(), task.leased(until)),
-                        step.messages());
+                    return withState(step, step.state().with(m.task(), task.leased(until)));
                   }
                 })
         .twin("suspend-with-lease");
@@ -371,14 +368,14 @@ final class TaskStoreMutants {
     long until = state.task(t).leaseUntil();
     if (!isForAll) {
       long more = before.task(t).leaseUntil() + until - state.now();
-      return new Step<>(step.action(), state.with(t, state.task(t).leased(more)), step.messages());
+      return withState(step, state.with(t, state.task(t).leased(more)));
     }
     for (PromiseId each : before.tasks().keySet()) {
       if (state.task(each).state() == ACQUIRED) {
         state = state.with(each, state.task(each).leased(until));
       }
     }
-    return new Step<>(step.action(), state, step.messages());
+    return withState(step, state);
   }
 
   /** The state with one more for the version of a task. */
@@ -411,8 +408,7 @@ final class TaskStoreMutants {
           Object argument = step.action().arguments().getFirst();
           PromiseId t = argument instanceof Message m ? m.task() : (PromiseId) argument;
           State state = step.state();
-          return new Step<>(
-              step.action(), state.with(t, wrong.of(state, state.task(t))), step.messages());
+          return withState(step, state.with(t, wrong.of(state, state.task(t))));
         };
     return mutants.replace(id, fault, TaskStore.class, action, replaced);
   }

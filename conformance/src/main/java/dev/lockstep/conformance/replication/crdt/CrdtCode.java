@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.replication.crdt;
 
+import static dev.lockstep.conformance.internal.Steps.withState;
+
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
 import dev.lockstep.conformance.Limits;
@@ -7,6 +9,7 @@ import dev.lockstep.conformance.MessageSet;
 import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.Variables;
 import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
 import dev.lockstep.mutants.Mutant;
@@ -116,10 +119,7 @@ public final class CrdtCode implements ProtocolCode<Message> {
    */
   @Override
   public Subject<Message> subject(int size) {
-    SortedSet<NodeId> replicas = new TreeSet<>();
-    for (int i = 1; i <= size; i++) {
-      replicas.add(new NodeId("r" + i));
-    }
+    SortedSet<NodeId> replicas = NodeIds.sorted("r", size);
     return Simulated.of(
             this, Map.of("Replica", replicas, "Item", Set.of(new Item("apple"), new Item("pear"))))
         .waiting(input -> input instanceof Replica.Input.Tell ? EXCHANGE : USER)
@@ -174,10 +174,8 @@ public final class CrdtCode implements ProtocolCode<Message> {
             Replica.class,
             "Merge",
             (State before, Step<State, Message> step) ->
-                new Step<>(
-                    step.action(),
-                    new State(added(before.counter(), received(step)), step.state().items()),
-                    step.messages()))
+                withState(
+                    step, new State(added(before.counter(), received(step)), step.state().items())))
         .from("HarperFast/harper issue 1614")
         .twin("counts-twice")
         .replace(
@@ -186,12 +184,11 @@ public final class CrdtCode implements ProtocolCode<Message> {
             Replica.class,
             "Increment",
             (State before, Step<State, Message> step) ->
-                new Step<>(
-                    step.action(),
+                withState(
+                    step,
                     new State(
                         before.counter().increment(before.counter().up().firstKey(), 1),
-                        before.items()),
-                    step.messages()))
+                        before.items())))
         .from("nurl-lang/nurl PR 169")
         .replace(
             "restart-without-state",
@@ -199,13 +196,12 @@ public final class CrdtCode implements ProtocolCode<Message> {
             Replica.class,
             "Increment",
             (State before, Step<State, Message> step) ->
-                new Step<>(
-                    step.action(),
+                withState(
+                    step,
                     new State(
                         Counter.zero(before.counter().up().keySet())
                             .increment((NodeId) step.action().arguments().getFirst(), 1),
-                        before.items()),
-                    step.messages()))
+                        before.items())))
         .from("pathosDev/actor-ts issue 955")
         .twin("restart-without-state")
         .never("never-sends", "a replica keeps its state to itself", "SendState")
@@ -220,14 +216,13 @@ public final class CrdtCode implements ProtocolCode<Message> {
   private static BiFunction<State, Step<State, Message>, Step<State, Message>> mergingItems(
       BinaryOperator<Items<Item>> merge) {
     return (before, step) ->
-        new Step<>(
-            step.action(),
+        withState(
+            step,
             new State(
                 step.state().counter(),
                 new Items<>(
                     step.state().items().clock(),
-                    merge.apply(before.items(), received(step).items()).entries())),
-            step.messages());
+                    merge.apply(before.items(), received(step).items()).entries())));
   }
 
   private static Counter added(Counter counter, Message m) {
@@ -246,18 +241,17 @@ public final class CrdtCode implements ProtocolCode<Message> {
     @Override
     protected Step<State, Message> remove(State state, Item i) {
       Step<State, Message> step = super.remove(state, i);
-      return new Step<>(
-          step.action(),
+      return withState(
+          step,
           new State(
-              state.counter(), new Items<>(state.items().clock(), step.state().items().entries())),
-          step.messages());
+              state.counter(), new Items<>(state.items().clock(), step.state().items().entries())));
     }
 
     @Override
     protected Step<State, Message> merge(State state, Message m) {
       Step<State, Message> step = super.merge(state, m);
       return step.state().items().clock().equals(m.items().clock())
-          ? new Step<>(step.action(), new State(step.state().counter(), m.items()), step.messages())
+          ? withState(step, new State(step.state().counter(), m.items()))
           : step;
     }
   }

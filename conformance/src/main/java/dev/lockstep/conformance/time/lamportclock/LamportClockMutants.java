@@ -1,5 +1,7 @@
 package dev.lockstep.conformance.time.lamportclock;
 
+import static dev.lockstep.conformance.internal.Steps.withMessages;
+
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Constants;
@@ -59,9 +61,7 @@ public final class LamportClockMutants implements MutantSet<Message> {
             "a message carries the number of the event before its sending",
             LamportClock.class,
             "Send",
-            step ->
-                new Step<>(
-                    step.action(), step.state(), List.of(earlier(step.messages().getFirst()))))
+            step -> withMessages(step, List.of(earlier(step.messages().getFirst()))))
         .replace(
             "send-without-tick",
             "sending is no event of its own",

@@ -4,6 +4,7 @@ import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.conformance.internal.ForwardingSubject;
+import dev.lockstep.conformance.internal.NodeIds;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.simulation.Simulated;
 import dev.lockstep.simulation.Span;
@@ -14,7 +15,6 @@ import dev.lockstep.time.lamportclock.Message;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /**
  * Processes that do something now and then and send messages to each other, until all numbers are
@@ -41,8 +41,7 @@ public final class LamportClockSubject extends ForwardingSubject<Message> {
 
   /** Creates the subject with processes p1, p2 and so on, each with at most that many numbers. */
   public static LamportClockSubject of(int processes, int maxClock) {
-    List<NodeId> process =
-        IntStream.rangeClosed(1, processes).mapToObj(i -> new NodeId("p" + i)).toList();
+    List<NodeId> process = NodeIds.numbered("p", processes);
     return new LamportClockSubject(
         maxClock, LamportClockBinding.cluster(process, maxClock, LamportClock::new));
   }
