@@ -10,16 +10,10 @@ import org.apache.pekko.remote.DeadlineFailureDetector;
 import org.apache.pekko.remote.FailureDetector;
 import org.apache.pekko.remote.PhiAccrualFailureDetector;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 import scala.concurrent.duration.FiniteDuration;
 
 /**
@@ -27,12 +21,7 @@ import scala.concurrent.duration.FiniteDuration;
  * beside the failure detectors of Apache Pekko. The node sends about once a second.
  */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 3, time = 1)
-@Fork(1)
-public class DetectorBenchmark {
+public class DetectorBenchmark extends CallBenchmark {
 
   private static final int SECOND = 1_000;
   private static final int DEVIATION = 100;

@@ -1,8 +1,6 @@
 package dev.lockstep.benchmarks;
 
 import com.sun.management.OperatingSystemMXBean;
-import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
 import dev.dbos.transact.DBOS;
 import dev.dbos.transact.config.DBOSConfig;
 import dev.dbos.transact.workflow.Workflow;
@@ -13,16 +11,12 @@ import java.io.InputStreamReader;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -32,17 +26,17 @@ import java.util.concurrent.Future;
 
 /**
  * How many programs of five trivial steps end in a second, with {@code lockstep-durable} and with
- * DBOS Transact for Java, on the same PostgreSQL server, in turns. Run it with {@code URL SECONDS
- * ROUNDS PROCESSES...}. It makes and drops databases that are called {@code bench_…}.
+ * DBOS Transact for Java, on the same PostgreSQL server, in turns.
  *
  * <p>Each process is a JVM of its own, with a part of those who start programs and wait for them.
  */
 public final class DurableBesideDbos {
 
-  private static final List<String> ENGINES = List.of("lockstep", "dbos");
+  private static final int ROUNDS = 3;
+  private static final int ROUND_SECONDS = 2;
 
-  /** How many rounds long the warm-up is for each process: their compilers share the cores. */
-  private static final int WARM_UP = 7;
+  /** For each process, because their compilers share the cores. */
+  private static final int WARM_UP_SECONDS = 35;
 
   /** The program as DBOS has it. */
   public interface Steps {
@@ -65,74 +59,45 @@ public final class DurableBesideDbos {
 
   private DurableBesideDbos() {}
 
-  /** Measures and prints a table, or is one of the processes that are measured. */
-  public static void main(String[] arguments) throws Exception {
-    if (ENGINES.contains(arguments[0])) {
-      work(arguments[0], arguments[1]);
-      return;
-    }
-    String url = arguments[0];
-    int seconds = Integer.parseInt(arguments[1]);
-    int rounds = Integer.parseInt(arguments[2]);
-    System.out.println(server(url) + "\n");
-    System.out.println("| processes | programs at a time | lockstep | DBOS | ratio |");
-    System.out.println("|---|---|---|---|---|");
-    List<String> all = List.of(arguments).subList(3, arguments.length);
-    for (int processes : all.stream().mapToInt(Integer::parseInt).toArray()) {
-      try (Workers lockstep = new Workers(ENGINES.get(0), url, processes);
-          Workers dbos = new Workers(ENGINES.get(1), url, processes)) {
-        lockstep.warmUp(seconds);
-        dbos.warmUp(seconds);
-        for (int clients : List.of(1, 4, 16)) {
-          List<Rate> ours = new ArrayList<>();
-          List<Rate> theirs = new ArrayList<>();
-          for (int round = 0; round < rounds; round++) {
-            ours.add(lockstep.rate(clients, seconds));
-            theirs.add(dbos.rate(clients, seconds));
+  /** All four groups take turns, since the speed of a disk drifts by more than they differ. */
+  static Table measure(String url) throws SQLException, IOException {
+    Table table = new Table("programs at a time | processes | Lockstep | DBOS 1.1.0-m6 | ratio");
+    try (Workers ourOne = new Workers("lockstep", url, 1);
+        Workers theirOne = new Workers("dbos", url, 1);
+        Workers ourTwo = new Workers("lockstep", url, 2);
+        Workers theirTwo = new Workers("dbos", url, 2)) {
+      List<Workers> groups = List.of(ourOne, theirOne, ourTwo, theirTwo);
+      for (Workers group : groups) {
+        group.warmUp();
+      }
+      for (int clients : List.of(1, 4, 16, 64)) {
+        Map<Workers, List<Rate>> rounds = new LinkedHashMap<>();
+        for (int round = 0; round < ROUNDS; round++) {
+          for (Workers group : groups) {
+            rounds
+                .computeIfAbsent(group, first -> new ArrayList<>())
+                .add(group.rate(clients, ROUND_SECONDS));
           }
-          System.out.printf(
-              "| %d | %d | %s | %s | %.1f |%n",
-              processes,
-              clients,
-              median(ours),
-              median(theirs),
-              median(ours).aSecond() / median(theirs).aSecond());
+        }
+        System.err.println(clients + " at a time " + rounds.values());
+        var medians =
+            rounds.values().stream().map(all -> Table.median(all, Rate::aSecond)).iterator();
+        for (int processes : List.of(1, 2)) {
+          Rate ours = medians.next();
+          Rate theirs = medians.next();
+          table.row(clients, processes, ours, theirs, ours.aSecond() / theirs.aSecond());
         }
       }
     }
-  }
-
-  /** Says what the figures depend on: a server that does not wait for its disk flatters both. */
-  static String server(String url) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(url);
-        Statement statement = connection.createStatement();
-        ResultSet row =
-            statement.executeQuery(
-                "SELECT current_setting('server_version'), current_setting('fsync'),"
-                    + " current_setting('synchronous_commit')")) {
-      row.next();
-      return "PostgreSQL %s, fsync %s, synchronous_commit %s; %d cores here"
-          .formatted(
-              row.getString(1),
-              row.getString(2),
-              row.getString(3),
-              Runtime.getRuntime().availableProcessors());
-    }
+    return table;
   }
 
   /** How many programs ended in a second, and the processor time of each in the processes. */
   record Rate(double aSecond, double millis) {
     @Override
     public String toString() {
-      return "%.0f/s (%.1f ms)".formatted(aSecond, millis);
+      return "%s/s (%s ms)".formatted(Table.rounded(aSecond), Table.rounded(millis));
     }
-  }
-
-  static Rate median(List<Rate> rates) {
-    List<Rate> sorted = rates.stream().sorted(Comparator.comparingDouble(Rate::aSecond)).toList();
-    Rate low = sorted.get((rates.size() - 1) / 2);
-    Rate high = sorted.get(rates.size() / 2);
-    return new Rate((low.aSecond() + high.aSecond()) / 2, (low.millis() + high.millis()) / 2);
   }
 
   /** The processes of one library, which all work at the same time when they are told to. */
@@ -141,11 +106,11 @@ public final class DurableBesideDbos {
     private final List<Process> all = new ArrayList<>();
 
     Workers(String engine, String url, int processes) throws SQLException, IOException {
-      String own = emptyDatabase(url, engine + processes);
+      String own = Postgres.emptyDatabase(url, engine + processes);
       for (int i = 0; i < processes; i++) {
         Process process =
             new ProcessBuilder(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    Command.JAVA,
                     "-cp",
                     System.getProperty("java.class.path"),
                     "-Dslf4j.internal.verbosity=ERROR",
@@ -160,9 +125,9 @@ public final class DurableBesideDbos {
       }
     }
 
-    /** Lets Java compile what rounds of so many seconds will run. */
-    void warmUp(int seconds) throws IOException {
-      Rate unused = rate(4 * all.size(), WARM_UP * all.size() * seconds);
+    /** Lets Java compile what the rounds will run. */
+    void warmUp() throws IOException {
+      Rate unused = rate(4 * all.size(), WARM_UP_SECONDS * all.size());
     }
 
     /** Returns how many programs ended in a second, in all processes together. */
@@ -196,34 +161,12 @@ public final class DurableBesideDbos {
     }
   }
 
-  /** Makes a database on the server of a URL, and returns its URL. */
-  static String emptyDatabase(String url, String name) throws SQLException {
-    String database = "bench_" + name;
-    execute(url, "DROP DATABASE IF EXISTS " + database + " WITH (FORCE)");
-    execute(url, "CREATE DATABASE " + database);
-    return url.replaceFirst("/([^/?]*)(\\?|$)", "/" + database + "$2");
-  }
-
-  static void execute(String url, String sql) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(url);
-        Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
-  }
-
-  static HikariDataSource pool(String url) {
-    HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(url);
-    config.setMaximumPoolSize(20);
-    return new HikariDataSource(config);
-  }
-
-  // One of the processes that are measured.
-
-  private static void work(String engine, String url) throws Exception {
-    if (engine.equals("lockstep")) {
+  /** Is one of the processes that are measured, with the arguments {@code lockstep|dbos URL}. */
+  public static void main(String[] arguments) throws Exception {
+    String url = arguments[1];
+    if (arguments[0].equals("lockstep")) {
       try (Durable durable =
-          Durable.on(pool(url))
+          Durable.on(Postgres.pool(url))
               .program(
                   "five",
                   String.class,
@@ -244,7 +187,7 @@ public final class DurableBesideDbos {
                     .get(Duration.ofMinutes(1)));
       }
     } else {
-      try (DBOS dbos = new DBOS(DBOSConfig.defaults("bench").withDataSource(pool(url)))) {
+      try (DBOS dbos = new DBOS(DBOSConfig.defaults("bench").withDataSource(Postgres.pool(url)))) {
         Steps steps = dbos.registerProxy(Steps.class, new DbosSteps(dbos));
         dbos.launch();
         serve(() -> dbos.startWorkflow(() -> steps.five("")).getResult());

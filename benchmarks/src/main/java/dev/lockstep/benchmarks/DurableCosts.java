@@ -18,8 +18,7 @@ import javax.sql.DataSource;
 
 /**
  * What {@code lockstep-durable} costs on PostgreSQL late in a long program, with full tables, and
- * when it has nothing to do. Run it with {@code URL ROUNDS}. It makes and drops databases that are
- * called {@code bench_…}.
+ * when it has nothing to do.
  */
 public final class DurableCosts {
 
@@ -35,25 +34,21 @@ public final class DurableCosts {
 
   private DurableCosts() {}
 
-  /** Measures and prints a table. */
-  public static void main(String[] arguments) throws SQLException, InterruptedException {
-    String url = arguments[0];
-    int rounds = Integer.parseInt(arguments[1]);
-    System.out.println("| what | cost | compared with | cost | ratio |");
-    System.out.println("|---|---|---|---|---|");
-    String fullUrl = DurableBesideDbos.emptyDatabase(url, "full");
-    try (HikariDataSource few =
-            DurableBesideDbos.pool(DurableBesideDbos.emptyDatabase(url, "few"));
-        HikariDataSource many = DurableBesideDbos.pool(fullUrl)) {
+  static Table measure(String url) throws SQLException, InterruptedException {
+    Table table = new Table("what | cost");
+    String fullUrl = Postgres.emptyDatabase(url, "full");
+    try (HikariDataSource few = Postgres.pool(Postgres.emptyDatabase(url, "few"));
+        HikariDataSource many = Postgres.pool(fullUrl)) {
       try (Durable empty = start(few);
           Durable full = start(many)) {
         fill(full, fullUrl);
-        compareTables(empty, full, rounds);
-        compareSteps(empty, 4, 3 * rounds);
-        compareSteps(empty, 50_000, rounds);
+        compareTables(table, empty, full, 5);
+        compareSteps(table, empty, 4, 9);
+        compareSteps(table, empty, 50_000, 3);
       }
-      countStatements(many, Duration.ofSeconds(5L * rounds));
+      countStatements(table, many, Duration.ofSeconds(15));
     }
+    return table;
   }
 
   /** Starts a process whose program returns how many nanoseconds each of its steps took. */
@@ -99,12 +94,12 @@ public final class DurableCosts {
         INSERT INTO %1$s SELECT c.* FROM %1$s t, generate_series(1, %3$d) n,
           jsonb_populate_record(t, jsonb_build_object('%2$s', md5(n::text)::uuid)) c
         """;
-    DurableBesideDbos.execute(url, copy.formatted("durable_execution", "id", FINISHED));
-    DurableBesideDbos.execute(url, copy.formatted("durable_step", "execution", FINISHED));
-    DurableBesideDbos.execute(url, "VACUUM ANALYZE");
+    Postgres.execute(url, copy.formatted("durable_execution", "id", FINISHED));
+    Postgres.execute(url, copy.formatted("durable_step", "execution", FINISHED));
+    Postgres.execute(url, "VACUUM ANALYZE");
   }
 
-  private static void compareTables(Durable empty, Durable full, int rounds)
+  private static void compareTables(Table table, Durable empty, Durable full, int rounds)
       throws InterruptedException {
     List<Long> few = new ArrayList<>();
     List<Long> many = new ArrayList<>();
@@ -112,10 +107,11 @@ public final class DurableCosts {
       few.add(fiveSteps(empty));
       many.add(fiveSteps(full));
     }
-    print("five steps, 100,000 finished executions", many, "new tables", few);
+    table.row("five steps, new tables", median(few));
+    table.row("five steps, 100,000 finished executions in the tables", median(many));
   }
 
-  private static void compareSteps(Durable durable, int size, int rounds)
+  private static void compareSteps(Table table, Durable durable, int size, int rounds)
       throws InterruptedException {
     List<Long> early = new ArrayList<>();
     List<Long> late = new ArrayList<>();
@@ -126,20 +122,15 @@ public final class DurableCosts {
         late.add(took[1000 + i]);
       }
     }
-    print("step 1,000, values of %,d bytes".formatted(size), late, "step 10", early);
+    table.row("step 10, values of %,d bytes".formatted(size), median(early));
+    table.row("step 1,000, values of %,d bytes".formatted(size), median(late));
   }
 
-  private static void print(String what, List<Long> nanos, String other, List<Long> others) {
-    System.out.printf(
-        "| %s | %.2f ms | %s | %.2f ms | %.2f |%n",
-        what, millis(nanos), other, millis(others), millis(nanos) / millis(others));
+  private static String median(List<Long> nanos) {
+    return Table.duration(Table.median(nanos, Long::doubleValue).doubleValue());
   }
 
-  private static double millis(List<Long> nanos) {
-    return nanos.stream().sorted().toList().get(nanos.size() / 2) / 1e6;
-  }
-
-  private static void countStatements(DataSource database, Duration idle)
+  private static void countStatements(Table table, DataSource database, Duration idle)
       throws InterruptedException {
     LongAdder count = new LongAdder();
     try (Durable durable = start((DataSource) counting(DataSource.class, database, count))) {
@@ -148,13 +139,9 @@ public final class DurableCosts {
       for (int i = 0; i < PROGRAMS; i++) {
         long unused = fiveSteps(durable);
       }
-      System.out.printf(
-          "%nstatements for a program of five steps: %.1f%n",
-          count.sumThenReset() / (double) PROGRAMS);
+      table.row("statements for five steps", count.sumThenReset() / (double) PROGRAMS);
       Thread.sleep(idle);
-      System.out.printf(
-          "statements a second of an idle process: %.2f%n",
-          count.sum() / (double) idle.toSeconds());
+      table.row("statements a second of an idle process", count.sum() / (double) idle.toSeconds());
     }
   }
 

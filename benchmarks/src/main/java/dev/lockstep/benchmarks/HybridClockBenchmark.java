@@ -2,29 +2,17 @@ package dev.lockstep.benchmarks;
 
 import dev.lockstep.parts.HybridClock;
 import dev.lockstep.parts.HybridStamp;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * What a stamp of a hybrid clock costs, beside the least that gives increasing numbers near the
  * time: the system's clock and an {@link AtomicLong}. All threads share one clock.
  */
 @State(Scope.Benchmark)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(1)
-public class HybridClockBenchmark {
+public class HybridClockBenchmark extends CallBenchmark {
 
   private static final long MAX_OFFSET_MILLIS = 500;
 

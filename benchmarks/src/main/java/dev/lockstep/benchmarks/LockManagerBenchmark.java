@@ -2,31 +2,24 @@ package dev.lockstep.benchmarks;
 
 import static dev.lockstep.transactions.twophaselocking.Mode.EXCLUSIVE;
 import static dev.lockstep.transactions.twophaselocking.Mode.SHARED;
-import static org.openjdk.jmh.annotations.Mode.AverageTime;
 
 import dev.lockstep.parts.LockManager;
 import dev.lockstep.transactions.twophaselocking.Mode;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.apache.commons.transaction.locking.GenericLockManager;
 import org.apache.commons.transaction.locking.ReadWriteLock;
 import org.apache.commons.transaction.util.Jdk14Logger;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Threads;
-import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.ThreadParams;
 
 /**
@@ -35,12 +28,7 @@ import org.openjdk.jmh.infra.ThreadParams;
  * different victims, and so repeat different work.
  */
 @State(Scope.Benchmark)
-@BenchmarkMode(AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 3, time = 1)
-@Fork(1)
-public class LockManagerBenchmark {
+public class LockManagerBenchmark extends CallBenchmark {
 
   private static final int KEYS = 1000;
   private static final int HOT_KEYS = 4;

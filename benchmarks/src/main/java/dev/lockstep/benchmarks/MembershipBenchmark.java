@@ -7,15 +7,9 @@ import dev.lockstep.parts.Membership;
 import dev.lockstep.parts.Membership.News;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -29,12 +23,8 @@ import org.openjdk.jmh.infra.Blackhole;
  * anything.
  */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 5, time = 1)
-@Measurement(iterations = 3, time = 1)
-@Fork(1)
-public class MembershipBenchmark {
+@Warmup(iterations = 4, time = 1)
+public class MembershipBenchmark extends CallBenchmark {
 
   /** To how many others a member talks in a period: the default of scalecube-cluster. */
   private static final int FANOUT = 3;
@@ -149,6 +139,7 @@ public class MembershipBenchmark {
 
   /** Hears that the next member has a new incarnation, and tells recent rumours to three others. */
   @Benchmark
+  @Warmup(iterations = 10, time = 1)
   public void period() {
     other = other % (members - 1) + 1;
     if (other == 2) {

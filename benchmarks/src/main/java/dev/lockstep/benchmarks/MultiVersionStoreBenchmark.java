@@ -4,7 +4,6 @@ import dev.lockstep.parts.ConflictException;
 import dev.lockstep.parts.MultiVersionStore;
 import java.util.HashSet;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.h2.engine.IsolationLevel;
 import org.h2.mvstore.DataUtils;
@@ -16,11 +15,6 @@ import org.h2.mvstore.tx.TransactionStore;
 import org.h2.mvstore.type.LongDataType;
 import org.h2.value.VersionedValue;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -33,12 +27,8 @@ import org.openjdk.jmh.annotations.Warmup;
  * MVStore. Both are in memory, and are used by one thread.
  */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 4, time = 1)
-@Measurement(iterations = 3, time = 1)
-@Fork(1)
-public class MultiVersionStoreBenchmark {
+@Warmup(iterations = 3, time = 1)
+public class MultiVersionStoreBenchmark extends CallBenchmark {
 
   private static final int KEYS = 10_000;
   private static final int READS = 10;

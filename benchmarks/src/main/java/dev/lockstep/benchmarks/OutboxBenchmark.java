@@ -16,14 +16,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
@@ -36,19 +31,16 @@ import org.openjdk.jmh.annotations.Warmup;
  * beside Gruelbox's transaction-outbox. Both use H2 in memory, through the same kind of pool.
  */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 5, time = 1)
-@Measurement(iterations = 3, time = 1)
+@Warmup(iterations = 4, time = 1)
 @Fork(
     value = 1,
-    jvmArgs = {
+    jvmArgsPrepend = {
       // The optimizing compiler is not done after 20 seconds, and its work would be measured.
       "-XX:TieredStopAtLevel=1",
       // Otherwise the library's validator prints its version in each round.
       "-Dorg.jboss.logging.provider=slf4j"
     })
-public class OutboxBenchmark {
+public class OutboxBenchmark extends CallBenchmark {
 
   private static final int CHECKED = 100;
 

@@ -55,7 +55,7 @@ public final class RecordTransactions {
   }
 
   /** Writes one file. */
-  public static void main(String[] arguments) throws Exception {
+  public static void main(String... arguments) throws Exception {
     int level =
         switch (arguments[2]) {
           case "read-committed" -> Connection.TRANSACTION_READ_COMMITTED;

@@ -14,15 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
@@ -32,16 +26,10 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * The time that a program spends on recording one event, beside that of writing the same bytes,
  * ready made, with a plain {@link BufferedWriter}. Files are in the folder for temporary files. Run
- * it with {@code -t 1} and {@code -t 4}: each thread is a node, and all write to one log. What to
- * compare are medians, which do not mind when the system is busy with something else for a while.
+ * it with {@code -t 1} and {@code -t 4}: each thread is a node, and all write to one log.
  */
 @State(Scope.Benchmark)
-@BenchmarkMode(Mode.SampleTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(value = 1, jvmArgsAppend = "-Xmx2g")
-public class RecorderBenchmark {
+public class RecorderBenchmark extends CallBenchmark {
 
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -104,12 +92,14 @@ public class RecorderBenchmark {
 
   /** An event, with the operating system when the call returns. */
   @Benchmark
+  @Warmup(iterations = 6, time = 1)
   public Stamp eachLine(Node node) {
     return record(eachLine.node(node.name));
   }
 
   /** An event, in a buffer when the call returns. */
   @Benchmark
+  @Warmup(iterations = 6, time = 1)
   public Stamp buffered(Node node) {
     return record(buffered.node(node.name));
   }

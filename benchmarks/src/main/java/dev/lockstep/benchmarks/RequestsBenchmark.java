@@ -8,30 +8,18 @@ import dev.lockstep.parts.IdempotentHandler.Outcome.Answered;
 import dev.lockstep.parts.RecentRequests;
 import java.time.Duration;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * What it costs to have a request take effect once, beside a cache of those that were seen, made
  * with Caffeine. Both remember the same number of latest requests.
  */
 @State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 3, time = 1)
-@Fork(1)
-public class RequestsBenchmark {
+public class RequestsBenchmark extends CallBenchmark {
 
   /** Which class is measured, or what stands in its place. */
   @Param({"IdempotentHandler", "DeduplicationWindow"})

@@ -1,8 +1,13 @@
 package dev.lockstep.benchmarks;
 
+import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Warmup;
 
-/** What benchmarks that use TLC have in common: the JVM in which they run. */
+/** What benchmarks that use TLC have in common: a long warm-up, and their JVM. */
+@Warmup(iterations = 5, time = 3)
+@Measurement(iterations = 3, time = 500, timeUnit = TimeUnit.MILLISECONDS)
 @Fork(
     value = 1,
     jvmArgsAppend = {

@@ -50,7 +50,7 @@ public final class WriteHistory {
   }
 
   /** Writes one file. */
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String... arguments) throws IOException {
     Path file = Path.of(arguments[0]);
     int count = Integer.parseInt(arguments[2]);
     int clients = Integer.parseInt(arguments[3]);
@@ -58,11 +58,6 @@ public final class WriteHistory {
       new WriteHistory(Integer.parseInt(arguments[4]))
           .write(out, arguments[1].equals("list-append"), count, clients);
     }
-  }
-
-  /** Writes a key-value history. */
-  static void keyValue(Writer out, int count, int clients, int keys) throws IOException {
-    new WriteHistory(keys).write(out, false, count, clients);
   }
 
   private void write(Writer out, boolean transactions, int count, int clients) throws IOException {

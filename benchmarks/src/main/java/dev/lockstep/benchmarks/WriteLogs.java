@@ -20,9 +20,9 @@ import java.util.TreeMap;
 
 /**
  * Writes logs of random behaviours of two-phase commit with three participants and every fault,
- * which can go on for ever. Run with {@code LOG EVENTS action|both} it writes one log, event by
- * event, so that its length is limited by the disk only; with {@code FOLDER EVENTS action|both
- * COUNT} it writes a corpus of so many logs.
+ * which can go on for ever. Run with {@code LOG EVENTS action|state|both} it writes one log, event
+ * by event, so that its length is limited by the disk only; with {@code FOLDER EVENTS
+ * action|state|both COUNT} it writes a corpus of so many logs.
  */
 public final class WriteLogs {
 
@@ -31,25 +31,25 @@ public final class WriteLogs {
   private WriteLogs() {}
 
   /** Writes one log or many. */
-  public static void main(String[] arguments) throws SpecException, IOException {
+  public static void main(String... arguments) throws SpecException, IOException {
     Path target = Path.of(arguments[0]);
     int events = Integer.parseInt(arguments[1]);
-    boolean values = arguments[2].equals("both");
+    String logged = arguments[2];
     try (Spec spec = RandomWalk.twoPhaseCommit()) {
       if (arguments.length == 3) {
-        write(spec, target, events, values, SEED);
+        write(spec, target, events, logged, SEED);
         return;
       }
       Files.createDirectories(target);
       for (int number = 1; number <= Integer.parseInt(arguments[3]); number++) {
         Path log = target.resolve("run-%05d.ndjson".formatted(number));
-        write(spec, log, events, values, number);
+        write(spec, log, events, logged, number);
       }
     }
   }
 
   /** Writes the log of a behaviour of {@code events} steps. */
-  static void write(Spec spec, Path log, int events, boolean values, long seed)
+  static void write(Spec spec, Path log, int events, String logged, long seed)
       throws SpecException, IOException {
     SortedMap<String, LoggedValue> constants = new TreeMap<>();
     spec.constants().forEach((name, value) -> constants.put(name, LoggedValue.of(value)));
@@ -60,22 +60,22 @@ public final class WriteLogs {
       for (int event = 0; event < events; event++) {
         List<SpecStep> steps = spec.successors(state);
         SpecStep step = steps.get(random.nextInt(steps.size()));
-        writer.event(event(step, values));
+        writer.event(event(step, logged));
         state = step.target();
       }
     }
   }
 
-  private static TraceEvent event(SpecStep step, boolean values) {
+  private static TraceEvent event(SpecStep step, String logged) {
     List<LoggedValue> arguments = step.action().arguments().stream().map(LoggedValue::of).toList();
     TraceEvent event = TraceEvent.ANY.with(LoggedCall.of(step.action().name(), arguments));
-    if (!values) {
+    if (logged.equals("action")) {
       return event;
     }
     SortedMap<Place, LoggedValue> state = new TreeMap<>();
     step.target()
         .values()
         .forEach((variable, value) -> state.put(Place.of(variable), LoggedValue.of(value)));
-    return event.withState(state);
+    return (logged.equals("state") ? TraceEvent.ANY : event).withState(state);
   }
 }

@@ -1,0 +1,107 @@
+package dev.lockstep.benchmarks;
+
+import dev.lockstep.benchmarks.Command.Time;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The tables of whole processes of {@code lockstep} with large or hard inputs. */
+final class CommandTables {
+
+  private CommandTables() {}
+
+  /** Writes a log of two-phase commit, in the place of the previous one. */
+  static Path log(Path folder, int events, String logged) throws Exception {
+    Path log = folder.resolve("run.ndjson");
+    WriteLogs.main(log.toString(), String.valueOf(events), logged);
+    return log;
+  }
+
+  static Table longLogs(Path folder) throws Exception {
+    Table table = new Table("logs | events in each | time | memory, MB");
+    for (int events : List.of(100_000, 1_000_000)) {
+      Path log = log(folder, events, "both");
+      Time time = Command.lockstep("validate two-phase-commit", log, "holds").withHeap(256).run();
+      table.row(1, events, time, time.megabytes());
+    }
+    Path logs = folder.resolve("logs");
+    WriteLogs.main(logs.toString(), "20", "both", "10000");
+    Time time = Command.lockstep("validate two-phase-commit", logs, "hold").withHeap(256).run();
+    table.row(10_000, 20, time, time.megabytes());
+    return table;
+  }
+
+  static Table sparseLogs(Path folder) throws IOException {
+    Table table = new Table("participants | holds | violated");
+    for (int participants : List.of(12, 16, 24)) {
+      Command holds = commit(folder, participants, participants, "holds");
+      Command violated = commit(folder, participants, participants - 1, "violated");
+      table.row(participants, holds.run(), violated.run());
+    }
+    return table;
+  }
+
+  /** Returns the validation of the names of actions in a commit after so many votes. */
+  private static Command commit(Path folder, int participants, int votes, String verdict)
+      throws IOException {
+    String actions =
+        "RMPrepare ".repeat(votes)
+            + "TMRcvPrepared ".repeat(participants)
+            + "TMCommit "
+            + "RMRcvCommitMsg ".repeat(participants);
+    Path log = folder.resolve(votes + ".ndjson");
+    Files.writeString(log, actions.replaceAll("(\\w+) ", "{\"event\": \"$1\"}\n"));
+    List<String> names = IntStream.range(0, participants).mapToObj(i -> "\"rm-" + i + '"').toList();
+    Path config = folder.resolve("TwoPhase.cfg");
+    Files.writeString(
+        config, "SPECIFICATION TPSpec CONSTANT RM = {" + String.join(",", names) + "}");
+    String words = "validate --input-format inria --spec examples/inria-two-phase/TwoPhase.tla";
+    return Command.lockstep(words + " --config '" + config + "'", log, verdict);
+  }
+
+  static Table longRuns(Path folder) throws IOException {
+    Table table = new Table("events | log, MB | simulated in | validated in | memory, MB");
+    for (int events : List.of(10_000, 100_000)) {
+      String words = "simulate raft-snapshot --runs 1 --seed 1 --steps " + events + " --out";
+      Path runs = folder.resolve("runs-" + events);
+      Time simulated = Command.lockstep(words, runs, "raft-snapshot").withHeap(512).run();
+      Path log = runs.resolve("raft-snapshot-1-0.ndjson");
+      Time validated = Command.lockstep("validate raft-snapshot", log, "holds").withHeap(512).run();
+      double memory = Math.max(simulated.megabytes(), validated.megabytes());
+      table.row(events, Files.size(log) / 1e6, simulated, validated, memory);
+    }
+    return table;
+  }
+
+  static Table histories(Path folder) throws IOException {
+    Table table = new Table("history of 20 clients | keys | time");
+    Path file = folder.resolve("history.ndjson");
+    for (int keys : List.of(10, 1_000)) {
+      WriteHistory.main(file.toString(), "key-value", "500000", "20", String.valueOf(keys));
+      table.row("500,000 operations: linearizable", keys, decide(file, "key-value"));
+    }
+    WriteHistory.main(file.toString(), "list-append", "100000", "20", "100");
+    Time time = decide(file, "list-append --consistency strict-serializable");
+    table.row("100,000 transactions on lists: strictly serializable", 100, time);
+    return table;
+  }
+
+  static Table transactions(Path folder, String url) throws Exception {
+    Table table = new Table("recorded at | holds at | time");
+    Path file = folder.resolve("history.ndjson");
+    // The recording is not measured, so it need not wait for the disk, or long in a deadlock.
+    String quick = url + "&options=--synchronous_commit=off%20--deadlock_timeout=5ms";
+    for (String level : List.of("read-committed", "repeatable-read", "serializable")) {
+      RecordTransactions.main(file.toString(), quick, level, "10000", "10", "100");
+      String holds = level.equals("repeatable-read") ? "snapshot-isolation" : level;
+      table.row(level, holds, decide(file, "rw-register --consistency " + holds));
+    }
+    return table;
+  }
+
+  private static Time decide(Path history, String model) throws IOException {
+    return Command.lockstep("history --model " + model, history, "").withHeap(1500).run();
+  }
+}

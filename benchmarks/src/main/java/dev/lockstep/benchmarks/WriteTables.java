@@ -1,0 +1,135 @@
+package dev.lockstep.benchmarks;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The program of {@code benchmarks/run}: measures the tables that are named, or all, and replaces
+ * each in the page as soon as it is measured. The exit code is 1 if a table failed, and 2 if a name
+ * is unknown or the machine is busy.
+ */
+public final class WriteTables {
+
+  private static final Path PAGE = Path.of("benchmarks", "README.md");
+  private static final int CORES = Runtime.getRuntime().availableProcessors();
+
+  /** How much of a core an idle machine may use. */
+  private static final double IDLE_CORES = 0.2;
+
+  private WriteTables() {}
+
+  private static Map<String, Callable<Table>> tables(Path folder) throws IOException {
+    Map<String, Callable<Table>> all = new LinkedHashMap<>();
+    all.put("successors", CallTables::successors);
+    all.put("loading", CallTables::loading);
+    all.put("recorder", CallTables::recorder);
+    all.put("emitted", () -> BesideTlc.emitted(folder));
+    all.put("trace-spec", () -> BesideTlc.traceSpec(folder));
+    all.put("long-logs", () -> CommandTables.longLogs(folder));
+    all.put("sparse-logs", () -> CommandTables.sparseLogs(folder));
+    all.put("long-runs", () -> CommandTables.longRuns(folder));
+    all.put("conform", BesideTlc::conform);
+    all.put("histories", () -> CommandTables.histories(folder));
+    all.put(
+        "transactions",
+        () -> Postgres.with(folder, url -> CommandTables.transactions(folder, url)));
+    all.put("durable", () -> Postgres.with(folder, DurableBesideDbos::measure));
+    all.put("durable-costs", () -> Postgres.with(folder, DurableCosts::measure));
+    all.put("raft-core", CallTables::raftCore);
+    all.put("hybrid-clock", CallTables::hybridClock);
+    all.putAll(BesideLibraries.tables());
+    all.put("ring-balance", RingBalance::measure);
+    return all;
+  }
+
+  /** Takes {@code [--print] [TABLE...]}, in the root of the project. */
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    Locale.setDefault(Locale.ROOT);
+    Path folder = Path.of(System.getProperty("java.io.tmpdir"), "lockstep-" + UUID.randomUUID());
+    Map<String, Callable<Table>> tables = tables(folder);
+    List<String> names = new ArrayList<>(List.of(arguments));
+    boolean writes = !names.remove("--print");
+    if (!tables.keySet().containsAll(names)) {
+      exit(2, "Usage: benchmarks/run [--print] [TABLE...]\nThe tables are:", tables.keySet());
+    }
+    List<String> left = new ArrayList<>(names.isEmpty() ? tables.keySet() : names);
+    for (String name : List.copyOf(left)) {
+      if (writes && !becomesIdle()) {
+        exit(2, "The machine is busy. End its other work, then: benchmarks/run", left);
+      }
+      Files.createDirectory(folder);
+      try {
+        String text =
+            Objects.requireNonNull(tables.get(name))
+                .call()
+                .markdown("Table `" + name + "`: " + machine());
+        System.out.println(text);
+        if (writes) {
+          replace(name, text);
+        }
+        left.remove(name);
+      } catch (Exception e) {
+        System.err.println("The table " + name + " failed, and stays as it was: " + e);
+      } finally {
+        new ProcessBuilder("rm", "-rf", folder.toString()).start().waitFor();
+      }
+    }
+    if (!left.isEmpty()) {
+      exit(1, "To repeat what failed: benchmarks/run", left);
+    }
+  }
+
+  private static void exit(int code, String message, Collection<String> tables) {
+    System.err.println(message + " " + String.join(" ", tables));
+    System.exit(code);
+  }
+
+  /** Watches the processors for up to 15 seconds. The load average would count the last table. */
+  private static boolean becomesIdle() throws InterruptedException {
+    var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    // Each call returns the load since the previous one.
+    double unused = system.getCpuLoad();
+    for (int look = 0; look < 30; look++) {
+      Thread.sleep(500);
+      double load = system.getCpuLoad();
+      if (load >= 0 && load * CORES < IDLE_CORES) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static String machine() throws IOException {
+    String info = Files.readString(Path.of("/proc/cpuinfo"));
+    Matcher model = Pattern.compile("model name\\s*: (.*)").matcher(info);
+    String processor = model.find() ? model.group(1) : System.getProperty("os.arch");
+    return "%s, %d cores, JDK %s".formatted(processor, CORES, System.getProperty("java.version"));
+  }
+
+  private static void replace(String name, String table) throws IOException {
+    String page = Files.readString(PAGE);
+    String mark = "<!-- table: " + name + " -->";
+    Matcher old = Pattern.compile(mark + "\n([^<]*)<!-- /table -->").matcher(page);
+    if (!old.find()) {
+      throw new IOException(PAGE + " needs the lines " + mark + " and <!-- /table -->");
+    }
+    Path fresh = PAGE.resolveSibling("README.md.new");
+    Files.writeString(fresh, page.substring(0, old.start(1)) + table + page.substring(old.end(1)));
+    Files.move(fresh, PAGE, StandardCopyOption.ATOMIC_MOVE);
+  }
+}
