@@ -30,8 +30,10 @@ record Command(String line, String expected) {
   static Command tlc(Path folder, String words, String expected) {
     String inside = String.valueOf(ClassLoader.getSystemResource("tlc2/TLC.class"));
     Path jar = Path.of(URI.create(inside.substring("jar:".length(), inside.indexOf("!/"))));
-    String line = "cd '%s' && '%s' -Xmx4g -XX:+UseParallelGC -cp '%s' tlc2.TLC -metadir states %s";
-    return new Command(line.formatted(folder, JAVA, jar, words), expected);
+    return new Command(
+        "cd '%s' && '%s' -Xmx4g -XX:+UseParallelGC -cp '%s' tlc2.TLC -metadir states %s"
+            .formatted(folder, JAVA, jar, words),
+        expected);
   }
 
   /** Limits the heap of a call of {@code lockstep}. */

@@ -132,6 +132,7 @@ public final class DurableBesideDbos {
 
     /** Returns how many programs ended in a second, in all processes together. */
     Rate rate(int clients, int seconds) throws IOException {
+      long begin = System.nanoTime();
       for (int i = 0; i < all.size(); i++) {
         Writer orders = all.get(i).outputWriter(StandardCharsets.UTF_8);
         orders.write((clients + i) / all.size() + " " + seconds + "\n");
@@ -144,7 +145,8 @@ public final class DurableBesideDbos {
         programs += Double.parseDouble(numbers[0]);
         nanos += Double.parseDouble(numbers[1]);
       }
-      return new Rate(programs / seconds, nanos / 1e6 / programs);
+      // A round lasts until its open programs have ended.
+      return new Rate(programs * 1e9 / (System.nanoTime() - begin), nanos / 1e6 / programs);
     }
 
     private static String answer(Process process) throws IOException {
@@ -232,7 +234,7 @@ public final class DurableBesideDbos {
                     if (!program.call().equals("xxxxx")) {
                       throw new IllegalStateException("a program returned something else");
                     }
-                    count += System.nanoTime() < end ? 1 : 0;
+                    count++;
                   }
                   return count;
                 }));

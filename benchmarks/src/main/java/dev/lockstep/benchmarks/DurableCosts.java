@@ -46,7 +46,7 @@ public final class DurableCosts {
         compareSteps(table, empty, 4, 9);
         compareSteps(table, empty, 50_000, 3);
       }
-      countStatements(table, many, Duration.ofSeconds(15));
+      countStatements(table, many, Duration.ofSeconds(25));
     }
     return table;
   }
