@@ -1,6 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-
 import dev.lockstep.durable.PromiseState;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-
 import dev.lockstep.durable.Promise;
 import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.execution.Execution;

@@ -1,6 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-
 import dev.lockstep.durable.Value;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
