@@ -65,7 +65,8 @@ public final class WriteTables {
     List<String> names = new ArrayList<>(List.of(arguments));
     boolean writes = !names.remove("--print");
     if (!tables.keySet().containsAll(names)) {
-      exit(2, "Usage: benchmarks/run [--print] [TABLE...]\nThe tables are:", tables.keySet());
+      names.removeAll(tables.keySet());
+      exit(2, "There is no table " + names.getFirst() + ". The tables are:", tables.keySet());
     }
     List<String> left = new ArrayList<>(names.isEmpty() ? tables.keySet() : names);
     for (String name : List.copyOf(left)) {

@@ -2,6 +2,7 @@ package dev.lockstep.conformance.durable.execution;
 
 import static dev.lockstep.conformance.durable.execution.DurableExecutionBinding.store;
 
+import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.execution.DurableExecutionBinding.Choices;
 import dev.lockstep.conformance.internal.ForwardingFactory;
@@ -123,6 +124,11 @@ public final class DurableExecutionSubject extends ForwardingSubject<Message> {
 
   private DurableExecutionSubject(Subject<Message> subject) {
     super(subject);
+  }
+
+  @Override
+  public Subject<Message> with(Cluster<Message> other) {
+    return new DurableExecutionSubject(super.with(other));
   }
 
   private static SortedSet<Integer> steps(Integer... steps) {

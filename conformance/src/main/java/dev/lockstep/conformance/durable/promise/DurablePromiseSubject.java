@@ -3,6 +3,7 @@ package dev.lockstep.conformance.durable.promise;
 import static dev.lockstep.conformance.durable.promise.DurablePromiseBinding.client;
 import static dev.lockstep.conformance.durable.promise.DurablePromiseBinding.store;
 
+import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.NodeStatus;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.promise.DurablePromiseBinding.Choices;
@@ -85,6 +86,11 @@ public final class DurablePromiseSubject extends ForwardingSubject<Message> {
 
   private DurablePromiseSubject(Subject<Message> subject) {
     super(subject);
+  }
+
+  @Override
+  public Subject<Message> with(Cluster<Message> other) {
+    return new DurablePromiseSubject(super.with(other));
   }
 
   private static Timer timerOf(Object input) {

@@ -1,5 +1,6 @@
 package dev.lockstep.conformance.durable.restart;
 
+import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.restart.RestartBinding.Choices;
 import dev.lockstep.conformance.internal.ForwardingFactory;
@@ -77,6 +78,11 @@ public final class RestartSubject extends ForwardingSubject<Message> {
 
   private RestartSubject(Subject<Message> subject) {
     super(subject);
+  }
+
+  @Override
+  public Subject<Message> with(Cluster<Message> other) {
+    return new RestartSubject(super.with(other));
   }
 
   private static Timer timerOf(Object input) {

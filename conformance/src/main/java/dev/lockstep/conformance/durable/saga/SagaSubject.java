@@ -2,6 +2,7 @@ package dev.lockstep.conformance.durable.saga;
 
 import static dev.lockstep.conformance.durable.saga.SagaBinding.log;
 
+import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.internal.ForwardingFactory;
 import dev.lockstep.conformance.internal.ForwardingSubject;
@@ -61,6 +62,11 @@ public final class SagaSubject extends ForwardingSubject<Message> {
 
   private SagaSubject(Subject<Message> subject) {
     super(subject);
+  }
+
+  @Override
+  public Subject<Message> with(Cluster<Message> other) {
+    return new SagaSubject(super.with(other));
   }
 
   private static Timer timerOf(Object input, Timer refuse) {

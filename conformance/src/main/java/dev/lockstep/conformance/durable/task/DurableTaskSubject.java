@@ -2,6 +2,7 @@ package dev.lockstep.conformance.durable.task;
 
 import static dev.lockstep.conformance.durable.task.DurableTaskBinding.store;
 
+import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.World;
 import dev.lockstep.conformance.durable.task.DurableTaskBinding.Choices;
 import dev.lockstep.conformance.internal.ForwardingFactory;
@@ -99,6 +100,11 @@ public final class DurableTaskSubject extends ForwardingSubject<Message> {
 
   private DurableTaskSubject(Subject<Message> subject) {
     super(subject);
+  }
+
+  @Override
+  public Subject<Message> with(Cluster<Message> other) {
+    return new DurableTaskSubject(super.with(other));
   }
 
   private static Timer timerOf(Object input) {
