@@ -52,15 +52,7 @@ public record Configuration(
    * @throws SpecException if TLC cannot read it; with line and column where they are known
    */
   public static Configuration of(SpecSource source) throws SpecException {
-    TlcWorld world = TlcWorld.take();
-    try {
-      Configuration configuration =
-          (Configuration) world.load("ConfigReader", List.of(SpecSource.class), source);
-      world.giveBack();
-      return configuration;
-    } catch (SpecException e) {
-      throw TlcWorld.refused(e, world::giveBack);
-    }
+    return (Configuration) TlcWorld.read("ConfigReader", List.of(SpecSource.class), source);
   }
 
   /** Returns the names behind a keyword in the singular, none if it is not there. */

@@ -53,7 +53,8 @@ public final class Diagnostics {
   private static final Pattern LEXICAL =
       Pattern.compile("Lexical error at line (\\d+), column (\\d+)\\.\\s*Encountered: ([^\\n]*)");
   private static final Pattern NO_SUCH_MODULE =
-      Pattern.compile("Cannot find source file for module (\\S+)(?: imported in module (\\w+))?");
+      Pattern.compile(
+          "Cannot find source file for module (\\S*[^\\s.])(?: imported in module (\\w+))?");
   private static final Pattern STACKED =
       Pattern.compile("(?i)line (\\d+), column (\\d+) to line \\d+, column \\d+ in (\\w+)");
   private static final Pattern OVERRIDDEN =
@@ -182,6 +183,9 @@ public final class Diagnostics {
   private SpecException ofLoading(Throwable failure) {
     if (failure instanceof ConfigFileException exception) {
       return config.ofParsing(exception);
+    }
+    if (failure instanceof FrontEndException) {
+      return ofParsing(failure);
     }
     if (failure instanceof TLCRuntimeException exception) {
       if (exception.errorCode == EC.TLC_PARSING_FAILED

@@ -321,6 +321,18 @@ public final class ModuleResolver implements FilenameToStream, Loading, AutoClos
     return ((TLAFile) resolve(moduleName, true)).isLibraryModule();
   }
 
+  /**
+   * Says whether a module comes with TLC or Lockstep, and not from a directory or jar of the spec.
+   */
+  public boolean isPacked(String module) {
+    return resolve(module, true).toPath().startsWith(scratch.resolve("standard"));
+  }
+
+  /** Says whether the spec uses this module of Lockstep's, and it has operators. */
+  public boolean isBundled(String module) {
+    return bundled.withOperators().contains(module);
+  }
+
   /** Deletes what was unpacked; TLC has read it by then. */
   @Override
   public void close() throws IOException {

@@ -1,0 +1,69 @@
+package dev.lockstep.tlc.engine;
+
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
+import dev.lockstep.tlc.engine.internal.translation.ModuleTranslator;
+import dev.lockstep.tlc.internal.term.ModuleTree;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import tla2sany.drivers.FrontEndException;
+import tla2sany.drivers.SANY;
+import tla2sany.modanalyzer.SpecObj;
+import tla2sany.semantic.ExternalModuleTable;
+import util.ToolIO;
+
+/** Reads a module with SANY alone. */
+public final class ModuleReader {
+  private ModuleReader() {}
+
+  /** Returns the terms of a module; called by reflection from outside of this class loader. */
+  public static ModuleTree load(SpecSource source, Map<String, String> overrides)
+      throws SpecException {
+    PrintStream silent =
+        new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    ToolIO.out = silent;
+    ToolIO.err = silent;
+    try (ModuleResolver resolver = new ModuleResolver(source, /* isForSearch= */ false)) {
+      Diagnostics diagnosis = new Diagnostics(source, resolver);
+      try {
+        ExternalModuleTable modules = parseAdapting(source.module(), resolver);
+        return ModuleTranslator.translate(
+            modules, resolver, overrides, diagnosis.fileOf(source.module()));
+      } catch (FrontEndException | StackOverflowError e) {
+        throw diagnosis.ofLoading(e, "");
+      }
+    } catch (IOException e) {
+      throw new SpecException(
+          source.module(), 0, 0, "cannot write to a temporary folder: " + e.getMessage(), e);
+    }
+  }
+
+  private static ExternalModuleTable parseAdapting(String module, ModuleResolver resolver)
+      throws FrontEndException, IOException {
+    try {
+      return parse(module, resolver);
+    } catch (FrontEndException e) {
+      if (!resolver.adaptBundled(module)) {
+        throw e;
+      }
+      return parse(module, resolver);
+    }
+  }
+
+  private static ExternalModuleTable parse(String module, ModuleResolver resolver)
+      throws FrontEndException {
+    SpecObj spec = new SpecObj(module, resolver);
+    SANY.frontEndMain(spec, module, ToolIO.out);
+    if (!TlcCompatibility.errors(spec).isEmpty()
+        || spec.getExternalModuleTable().getRootModule() == null) {
+      throw new FrontEndException("module " + module + " has errors");
+    }
+    return spec.getExternalModuleTable();
+  }
+}

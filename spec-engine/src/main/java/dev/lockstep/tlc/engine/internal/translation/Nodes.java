@@ -1,0 +1,64 @@
+package dev.lockstep.tlc.engine.internal.translation;
+
+import dev.lockstep.tlc.internal.term.Term.Place;
+import java.util.List;
+import java.util.stream.Stream;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.ModuleNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
+import tla2sany.semantic.ThmOrAssumpDefNode;
+import tla2sany.st.Location;
+
+/** Reads SANY's nodes, among which definitions and named statements have different classes. */
+final class Nodes {
+  private Nodes() {}
+
+  static String name(SymbolNode symbol) {
+    return symbol.getName().toString();
+  }
+
+  static Place place(SemanticNode node) {
+    Location location = node.getLocation();
+    return new Place(
+        String.valueOf(location.source()), location.beginLine(), location.beginColumn());
+  }
+
+  static Stream<SymbolNode> definitions(ModuleNode module) {
+    return Stream.concat(Stream.of(module.getOpDefs()), Stream.of(module.getThmOrAssDefs()));
+  }
+
+  static SemanticNode body(SymbolNode definition) {
+    return definition instanceof OpDefNode operator
+        ? operator.getBody()
+        : ((ThmOrAssumpDefNode) definition).getBody();
+  }
+
+  static List<FormalParamNode> parameters(SymbolNode definition) {
+    FormalParamNode[] parameters =
+        definition instanceof OpDefNode operator
+            ? operator.getParams()
+            : ((ThmOrAssumpDefNode) definition).getParams();
+    return parameters == null ? List.of() : List.of(parameters);
+  }
+
+  /** Returns the definition as it was written, of which an instance has a copy. */
+  static SymbolNode source(SymbolNode definition) {
+    SymbolNode source =
+        definition instanceof OpDefNode operator
+            ? operator.getSource()
+            : ((ThmOrAssumpDefNode) definition).getSource();
+    return source.equals(definition) ? source : source(source);
+  }
+
+  static ModuleNode module(SymbolNode definition) {
+    return definition instanceof OpDefNode operator
+        ? operator.getOriginallyDefinedInModuleNode()
+        : ((ThmOrAssumpDefNode) definition).getOriginallyDefinedInModuleNode();
+  }
+
+  static boolean isLambda(SymbolNode symbol) {
+    return name(symbol).equals("LAMBDA");
+  }
+}
