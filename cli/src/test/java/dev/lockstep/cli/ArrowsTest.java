@@ -22,9 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The arrows between rooms and packages. The protocols: {@code conformance -> {impl -> core, kit}}.
- * The tools: {@code cli -> kit -> {core, histories, trace-validation -> spec-engine}}. By
- * themselves: {@code recorder}, which users copy into their own code, and {@code durable -> {impl,
- * recorder}}. Here, because only the tests of the command line see all rooms.
+ * The tools: {@code cli -> kit -> {core, histories, trace-validation -> spec-engine}} and {@code
+ * cli -> prover -> spec-engine}. By themselves: {@code recorder}, which users copy into their own
+ * code, and {@code durable -> {impl, recorder}}. Here, because only the tests of the command line
+ * see all rooms.
  */
 class ArrowsTest {
 
@@ -68,6 +69,7 @@ class ArrowsTest {
         "cli",
         "durable",
         "parts",
+        "prover",
         "site"
       })
   void every_room_is_seen(String room) {
@@ -102,6 +104,10 @@ class ArrowsTest {
         .definedBy(in("parts"))
         .layer("site")
         .definedBy(in("site"))
+        .layer("prover")
+        .definedBy(in("prover"))
+        .whereLayer("prover")
+        .mayOnlyAccessLayers("spec-engine")
         .whereLayer("core")
         .mayNotAccessAnyLayer()
         .whereLayer("recorder")
@@ -119,7 +125,8 @@ class ArrowsTest {
         .whereLayer("conformance")
         .mayOnlyAccessLayers("core", "impl", "spec-engine", "trace-validation", "histories", "kit")
         .whereLayer("cli")
-        .mayOnlyAccessLayers("core", "spec-engine", "trace-validation", "histories", "kit", "site")
+        .mayOnlyAccessLayers(
+            "core", "spec-engine", "trace-validation", "histories", "kit", "site", "prover")
         .whereLayer("site")
         .mayOnlyAccessLayers("spec-engine", "trace-validation", "kit")
         .whereLayer("durable")
@@ -171,6 +178,26 @@ class ArrowsTest {
   }
 
   @Test
+  void only_the_worker_of_the_prover_loads_z3() {
+    noClasses()
+        .that()
+        .doNotHaveFullyQualifiedName("dev.lockstep.prover.internal.solver.Z3Worker")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("com.microsoft.z3..", "tools.aqua..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void the_prover_has_no_api() {
+    classes()
+        .that(in("prover"))
+        .should()
+        .resideInAPackage("dev.lockstep.prover.internal..")
+        .check(CLASSES);
+  }
+
+  @Test
   void only_the_engine_touches_tlc() {
     noClasses()
         .that()
@@ -188,6 +215,7 @@ class ArrowsTest {
     "loading,     syntax operators",
     "mutation,    syntax",
     "evaluation,  syntax loading",
+    "translation, syntax loading",
     "reads,       syntax evaluation",
     "explanation, syntax evaluation reads",
     "coverage,    syntax evaluation",

@@ -1,0 +1,83 @@
+package dev.lockstep.prover.internal.solver;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A program that reads SMT-LIB, started once for each script. */
+final class CommandSolver implements Solver {
+  /** Exit codes above it stand for signals; on Windows, those of crashes are negative. */
+  private static final int SIGNALS = 128;
+
+  /** Roughly: cvc5 counts larger steps. */
+  private static final long Z3_UNITS_PER_CVC5_UNIT = 10;
+
+  private final List<String> command;
+  private final Processes processes;
+
+  CommandSolver(List<String> command) {
+    if (command.isEmpty()) {
+      throw new SolverException(
+          "the solver's command is empty: name a program, such as z3 or cvc5");
+    }
+    this.command = List.copyOf(command);
+    this.processes = new Processes();
+  }
+
+  @Override
+  public Answer check(String script, long resourceLimit, Map<String, String> options)
+      throws InterruptedException {
+    Duration backstop = Processes.backstop(resourceLimit);
+    String name = new File(command.getFirst()).getName();
+    List<String> line = new ArrayList<>(command);
+    String input = "(set-option :produce-models true)" + script + "\n";
+    // The user's flags come later, and so prevail.
+    if (name.startsWith("z3")) {
+      line.addAll(1, List.of("-in", "-smt2", "-memory:" + BundledSolver.MEMORY_MEGABYTES));
+      input = Transcript.forZ3(script, resourceLimit, options);
+    } else if (name.startsWith("cvc5")) {
+      line.addAll(
+          1,
+          List.of(
+              "--lang=smt2",
+              "--quiet",
+              "--full-saturate-quant",
+              "--rlimit-per=" + Math.ceilDiv(resourceLimit, Z3_UNITS_PER_CVC5_UNIT)));
+    }
+    Process process = processes.start(new ProcessBuilder(line).redirectErrorStream(true));
+    try {
+      Processes.feed(process, input);
+      return Processes.await(process, backstop, () -> output(process))
+          .map(printed -> answer(name, printed, process.exitValue()))
+          .orElse(Transcript.UNKNOWN);
+    } finally {
+      processes.kill(process);
+    }
+  }
+
+  private static String output(Process process) throws IOException, InterruptedException {
+    byte[] printed = process.getInputStream().readAllBytes();
+    process.waitFor();
+    return new String(printed, StandardCharsets.UTF_8);
+  }
+
+  private static Answer answer(String name, String printed, int exitCode) {
+    Optional<Answer> answer = Transcript.answer(name, printed);
+    if (answer.isEmpty() && exitCode >= 0 && exitCode <= SIGNALS) {
+      throw new SolverException(
+          "%s ended with code %d and no answer (%s): the command must read SMT-LIB from standard input"
+              .formatted(name, exitCode, Transcript.firstLine(printed)));
+    }
+    return answer.orElse(Transcript.UNKNOWN);
+  }
+
+  @Override
+  public void close() {
+    processes.close();
+  }
+}

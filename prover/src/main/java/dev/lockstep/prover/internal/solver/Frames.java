@@ -1,0 +1,35 @@
+package dev.lockstep.prover.internal.solver;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+
+/** Texts on a pipe, each in UTF-8 after its length. */
+final class Frames {
+  /** Tells a frame from what Z3 may print when it fails. */
+  private static final int START = 0x00534d54;
+
+  private Frames() {}
+
+  static void write(OutputStream pipe, String text) throws IOException {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    DataOutputStream data = new DataOutputStream(pipe);
+    data.writeInt(START);
+    data.writeInt(bytes.length);
+    data.write(bytes);
+    data.flush();
+  }
+
+  static String read(InputStream pipe) throws IOException {
+    DataInputStream data = new DataInputStream(pipe);
+    if (data.readInt() != START) {
+      throw new IOException("the pipe has other output than frames");
+    }
+    byte[] bytes = new byte[data.readInt()];
+    data.readFully(bytes);
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,138 @@
+package dev.lockstep.prover.internal.solver;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/** The processes of one solver: starts them, waits for them and kills them. Thread-safe. */
+final class Processes implements AutoCloseable {
+  private static final long POLL_MILLIS = 250;
+  private static final Duration LEAST_BACKSTOP = Duration.ofSeconds(30);
+
+  /** Z3 usually counts some millions in a second. */
+  private static final long SLOWEST_RESOURCES_PER_SECOND = 100_000;
+
+  /** Reading from a pipe cannot be interrupted, so other threads do it. */
+  private static final ExecutorService PIPES =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("lockstep-solver").factory());
+
+  private final Set<Process> running = new HashSet<>();
+  private final Thread atExit = new Thread(this::killAll, "lockstep-kill-solvers");
+  private boolean closed;
+
+  Processes() {
+    Runtime.getRuntime().addShutdownHook(atExit);
+  }
+
+  /** Returns the processor time after which a solver is taken not to count its resources. */
+  static Duration backstop(long resourceLimit) {
+    if (resourceLimit <= 0) {
+      throw new IllegalArgumentException(
+          "the resource limit must be positive, but is " + resourceLimit);
+    }
+    return LEAST_BACKSTOP.plusSeconds(resourceLimit / SLOWEST_RESOURCES_PER_SECOND);
+  }
+
+  synchronized Process start(ProcessBuilder builder) {
+    if (closed) {
+      throw new SolverException("the solver is closed");
+    }
+    try {
+      Process process = builder.start();
+      running.add(process);
+      return process;
+    } catch (IOException e) {
+      throw new SolverException(
+          "cannot start the solver %s: check that it is installed and executable"
+              .formatted(builder.command().getFirst()),
+          e);
+    }
+  }
+
+  /** Writes all of a process's input in the background. */
+  static void feed(Process process, String input) {
+    PIPES.execute(
+        () -> {
+          try (OutputStream stream = process.getOutputStream()) {
+            stream.write(input.getBytes(StandardCharsets.UTF_8));
+          } catch (IOException ignored) {
+            // It has ended early, and its output says why.
+          }
+        });
+  }
+
+  /**
+   * Returns the result of an exchange with a process; none if a pipe breaks or the time is used up.
+   */
+  static Optional<String> await(Process process, Duration processorTime, Callable<String> exchange)
+      throws InterruptedException {
+    Future<String> result = PIPES.submit(exchange);
+    Duration first = null;
+    for (long polls = 0; ; polls++) {
+      try {
+        return Optional.of(result.get(POLL_MILLIS, TimeUnit.MILLISECONDS));
+      } catch (ExecutionException e) {
+        if (e.getCause() instanceof IOException) {
+          return Optional.empty();
+        }
+        throw new SolverException("cannot read the solver's answer: " + e.getCause(), e);
+      } catch (TimeoutException e) {
+        // Not every system tells the processor time of another process.
+        Duration used = processorTime(process).orElse(Duration.ofMillis(polls * POLL_MILLIS));
+        if (first == null) {
+          first = used;
+        } else if (used.minus(first).compareTo(processorTime) > 0) {
+          return Optional.empty();
+        }
+      }
+    }
+  }
+
+  /** A command may be a script that starts the solver. */
+  private static Optional<Duration> processorTime(Process process) {
+    return Stream.concat(Stream.of(process.toHandle()), process.descendants())
+        .flatMap(each -> each.info().totalCpuDuration().stream())
+        .reduce(Duration::plus);
+  }
+
+  /** Kills a process with its descendants, and waits for its end. */
+  void kill(Process process) {
+    if (process.isAlive()) {
+      List<ProcessHandle> descendants = process.descendants().toList();
+      process.toHandle().destroyForcibly();
+      descendants.forEach(ProcessHandle::destroyForcibly);
+    }
+    process.destroyForcibly().onExit().join();
+    synchronized (this) {
+      running.remove(process);
+    }
+  }
+
+  private synchronized void killAll() {
+    closed = true;
+    List.copyOf(running).forEach(this::kill);
+  }
+
+  @Override
+  public void close() {
+    killAll();
+    try {
+      Runtime.getRuntime().removeShutdownHook(atExit);
+    } catch (IllegalStateException ignored) {
+      // The JVM is ending, and the hook finds nothing left.
+    }
+  }
+}
