@@ -21,6 +21,9 @@ CONSTANTS
   Nobody,                   \* the holder while there is no lease
   Value                     \* what can be written: numbers above 0
 
+ASSUME Nobody \notin Client
+ASSUME Value \subseteq Nat \ {0}
+
 Server == {"service", "storage"}
 
 \* A FencingToken: the number of a lease.

@@ -1,0 +1,66 @@
+package dev.lockstep.prover.internal.proof;
+
+import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import java.util.List;
+
+/**
+ * One conjunct of what a theorem or lemma says.
+ *
+ * @param formula a predicate of a state, or {@code [A]_v} for a step
+ * @param isType whether every obligation may assume it, because its name or that of its group says
+ *     so
+ */
+public record Claim(String name, Kind kind, Term formula, boolean isType) {
+
+  /** Where the formula is to be true. */
+  public enum Kind {
+    INITIALLY,
+    ALWAYS,
+    IN_EACH_STEP
+  }
+
+  /** Returns the invariants in a predicate: a conjunction of names is a group of them. */
+  static List<Claim> invariants(Term predicate) {
+    return invariants(predicate, false);
+  }
+
+  private static List<Claim> invariants(Term predicate, boolean inTypes) {
+    boolean isType = inTypes || (isName(predicate) && nameOf(predicate).contains("Type"));
+    List<Term> parts =
+        Terms.is(predicate, Operator.AND) ? conjuncts(Terms.unfold(predicate)) : List.of();
+    if (!parts.isEmpty() && (!isName(predicate) || parts.stream().allMatch(Claim::isName))) {
+      return parts.stream().flatMap(part -> invariants(part, isType).stream()).toList();
+    }
+    return List.of(new Claim(nameOf(predicate), Kind.ALWAYS, predicate, isType));
+  }
+
+  /** Returns the conjuncts as they are written, without unfolding names. */
+  static List<Term> conjuncts(Term formula) {
+    return formula instanceof Term.Operation operation && operation.operator() == Operator.AND
+        ? operation.operands().stream().flatMap(operand -> conjuncts(operand).stream()).toList()
+        : List.of(formula);
+  }
+
+  static boolean isName(Term term) {
+    return term instanceof Term.Call call && call.arguments().isEmpty();
+  }
+
+  static String nameOf(Term term) {
+    return switch (term) {
+      case Term.Call call when isName(call) -> call.definition().name();
+      case Term.Constant constant -> constant.name();
+      default -> "the formula at " + term.place();
+    };
+  }
+
+  /** Returns what is equal for two uses of the same name. */
+  static Object identity(Term term) {
+    return term instanceof Term.Constant constant ? constant.name() : Terms.unfold(term);
+  }
+
+  boolean is(Claim other) {
+    return identity(formula).equals(identity(other.formula));
+  }
+}

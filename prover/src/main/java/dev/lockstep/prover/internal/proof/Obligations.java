@@ -1,0 +1,303 @@
+package dev.lockstep.prover.internal.proof;
+
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+
+import dev.lockstep.prover.internal.proof.Obligation.Hypotheses;
+import dev.lockstep.prover.internal.proof.Obligation.Kind;
+import dev.lockstep.prover.internal.proof.Proof.Invariant;
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.translation.Constants;
+import dev.lockstep.prover.internal.translation.Evaluator;
+import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.prover.internal.translation.Transition;
+import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The obligations of a proof. If all are valid, its theorems hold, by induction over the steps of a
+ * behaviour and, within a state, over the order of the invariants.
+ */
+public final class Obligations {
+  private final Proof proof;
+  private final Scope scope;
+  private final Evaluator constants;
+  private final TransitionSystem system;
+  private final Expr assumptions;
+  private final List<String> modelValues;
+  private final Map<Invariant, Expr> formulas = new HashMap<>();
+  private final List<Obligation> all = new ArrayList<>();
+
+  private Obligations(Proof proof, Constants unknowns) {
+    this.proof = proof;
+    this.constants = unknowns.evaluator();
+    this.scope = constants.scope();
+    this.modelValues = unknowns.modelValues();
+    this.assumptions =
+        defined(
+            "ASSUME",
+            new Hypotheses(TRUE, TRUE, List.of(), List.of(), List.of()),
+            unknowns::assumptions);
+    this.system = TransitionSystem.of(proof, constants);
+  }
+
+  /** Translates a proof, or throws a {@link Refusal}. This needs a deep stack. */
+  public static Obligations of(Proof proof) {
+    return Constants.translate(
+        proof.module(), unknowns -> new Obligations(proof, unknowns).collect());
+  }
+
+  /** Returns them, without those that simplify to true. */
+  public List<Obligation> all() {
+    return List.copyOf(all);
+  }
+
+  public TransitionSystem system() {
+    return system;
+  }
+
+  /** Returns what the assumptions of the module say. */
+  public Expr assumptions() {
+    return assumptions;
+  }
+
+  /** Returns the constants that were taken to differ from all numbers, sets and functions. */
+  public List<String> modelValues() {
+    return scope.comparedNames() ? modelValues : List.of();
+  }
+
+  private Obligations collect() {
+    proof.invariants().forEach(this::translate);
+    Hypotheses none = hypotheses(assumptions, "", List.of());
+    defined("Init", none, () -> TransitionSystem.starts(proof, constants));
+    List<Invariant> unconditional =
+        proof.invariants().stream().filter(one -> one.theorem().conditions().isEmpty()).toList();
+    defined(
+        "Next",
+        hypotheses(assumptions, "Next", unconditional),
+        () -> TransitionSystem.steps(proof, system.now()));
+    for (Theorem theorem : proof.theorems()) {
+      Expr assumed = defined("a premise", none, () -> assumed(theorem));
+      for (Transition start : system.starts()) {
+        all.addAll(
+            scope.within(start.parameters(), TRUE, () -> initially(theorem, assumed, start)));
+      }
+      for (Transition step : system.steps()) {
+        all.addAll(scope.within(step.parameters(), TRUE, () -> inStep(theorem, assumed, step)));
+      }
+    }
+    all.removeIf(obligation -> obligation.goal().isTrue());
+    return this;
+  }
+
+  private void translate(Invariant invariant) {
+    Claim claim = invariant.claim();
+    Expr assumed = assumed(invariant.theorem());
+    List<Invariant> earlier = before(invariant);
+    Expr formula =
+        defined(
+            claim.name(),
+            hypotheses(assumed, claim.name(), earlier),
+            () -> system.now().formula(claim.formula()));
+    invariant
+        .premises()
+        .ifPresent(
+            premises ->
+                all.add(
+                    new Obligation(
+                        Kind.LEMMA,
+                        claim.name(),
+                        "",
+                        claim.formula().place(),
+                        new Hypotheses(
+                            assumed,
+                            TRUE,
+                            select(earlier, Claim::isType),
+                            select(earlier, one -> premises.stream().anyMatch(one::is)),
+                            List.of()),
+                        formula)));
+    formulas.put(invariant, formula);
+  }
+
+  private List<Invariant> before(Invariant invariant) {
+    return proof.usableIn(invariant.theorem()).stream()
+        .takeWhile(other -> !other.equals(invariant))
+        .toList();
+  }
+
+  private List<Invariant> inductive(Theorem theorem) {
+    return proof.invariants().stream()
+        .filter(one -> one.theorem().equals(theorem) && one.premises().isEmpty())
+        .toList();
+  }
+
+  private Expr assumed(Theorem theorem) {
+    return and(
+        assumptions,
+        and(
+            theorem.conditions().stream()
+                .filter(one -> !Terms.isTemporal(one))
+                .map(constants::formula)
+                .toList()));
+  }
+
+  private List<Obligation> initially(Theorem theorem, Expr assumed, Transition start) {
+    Evaluator first = constants.in(start.state());
+    Hypotheses given = new Hypotheses(assumed, start.guard(), List.of(), List.of(), List.of());
+    return Stream.concat(
+            inductive(theorem).stream().map(Invariant::claim),
+            theorem.claims().stream().filter(claim -> claim.kind() == Claim.Kind.INITIALLY))
+        .map(
+            claim ->
+                new Obligation(
+                    Kind.INITIAL,
+                    claim.name(),
+                    "",
+                    start.place(),
+                    given,
+                    claim.kind() == Claim.Kind.ALWAYS
+                        ? first.formula(claim.formula())
+                        : defined(claim.name(), given, () -> first.formula(claim.formula()))))
+        .toList();
+  }
+
+  private List<Obligation> inStep(Theorem theorem, Expr assumed, Transition step) {
+    Evaluator both = system.now().to(step.state());
+    Evaluator after = constants.in(step.state());
+    List<Invariant> usable = proof.usableIn(theorem);
+    Expr guard = step.guard();
+    for (Term condition : theorem.conditions()) {
+      if (Terms.isTemporal(condition)) {
+        guard =
+            and(
+                guard,
+                defined(
+                    "a premise",
+                    with(hypotheses(assumed, "", usable), guard, TRUE, List.of()),
+                    () -> both.formula(Terms.operand(condition, 0))));
+      }
+    }
+    List<Obligation> found = new ArrayList<>();
+    for (Invariant invariant : inductive(theorem)) {
+      String name = invariant.claim().name();
+      Expr before = Objects.requireNonNull(formulas.get(invariant));
+      Expr goal = after.formula(invariant.claim().formula());
+      if (!goal.equals(before)) {
+        found.add(
+            new Obligation(
+                Kind.STEP,
+                name,
+                step.action(),
+                step.place(),
+                with(
+                    hypotheses(assumed, name, usable),
+                    guard,
+                    before,
+                    primed(name, before(invariant), after)),
+                goal));
+      }
+    }
+    for (Claim claim : theorem.claims()) {
+      if (claim.kind() == Claim.Kind.IN_EACH_STEP) {
+        Hypotheses given =
+            with(
+                hypotheses(assumed, claim.name(), usable),
+                guard,
+                TRUE,
+                primed(claim.name(), usable, after));
+        found.add(
+            new Obligation(
+                Kind.STEP,
+                claim.name(),
+                step.action(),
+                step.place(),
+                given,
+                defined(claim.name(), given, () -> both.formula(claim.formula()))));
+      }
+    }
+    return found;
+  }
+
+  /** Evaluates, and adds the obligations that this is defined. */
+  private <T> T defined(String subject, Hypotheses hypotheses, Supplier<T> evaluation) {
+    List<Scope.Requirement> requirements = new ArrayList<>();
+    T result = scope.checking(requirements, evaluation);
+    requirements.forEach(
+        one ->
+            all.add(
+                new Obligation(
+                    Kind.DEFINED, subject, one.what(), one.place(), hypotheses, one.formula())));
+    return result;
+  }
+
+  private Hypotheses hypotheses(Expr assumed, String subject, List<Invariant> usable) {
+    List<Claim> hints = hints(subject, false);
+    Predicate<Claim> hinted = claim -> hints.stream().anyMatch(claim::is);
+    return new Hypotheses(
+        assumed,
+        TRUE,
+        select(usable, Claim::isType),
+        select(usable, hinted),
+        select(usable, hinted.or(Claim::isType).negate()));
+  }
+
+  private static Hypotheses with(Hypotheses given, Expr guard, Expr itself, List<Expr> primed) {
+    return new Hypotheses(
+        given.assumptions(),
+        guard,
+        Stream.concat(given.near().stream(), Stream.of(itself)).toList(),
+        Stream.concat(given.hinted().stream(), primed.stream()).toList(),
+        given.others());
+  }
+
+  /**
+   * The invariants that a hint wants to assume after the step; they must have been shown for it
+   * before.
+   */
+  private List<Expr> primed(String subject, List<Invariant> earlier, Evaluator after) {
+    return hints(subject, true).stream()
+        .map(
+            hint -> {
+              if (earlier.stream().noneMatch(one -> one.claim().is(hint))) {
+                throw new Refusal(
+                    hint.formula().place(),
+                    subject
+                        + " can use "
+                        + hint.name()
+                        + "' only if that is an invariant which comes before it.");
+              }
+              return after.formula(hint.formula());
+            })
+        .toList();
+  }
+
+  /** The entries of {@code SubjectUses == <<A, B, C'>>} with or without a prime. */
+  private List<Claim> hints(String subject, boolean primed) {
+    Definition hint = proof.module().definitions().get(subject + "Uses");
+    if (hint == null || !Terms.is(hint.body(), Operator.TUPLE)) {
+      return List.of();
+    }
+    return Terms.parts(Terms.unfold(hint.body())).stream()
+        .filter(entry -> Terms.is(entry, Operator.PRIME) == primed)
+        .flatMap(entry -> Claim.invariants(primed ? Terms.operand(entry, 0) : entry).stream())
+        .toList();
+  }
+
+  private List<Expr> select(List<Invariant> invariants, Predicate<Claim> wanted) {
+    return invariants.stream()
+        .filter(one -> wanted.test(one.claim()))
+        .map(one -> Objects.requireNonNull(formulas.get(one)))
+        .toList();
+  }
+}

@@ -1,0 +1,91 @@
+package dev.lockstep.prover.internal.proof;
+
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A formula {@code Init /\ [][Next]_vars}. Its further temporal conjuncts, such as fairness, are
+ * left out: that allows more behaviours, so what is proved holds all the more.
+ */
+public record Specification(String name, List<Term> init, Term next, Term subscript) {
+
+  /** Returns the specification that the formula is, if it has an initial condition and steps. */
+  static Optional<Specification> of(Term formula) {
+    List<Term> parts = temporalConjuncts(formula);
+    List<Term> init = parts.stream().filter(part -> !Terms.isTemporal(part)).toList();
+    return parts.stream()
+        .filter(part -> !init.isEmpty() && isActionProperty(part))
+        .findFirst()
+        .map(part -> Terms.operand(part, 0))
+        .map(
+            step ->
+                new Specification(
+                    Claim.nameOf(formula), init, Terms.operand(step, 0), Terms.operand(step, 1)));
+  }
+
+  static List<Term> temporalConjuncts(Term formula) {
+    return Terms.isTemporal(formula) && Terms.is(formula, Operator.AND)
+        ? Terms.parts(Terms.unfold(formula)).stream()
+            .flatMap(part -> temporalConjuncts(part).stream())
+            .toList()
+        : List.of(formula);
+  }
+
+  static boolean isActionProperty(Term formula) {
+    return Terms.is(formula, Operator.ALWAYS)
+        && Terms.is(Terms.operand(formula, 0), Operator.STEP_OR_STUTTER);
+  }
+
+  /**
+   * Returns the variables that this adds to the known ones as a history. It must do nothing but
+   * give each one value at first and in each step; then it can block no behaviour.
+   */
+  List<String> historyVariables(List<String> known) {
+    List<String> added = new ArrayList<>();
+    init.forEach(conjunct -> collectAssigned(conjunct, false, known, added));
+    List<String> updated = new ArrayList<>();
+    collectAssigned(next, true, known, updated);
+    if (!Set.copyOf(added).equals(Set.copyOf(updated))) {
+      throw new Refusal(
+          next.place(),
+          name
+              + " begins with values for "
+              + added
+              + ", but its steps have values for "
+              + updated
+              + ". Give both for each history variable.");
+    }
+    return added;
+  }
+
+  private void collectAssigned(
+      Term formula, boolean primed, List<String> known, List<String> assigned) {
+    if (Terms.is(formula, Operator.AND)) {
+      Terms.parts(Terms.unfold(formula))
+          .forEach(part -> collectAssigned(part, primed, known, assigned));
+      return;
+    }
+    Term left = Terms.is(formula, Operator.EQUAL) ? Terms.operand(formula, 0) : formula;
+    if (Terms.is(formula, Operator.EQUAL)
+        && primed == Terms.is(left, Operator.PRIME)
+        && (primed ? Terms.operand(left, 0) : left)
+            instanceof Term.Variable(String variable, var place)
+        && !known.contains(variable)
+        && !assigned.contains(variable)) {
+      assigned.add(variable);
+    } else {
+      throw new Refusal(
+          formula.place(),
+          name
+              + " is a history, and this could block a behaviour. Write only one conjunct h"
+              + (primed ? "'" : "")
+              + " = … for each history variable.");
+    }
+  }
+}

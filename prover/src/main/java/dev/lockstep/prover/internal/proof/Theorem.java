@@ -1,0 +1,88 @@
+package dev.lockstep.prover.internal.proof;
+
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.tlc.internal.term.ModuleTree;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * {@code THEOREM Spec /\ History /\ Condition => []Invariant /\ [][Action]_vars /\ Abstract!Spec}.
+ *
+ * @param specifications the spec, and then the histories that are added to it
+ * @param conditions further premises, each a constant formula or {@code [][A]_v}
+ * @param properties the names in the conclusion
+ */
+public record Theorem(
+    ModuleTree.Statement statement,
+    List<Specification> specifications,
+    List<Term> conditions,
+    List<String> properties,
+    List<Claim> claims) {
+
+  static Theorem of(ModuleTree.Statement statement) {
+    Term formula = statement.formula();
+    List<Term> premises =
+        Terms.is(formula, Operator.IMPLIES)
+            ? Claim.conjuncts(Terms.operand(formula, 0))
+            : List.of();
+    List<Specification> specifications = new ArrayList<>();
+    List<Term> conditions = new ArrayList<>();
+    for (Term premise : premises) {
+      Specification.of(premise).ifPresentOrElse(specifications::add, () -> conditions.add(premise));
+    }
+    if (specifications.isEmpty()) {
+      throw new Refusal(
+          statement.place(),
+          "write a theorem as Spec => []Inv, with a definition Spec == Init /\\ [][Next]_vars.");
+    }
+    for (Term condition : conditions) {
+      if (!Specification.isActionProperty(condition) && !Terms.isConstant(condition)) {
+        throw new Refusal(
+            condition.place(),
+            "beside the spec, a premise has to be a history, a formula of constants, or"
+                + " [][A]_vars.");
+      }
+    }
+    List<String> properties = new ArrayList<>();
+    List<Claim> claims = new ArrayList<>();
+    for (Term property : Claim.conjuncts(Terms.operand(formula, 1))) {
+      boolean invariant =
+          !Claim.isName(property)
+              && Terms.is(property, Operator.ALWAYS)
+              && !Specification.isActionProperty(property);
+      (invariant ? Claim.conjuncts(Terms.operand(property, 0)) : List.of(property))
+          .forEach(named -> properties.add(Claim.nameOf(named)));
+      Specification.temporalConjuncts(property)
+          .forEach(part -> claims.addAll(claims(Claim.nameOf(property), part)));
+    }
+    return new Theorem(statement, specifications, conditions, properties, claims);
+  }
+
+  private static List<Claim> claims(String name, Term part) {
+    if (Specification.isActionProperty(part)) {
+      return List.of(new Claim(name, Claim.Kind.IN_EACH_STEP, Terms.operand(part, 0), false));
+    }
+    Term predicate = Terms.is(part, Operator.ALWAYS) ? Terms.operand(part, 0) : part;
+    if (Terms.isTemporal(predicate)) {
+      throw new Refusal(
+          part.place(),
+          name
+              + " is not only invariants []P, action properties [][A]_v and initial conditions."
+              + " Leave liveness and fairness to lockstep check.");
+    }
+    return Terms.is(part, Operator.ALWAYS)
+        ? Claim.invariants(predicate)
+        : List.of(new Claim(name, Claim.Kind.INITIALLY, part, false));
+  }
+
+  /** Returns whether it has all premises of another theorem, whose invariants it may then use. */
+  boolean assumesAllOf(Theorem other) {
+    return conditions.stream()
+        .map(Claim::identity)
+        .toList()
+        .containsAll(other.conditions.stream().map(Claim::identity).toList());
+  }
+}

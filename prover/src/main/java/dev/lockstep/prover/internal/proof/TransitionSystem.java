@@ -1,0 +1,111 @@
+package dev.lockstep.prover.internal.proof;
+
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.symbolic.Shape;
+import dev.lockstep.prover.internal.symbolic.Shapes;
+import dev.lockstep.prover.internal.symbolic.Unknowns;
+import dev.lockstep.prover.internal.symbolic.Value;
+import dev.lockstep.prover.internal.translation.Evaluator;
+import dev.lockstep.prover.internal.translation.Transition;
+import dev.lockstep.prover.internal.translation.Transitions;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.tlc.internal.term.Term.Place;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A spec with its histories, symbolically: a state that can be any reachable one, and the cases of
+ * the initial condition and of the steps from that state. The shapes of the variables need no
+ * declarations. They are widened until all cases stay within them.
+ */
+public record TransitionSystem(
+    Map<String, Shape> shapes, Evaluator now, List<Transition> starts, List<Transition> steps) {
+  private static final int DEEPEST_SHAPE = 10;
+
+  /** Translates the spec of a proof, with the evaluator of its constants. */
+  public static TransitionSystem of(Proof proof, Evaluator constants) {
+    Scope scope = constants.scope();
+    List<Transition> starts = starts(proof, constants);
+    Map<String, Shape> shapes = new LinkedHashMap<>();
+    proof.variables().forEach(variable -> shapes.put(variable, Shape.NONE));
+    widen(shapes, starts, constants);
+    while (true) {
+      Map<String, Value> state = new LinkedHashMap<>();
+      Place place = proof.specifications().getFirst().next().place();
+      shapes.forEach(
+          (variable, shape) ->
+              state.put(
+                  variable, scope.at(place, () -> Unknowns.of(scope, shape, variable, false))));
+      Evaluator now = constants.in(state);
+      List<Transition> steps = steps(proof, now);
+      if (!widen(shapes, steps, now)) {
+        return new TransitionSystem(shapes, now, starts, steps);
+      }
+    }
+  }
+
+  /** Returns the cases of the initial condition. */
+  public static List<Transition> starts(Proof proof, Evaluator constants) {
+    return Transitions.of(
+        constants,
+        proof.specifications().stream().flatMap(part -> part.init().stream()).toList(),
+        true,
+        proof.variables());
+  }
+
+  /** Returns the cases of the steps from a state, with those in which only histories change. */
+  public static List<Transition> steps(Proof proof, Evaluator now) {
+    List<Specification> parts = proof.specifications();
+    List<Transition> steps = new ArrayList<>();
+    for (int first = 0; first < parts.size(); first++) {
+      List<Term> conjuncts = new ArrayList<>();
+      if (first > 0) {
+        Term resting = parts.get(first - 1).subscript();
+        conjuncts.add(new Term.Operation(Operator.UNCHANGED, List.of(resting), resting.place()));
+      }
+      parts.subList(first, parts.size()).forEach(part -> conjuncts.add(part.next()));
+      steps.addAll(Transitions.of(now, conjuncts, false, proof.variables()));
+    }
+    return steps;
+  }
+
+  private static boolean widen(
+      Map<String, Shape> shapes, List<Transition> transitions, Evaluator before) {
+    Map<String, Shape> old = Map.copyOf(shapes);
+    Scope scope = before.scope();
+    for (Transition transition : transitions) {
+      shapes.replaceAll(
+          (variable, shape) -> {
+            Value value = Objects.requireNonNull(transition.state().get(variable));
+            if (value.equals(before.state().get(variable))) {
+              return shape;
+            }
+            Shape wider =
+                Shapes.join(
+                    shape,
+                    scope.within(transition.parameters(), TRUE, () -> Shapes.of(scope, value)));
+            if (depth(wider) > DEEPEST_SHAPE) {
+              throw new Refusal(
+                  transition.place(),
+                  transition.action()
+                      + " nests the value of "
+                      + variable
+                      + " deeper and deeper, which proofs do not support.");
+            }
+            return wider;
+          });
+    }
+    return !old.equals(shapes);
+  }
+
+  private static int depth(Shape shape) {
+    return 1 + Shapes.parts(shape).stream().mapToInt(TransitionSystem::depth).max().orElse(0);
+  }
+}

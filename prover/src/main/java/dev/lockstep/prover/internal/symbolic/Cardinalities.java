@@ -1,0 +1,223 @@
+package dev.lockstep.prover.internal.symbolic;
+
+import static dev.lockstep.prover.internal.smt.Arithmetic.ONE;
+import static dev.lockstep.prover.internal.smt.Arithmetic.ZERO;
+import static dev.lockstep.prover.internal.smt.Arithmetic.atMost;
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+import static dev.lockstep.prover.internal.smt.Arithmetic.plus;
+import static dev.lockstep.prover.internal.smt.Logic.FALSE;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.eq;
+import static dev.lockstep.prover.internal.smt.Logic.implies;
+import static dev.lockstep.prover.internal.smt.Logic.ite;
+import static dev.lockstep.prover.internal.smt.Logic.not;
+import static dev.lockstep.prover.internal.smt.Logic.or;
+
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import dev.lockstep.prover.internal.smt.Quantifiers;
+import dev.lockstep.prover.internal.smt.Schemas;
+import dev.lockstep.prover.internal.smt.Sort;
+import dev.lockstep.prover.internal.smt.Symbol;
+import dev.lockstep.prover.internal.symbolic.Value.Guarded;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The module FiniteSets. A set whose size matters gets a name, to which the {@link Schemas} apply.
+ */
+public final class Cardinalities {
+  private static final String FINITE = "the set is finite (does an ASSUME IsFiniteSet say so?)";
+
+  private Cardinalities() {}
+
+  private record Key(Expr membership, boolean finite) {}
+
+  public static Expr isFinite(Scope scope, SetValue set) {
+    Expr surely = isSurelyFinite(scope, set);
+    return surely.isTrue() || set instanceof Unknowns.Declared
+        ? surely
+        : or(surely, scope.unspecified());
+  }
+
+  static Expr isSurelyFinite(Scope scope, SetValue set) {
+    Expr finite = set.finite();
+    for (SetValue constant : scope.finiteConstants()) {
+      if (!finite.isTrue()) {
+        finite = or(finite, scope.ifSpecified(() -> Sets.isSubset(set, constant)).orElse(FALSE));
+      }
+    }
+    return finite;
+  }
+
+  /**
+   * Returns the size, or the limit if that is less. This needs no schema, and works for any
+   * elements.
+   */
+  public static Expr upTo(Scope scope, SetValue set, int limit) {
+    scope.require(
+        FINITE, () -> or(isSurelyFinite(scope, set), not(hasOthers(scope, set, List.of(), limit))));
+    Expr size = number(limit);
+    for (int n = limit; n > 0; n--) {
+      size = ite(hasOthers(scope, set, List.of(), n), size, number(n - 1L));
+    }
+    return size;
+  }
+
+  private static Expr hasOthers(Scope scope, SetValue set, List<Value> taken, int count) {
+    return count == 0
+        ? TRUE
+        : set.exists(
+            x ->
+                and(
+                    not(Sets.of(scope, taken).contains(x)),
+                    hasOthers(
+                        scope,
+                        set,
+                        Stream.concat(taken.stream(), Stream.of(x)).toList(),
+                        count - 1)));
+  }
+
+  public static Expr size(Scope scope, SetValue set) {
+    scope.require(FINITE, () -> isSurelyFinite(scope, set));
+    if (set instanceof Sets.Range range) {
+      return range.size();
+    }
+    if (set instanceof Sets.Conditional either) {
+      return scope.unchecked(
+          () ->
+              ite(either.condition(), size(scope, either.then()), size(scope, either.otherwise())));
+    }
+    return count(scope, set).orElseGet(() -> sizeByName(scope, set));
+  }
+
+  private static Expr sizeByName(Scope scope, SetValue set) {
+    Shape shape = Shapes.ofElements(scope, set);
+    if (shape.equals(Shape.NONE)) {
+      return ZERO;
+    }
+    return Encoding.of(scope, shape)
+        .map(encoding -> Schemas.size(name(scope, set, encoding)))
+        .orElseThrow(
+            () ->
+                new Refusal(
+                    scope.place(),
+                    "Cardinality of a set with such elements can only be compared with 0, 1 or 2."
+                        + " Count their senders or keys instead."));
+  }
+
+  /** The exact size of a set whose possible elements are listed. */
+  private static Optional<Expr> count(Scope scope, SetValue set) {
+    int variables = scope.variables().size();
+    int guards = scope.guards().size();
+    List<Guarded> elements = new ArrayList<>();
+    set.forEach(
+        element -> {
+          elements.add(
+              scope.variables().size() > variables
+                  ? Guarded.ABSENT
+                  : new Guarded(
+                      and(scope.guards().subList(guards, scope.guards().size())), element));
+        });
+    if (elements.contains(Guarded.ABSENT)) {
+      return Optional.empty();
+    }
+    Expr size = ZERO;
+    for (int i = 0; i < elements.size(); i++) {
+      Guarded next = elements.get(i);
+      Expr counted =
+          or(
+              elements.subList(0, i).stream()
+                  .map(
+                      earlier ->
+                          and(earlier.guard(), Values.equal(scope, earlier.value(), next.value())))
+                  .toList());
+      size = plus(size, ite(and(next.guard(), not(counted)), ONE, ZERO));
+    }
+    return Optional.of(size);
+  }
+
+  private static Expr name(Scope scope, SetValue set, Encoding elements) {
+    List<Expr> x = Expr.variables(elements.sorts());
+    Expr has = Quantifiers.instantiate(elements.membership(set), x);
+    if (has.op() == Op.SCHEMA && has.equals(Schemas.member(x, has.body()))) {
+      return has.body();
+    }
+    Map<Expr, Expr> arguments = new LinkedHashMap<>();
+    Expr general =
+        generalize(has, has.free().stream().filter(v -> !x.contains(v)).toList(), arguments);
+    List<Expr> parameters = List.copyOf(arguments.values());
+    boolean finite = set.finite().isTrue();
+    Key key = new Key(Quantifiers.lambda(parameters, Quantifiers.lambda(x, general)), finite);
+    Symbol symbol =
+        scope.shared(
+            Symbol.class,
+            key,
+            () ->
+                new Symbol(
+                    "set",
+                    Expr.sorts(parameters),
+                    Sort.setOf(elements.sorts()),
+                    general.isRigid(),
+                    self -> {
+                      Expr named = self.of(parameters);
+                      Expr member = Schemas.member(x, named);
+                      return and(
+                          Quantifiers.forEach(member, eq(member, general)),
+                          // A second time with other triggers, so that a known element is seen to
+                          // be in the set.
+                          Quantifiers.forEach(
+                              named,
+                              and(
+                                  Quantifiers.forall(x, implies(general, member)),
+                                  finite ? Schemas.finite(named) : TRUE,
+                                  parameters.isEmpty() && general.isRigid()
+                                      ? Schemas.constant(named)
+                                      : TRUE)));
+                    }));
+    return symbol.of(List.copyOf(arguments.keySet()));
+  }
+
+  /**
+   * Replaces the largest terms of outer variables by parameters, so that {@code f[i]} and {@code
+   * f[m.to]} share a name.
+   */
+  private static Expr generalize(Expr term, List<Expr> outer, Map<Expr, Expr> parameters) {
+    if (Collections.disjoint(term.free(), outer)) {
+      return term;
+    }
+    boolean whole =
+        outer.containsAll(term.free())
+            && (term.op() == Op.VARIABLE || !term.sort().equals(Sort.BOOL));
+    return whole
+        ? parameters.computeIfAbsent(term, argument -> Expr.variable(argument.sort()))
+        : term.map(operand -> generalize(operand, outer, parameters));
+  }
+
+  /**
+   * Returns what follows if the two are equal: a function from n elements onto n numbers is one to
+   * one.
+   */
+  public static Expr pigeonhole(Scope scope, Value a, Value b) {
+    if (!(a instanceof Sets.Image(var unused, SetValue base, var f))
+        || !(b instanceof Sets.Range range)
+        || Encoding.of(scope, Shapes.ofElements(scope, base)).isEmpty()) {
+      return TRUE;
+    }
+    return implies(
+        and(base.finite(), atMost(size(scope, base), range.size())),
+        base.forall(
+            x ->
+                base.forall(
+                    y ->
+                        implies(
+                            Values.equal(scope, f.apply(x), f.apply(y)),
+                            Values.equal(scope, x, y)))));
+  }
+}

@@ -1,0 +1,210 @@
+package dev.lockstep.prover.internal.symbolic;
+
+import static dev.lockstep.prover.internal.smt.Arithmetic.ZERO;
+import static dev.lockstep.prover.internal.smt.Arithmetic.atMost;
+import static dev.lockstep.prover.internal.smt.Arithmetic.less;
+import static dev.lockstep.prover.internal.smt.Logic.FALSE;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.eq;
+import static dev.lockstep.prover.internal.smt.Logic.implies;
+import static dev.lockstep.prover.internal.smt.Logic.not;
+import static dev.lockstep.prover.internal.smt.Logic.or;
+import static dev.lockstep.prover.internal.symbolic.Value.Undefined.UNDEFINED;
+
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import dev.lockstep.prover.internal.smt.Quantifiers;
+import dev.lockstep.prover.internal.smt.Schemas;
+import dev.lockstep.prover.internal.smt.Sort;
+import dev.lockstep.prover.internal.smt.Symbol;
+import dev.lockstep.prover.internal.symbolic.Shape.ScalarOf;
+import dev.lockstep.prover.internal.symbolic.Value.Either;
+import dev.lockstep.prover.internal.symbolic.Value.Fields;
+import dev.lockstep.prover.internal.symbolic.Value.Scalar;
+import dev.lockstep.prover.internal.symbolic.Value.Sequence;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * {@code CHOOSE}. The same set and condition get the same symbol, of which one thing is known: if
+ * an element meets the condition, then the symbol is a copy of such an element.
+ */
+public final class Choices {
+  private Choices() {}
+
+  private record Key(Shape shape, Expr definition) {}
+
+  public static Value any(Scope scope, SetValue set, Function<Value, Expr> condition) {
+    return choose(
+        scope, set, condition, or(hasRemainder(scope, set, condition), set.exists(condition)));
+  }
+
+  /**
+   * Returns {@code CHOOSE x \in set : \A y \in set : above(x, y)}. A finite set that is not empty
+   * has such an element if the relation is total and transitive on it.
+   *
+   * @param byNumber whether the relation compares a number of each element, and so is both
+   */
+  public static Value greatest(
+      Scope scope, SetValue set, BiFunction<Value, Value, Expr> above, boolean byNumber) {
+    Function<Value, Expr> isGreatest = x -> set.forall(y -> above.apply(x, y));
+    Expr inhabited = and(Cardinalities.isSurelyFinite(scope, set), set.exists(x -> TRUE));
+    if (byNumber) {
+      return choose(
+          scope,
+          set,
+          isGreatest,
+          set.finite().isTrue() ? inhabited : or(inhabited, set.exists(isGreatest)));
+    }
+    Expr total = set.forall(x -> set.forall(y -> or(above.apply(x, y), above.apply(y, x))));
+    Expr transitive =
+        set.forall(
+            x ->
+                set.forall(
+                    y ->
+                        set.forall(
+                            z ->
+                                implies(
+                                    and(above.apply(x, y), above.apply(y, z)),
+                                    above.apply(x, z)))));
+    return choose(
+        scope, set, isGreatest, or(and(inhabited, total, transitive), set.exists(isGreatest)));
+  }
+
+  /** Returns the greatest or least of a set of numbers. */
+  public static Value extreme(Scope scope, SetValue numbers, BiFunction<Value, Value, Expr> above) {
+    if (numbers instanceof Sets.Listed listed && !listed.elements().isEmpty()) {
+      return listed.elements().stream()
+          .reduce((x, y) -> Values.select(scope, above.apply(x, y), x, y))
+          .orElseThrow();
+    }
+    return greatest(scope, numbers, above, true);
+  }
+
+  /** Returns {@code CHOOSE x : x \notin set} for a constant set, as a model value. */
+  public static Value outside(Scope scope, SetValue set) {
+    Expr membership =
+        Encoding.of(scope, new ScalarOf(Sort.ATOM, false, Optional.empty()))
+            .orElseThrow()
+            .membership(set);
+    if (!membership.isRigid() || !membership.free().isEmpty()) {
+      throw new Refusal(
+          scope.place(), "CHOOSE x : x \\notin S is supported only for a constant S.");
+    }
+    return Value.of(
+        new Symbol(
+                "outside",
+                List.of(),
+                Sort.ATOM,
+                true,
+                self -> not(Quantifiers.instantiate(membership, List.of(self.of()))))
+            .of());
+  }
+
+  /** Any n numbers in a row have all remainders by n. */
+  private static Expr hasRemainder(Scope scope, SetValue set, Function<Value, Expr> condition) {
+    if (!(set instanceof Sets.Range range)) {
+      return FALSE;
+    }
+    Expr x = Expr.variable(Sort.INT);
+    Expr test = scope.within(List.of(x), TRUE, () -> condition.apply(Value.of(x)));
+    if (test.op() != Op.EQ
+        || !Schemas.isRemainder(test.operand(0))
+        || !test.operand(0).operand(0).equals(x)) {
+      return FALSE;
+    }
+    Expr divisor = test.operand(0).operand(1);
+    Expr remainder = test.operand(1);
+    return divisor.free().contains(x) || remainder.free().contains(x)
+        ? FALSE
+        : and(atMost(ZERO, remainder), less(remainder, divisor), atMost(divisor, range.size()));
+  }
+
+  /** Chooses, given a formula that is true exactly if an element meets the condition. */
+  private static Value choose(
+      Scope scope, SetValue set, Function<Value, Expr> condition, Expr possible) {
+    scope.require("CHOOSE finds an element", () -> possible);
+    Shape shape = Shapes.ofElements(scope, set);
+    if (shape.equals(Shape.NONE)) {
+      return UNDEFINED;
+    }
+    Unknowns.Family all = Unknowns.all(scope, shape);
+    List<Expr> result = Expr.variables(all.parameters());
+    Value candidate = all.at().apply(result);
+    Expr isChosen =
+        set.exists(element -> and(copies(scope, candidate, element), condition.apply(element)));
+    Expr definition = implies(possible, isChosen);
+    // The definition alone could be simplified to what another choice has, too.
+    List<Expr> parameters =
+        Stream.concat(isChosen.free().stream(), possible.free().stream())
+            .distinct()
+            .filter(v -> !result.contains(v))
+            .toList();
+    Key key = new Key(shape, Quantifiers.lambda(parameters, Quantifiers.lambda(result, isChosen)));
+    Symbol symbol =
+        scope.shared(
+            Symbol.class,
+            key,
+            () ->
+                new Symbol(
+                    "chosen",
+                    Expr.sorts(parameters),
+                    result.size() == 1 ? result.getFirst().sort() : Sort.named("Choice"),
+                    isChosen.isRigid(),
+                    self ->
+                        Quantifiers.forEach(
+                            self.of(parameters),
+                            Quantifiers.instantiate(
+                                Quantifiers.lambda(result, definition),
+                                components(scope, self.of(parameters), all)))));
+    return all.at().apply(components(scope, symbol.of(parameters), all));
+  }
+
+  /** The terms of a chosen value. Several are functions of one, which carries their definition. */
+  private static List<Expr> components(Scope scope, Expr choice, Unknowns.Family family) {
+    List<Sort> sorts = family.parameters();
+    return sorts.size() == 1
+        ? List.of(choice)
+        : IntStream.range(0, sorts.size())
+            .mapToObj(
+                i ->
+                    scope
+                        .shared(
+                            Symbol.class,
+                            List.of(sorts, i),
+                            () ->
+                                new Symbol("component", List.of(choice.sort()), sorts.get(i), true))
+                        .of(choice))
+            .toList();
+  }
+
+  /**
+   * Equality, save that anything is a copy of what is undefined. So every value has a copy in its
+   * shape.
+   */
+  private static Expr copies(Scope scope, Value copy, Value original) {
+    if (original == UNDEFINED) {
+      return TRUE;
+    }
+    if (copy instanceof Either || original instanceof Either) {
+      return Values.alike(Value.cases(copy), Value.cases(original), (x, y) -> copies(scope, x, y));
+    }
+    if (copy instanceof Scalar x && original instanceof Scalar y) {
+      return eq(x.term(), y.term());
+    }
+    if (copy instanceof Fields x && original instanceof Fields y) {
+      return Values.alike(x, y, (p, q) -> copies(scope, p, q));
+    }
+    if (copy instanceof Sequence x && original instanceof Sequence y) {
+      return Values.alike(scope, x, y, (p, q) -> copies(scope, p, q));
+    }
+    throw new Refusal(
+        scope.place(),
+        "CHOOSE among sets or functions is not supported. Use \\E, or choose what identifies one.");
+  }
+}

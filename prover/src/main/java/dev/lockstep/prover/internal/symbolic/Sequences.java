@@ -1,0 +1,142 @@
+package dev.lockstep.prover.internal.symbolic;
+
+import static dev.lockstep.prover.internal.smt.Arithmetic.ONE;
+import static dev.lockstep.prover.internal.smt.Arithmetic.ZERO;
+import static dev.lockstep.prover.internal.smt.Arithmetic.atMost;
+import static dev.lockstep.prover.internal.smt.Arithmetic.minus;
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+import static dev.lockstep.prover.internal.smt.Arithmetic.plus;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.eq;
+import static dev.lockstep.prover.internal.smt.Logic.implies;
+import static dev.lockstep.prover.internal.smt.Logic.ite;
+import static dev.lockstep.prover.internal.symbolic.Value.Undefined.UNDEFINED;
+
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.symbolic.Value.Guarded;
+import dev.lockstep.prover.internal.symbolic.Value.Kind;
+import dev.lockstep.prover.internal.symbolic.Value.Mapping;
+import dev.lockstep.prover.internal.symbolic.Value.Scalar;
+import dev.lockstep.prover.internal.symbolic.Value.Sequence;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** Tuples, and the operators of the module Sequences. */
+public final class Sequences {
+  private Sequences() {}
+
+  public static Sequence of(Scope scope, List<Value> items) {
+    return new Sequence(
+        number(items.size()),
+        index -> {
+          Value result = UNDEFINED;
+          for (int i = 0; i < items.size(); i++) {
+            result = Values.select(scope, eq(index, number(i + 1L)), items.get(i), result);
+          }
+          return result;
+        });
+  }
+
+  /** Returns a value that has to be a sequence. */
+  public static Sequence from(Scope scope, Value value) {
+    Value result =
+        Values.use(
+            scope,
+            value,
+            Kind.SEQUENCE,
+            f -> {
+              if (f instanceof Sequence) {
+                return f;
+              }
+              Mapping function = Functions.asMapping(scope, f);
+              scope.require("the function is a sequence", () -> isSequence(scope, f));
+              return new Sequence(
+                  lastIndex(scope, function), i -> function.at().apply(Value.of(i)));
+            });
+    return result instanceof Sequence sequence ? sequence : of(scope, List.of());
+  }
+
+  static Expr isSequence(Scope scope, Value value) {
+    if (value instanceof Sequence) {
+      return TRUE;
+    }
+    Mapping function = Functions.asMapping(scope, value);
+    return Values.equal(
+        scope, function.domain(), Sets.range(scope, ONE, lastIndex(scope, function)));
+  }
+
+  /** The length of the function if it is a sequence. */
+  private static Expr lastIndex(Scope scope, Mapping function) {
+    return scope.unchecked(
+        () -> {
+          SetValue numbers =
+              Sets.filter(
+                  scope,
+                  function.domain(),
+                  key -> Value.cases(key).getOrDefault(Kind.NUMBER, Guarded.ABSENT).guard());
+          SetValue indices =
+              Sets.cup(
+                  Sets.of(scope, List.of(Value.of(ZERO))),
+                  Sets.map(scope, numbers, n -> Value.of(Values.integer(scope, n))));
+          Expr last =
+              Values.integer(
+                  scope,
+                  Choices.greatest(
+                      scope,
+                      indices,
+                      (x, y) -> atMost(Values.integer(scope, y), Values.integer(scope, x)),
+                      true));
+          return ite(atMost(ZERO, last), last, ZERO);
+        });
+  }
+
+  public static Sequence concat(Scope scope, Sequence a, Sequence b) {
+    return new Sequence(
+        plus(a.length(), b.length()),
+        i ->
+            Values.select(
+                scope, atMost(i, a.length()), a.at().apply(i), b.at().apply(minus(i, a.length()))));
+  }
+
+  public static Value head(Scope scope, Sequence sequence) {
+    requireItem(scope, sequence);
+    return sequence.at().apply(ONE);
+  }
+
+  public static Sequence tail(Scope scope, Sequence sequence) {
+    requireItem(scope, sequence);
+    return part(scope, sequence, number(2), sequence.length());
+  }
+
+  /** Returns {@code SubSeq}. */
+  public static Sequence part(Scope scope, Sequence sequence, Expr first, Expr last) {
+    scope.require(
+        "the bounds of SubSeq are in the sequence",
+        () ->
+            implies(atMost(first, last), and(atMost(ONE, first), atMost(last, sequence.length()))));
+    return new Sequence(
+        new Sets.Range(scope, first, last).size(),
+        i -> sequence.at().apply(plus(i, minus(first, ONE))));
+  }
+
+  private static void requireItem(Scope scope, Sequence sequence) {
+    scope.require("the sequence is not empty", () -> atMost(ONE, sequence.length()));
+  }
+
+  static Expr atEachIndex(Scope scope, Sequence sequence, UnaryOperator<Expr> test) {
+    return sequence
+        .items()
+        .map(
+            items ->
+                and(
+                    IntStream.rangeClosed(1, items.size())
+                        .mapToObj(i -> test.apply(number(i)))
+                        .toList()))
+        .orElseGet(
+            () ->
+                Sets.range(scope, ONE, sequence.length())
+                    .forall(i -> test.apply(((Scalar) i).term())));
+  }
+}

@@ -1,0 +1,132 @@
+package dev.lockstep.prover.internal.symbolic;
+
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+import static dev.lockstep.prover.internal.smt.Logic.FALSE;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Sort;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * A value of TLA+ that depends on uninterpreted symbols. Use it only with the {@link Scope} it was
+ * made in.
+ */
+public sealed interface Value
+    permits Value.Undefined,
+        Value.Scalar,
+        Value.Either,
+        Value.Fields,
+        Value.Sequence,
+        Value.Mapping,
+        SetValue {
+
+  /** How a value is represented. The last three are all functions to TLA+. */
+  enum Kind {
+    BOOLEAN("a boolean"),
+    NUMBER("a number"),
+    ATOM("a name"),
+    SET("a set"),
+    RECORD("a record"),
+    SEQUENCE("a sequence"),
+    FUNCTION("a function");
+
+    private final String noun;
+
+    Kind(String noun) {
+      this.noun = noun;
+    }
+
+    public String noun() {
+      return noun;
+    }
+
+    boolean isFunction() {
+      return this == RECORD || this == SEQUENCE || this == FUNCTION;
+    }
+
+    static Kind of(Sort sort) {
+      return sort.equals(Sort.BOOL) ? BOOLEAN : sort.equals(Sort.INT) ? NUMBER : ATOM;
+    }
+
+    /** Returns the kind of a value that is neither undefined nor of several kinds. */
+    static Kind of(Value value) {
+      return switch (value) {
+        case Scalar scalar -> of(scalar.term().sort());
+        case SetValue set -> SET;
+        case Fields record -> RECORD;
+        case Sequence sequence -> SEQUENCE;
+        case Mapping function -> FUNCTION;
+        default -> throw new IllegalArgumentException(value + " has no single kind");
+      };
+    }
+  }
+
+  /** What {@code <<>>[1]} is. The obligations of definedness show that nothing depends on it. */
+  enum Undefined implements Value {
+    UNDEFINED
+  }
+
+  /**
+   * A boolean, a number or an atom.
+   *
+   * @param opaque whether it is an atom that may be any value, also a number or a set; other atoms
+   *     are strings or model values
+   */
+  record Scalar(Expr term, boolean opaque) implements Value {}
+
+  /** A value that exists under a condition. */
+  record Guarded(Expr guard, Value value) {
+    static final Guarded ABSENT = new Guarded(FALSE, Undefined.UNDEFINED);
+  }
+
+  /** A value of one of several kinds; exactly one of the guards is true. */
+  record Either(SortedMap<Kind, Guarded> cases) implements Value {}
+
+  /** A record, which has those fields whose guard is true. */
+  record Fields(SortedMap<String, Guarded> fields) implements Value {
+    Guarded field(String name) {
+      return fields.getOrDefault(name, Guarded.ABSENT);
+    }
+  }
+
+  /** A sequence whose length is never negative. */
+  record Sequence(Expr length, Function<Expr, Value> at) implements Value {
+    private static final int MOST_ITEMS = 16;
+
+    /** Returns the items if it is a short tuple. */
+    Optional<List<Value>> items() {
+      if (!(length.label() instanceof BigInteger n)
+          || n.compareTo(BigInteger.valueOf(MOST_ITEMS)) > 0) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          IntStream.rangeClosed(1, n.intValue()).mapToObj(i -> at.apply(number(i))).toList());
+    }
+  }
+
+  /** Any function. */
+  record Mapping(SetValue domain, UnaryOperator<Value> at) implements Value {}
+
+  /** Returns a boolean, a number, a string or a model value. */
+  static Value of(Expr term) {
+    return new Scalar(term, false);
+  }
+
+  /** Returns the value by its kinds. */
+  static SortedMap<Kind, Guarded> cases(Value value) {
+    return switch (value) {
+      case Either either -> either.cases();
+      case Undefined undefined -> new TreeMap<>();
+      default -> new TreeMap<>(Map.of(Kind.of(value), new Guarded(TRUE, value)));
+    };
+  }
+}

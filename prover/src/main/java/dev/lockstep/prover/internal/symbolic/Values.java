@@ -1,0 +1,248 @@
+package dev.lockstep.prover.internal.symbolic;
+
+import static dev.lockstep.prover.internal.smt.Logic.FALSE;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.eq;
+import static dev.lockstep.prover.internal.smt.Logic.implies;
+import static dev.lockstep.prover.internal.smt.Logic.ite;
+import static dev.lockstep.prover.internal.smt.Logic.or;
+import static dev.lockstep.prover.internal.symbolic.Value.Undefined.UNDEFINED;
+
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import dev.lockstep.prover.internal.smt.Sort;
+import dev.lockstep.prover.internal.smt.Symbol;
+import dev.lockstep.prover.internal.symbolic.Value.Either;
+import dev.lockstep.prover.internal.symbolic.Value.Fields;
+import dev.lockstep.prover.internal.symbolic.Value.Guarded;
+import dev.lockstep.prover.internal.symbolic.Value.Kind;
+import dev.lockstep.prover.internal.symbolic.Value.Mapping;
+import dev.lockstep.prover.internal.symbolic.Value.Scalar;
+import dev.lockstep.prover.internal.symbolic.Value.Sequence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** What applies to values of all kinds: equality, conditionals, and their use as one kind. */
+public final class Values {
+  private Values() {}
+
+  public static Expr bool(Scope scope, Value value) {
+    return as(scope, value, Kind.BOOLEAN) instanceof Scalar scalar
+        ? scalar.term()
+        : arbitrary(scope, Sort.BOOL);
+  }
+
+  public static Expr integer(Scope scope, Value value) {
+    return as(scope, value, Kind.NUMBER) instanceof Scalar scalar
+        ? scalar.term()
+        : arbitrary(scope, Sort.INT);
+  }
+
+  public static SetValue set(Scope scope, Value value) {
+    return as(scope, value, Kind.SET) instanceof SetValue set ? set : Sets.of(scope, List.of());
+  }
+
+  static Expr arbitrary(Scope scope, Sort sort) {
+    return scope
+        .shared(Symbol.class, sort, () -> new Symbol("undefined", List.of(), sort, false))
+        .of();
+  }
+
+  private static Value as(Scope scope, Value value, Kind kind) {
+    return use(scope, value, kind, same -> same);
+  }
+
+  /** Applies an operator that is defined only for one kind, or only for functions. */
+  static Value use(Scope scope, Value value, Kind kind, UnaryOperator<Value> operator) {
+    if (value instanceof Scalar scalar && scalar.opaque()) {
+      throw new Refusal.OpaqueValue(scope.place(), scalar.term(), kind);
+    }
+    List<Expr> guards = new ArrayList<>();
+    Value result = UNDEFINED;
+    for (Guarded option : Value.cases(value).values()) {
+      if (areComparable(Kind.of(option.value()), kind)) {
+        guards.add(option.guard());
+        result =
+            select(
+                scope,
+                option.guard(),
+                scope.within(List.of(), option.guard(), () -> operator.apply(option.value())),
+                result);
+      }
+    }
+    scope.require("the value is " + kind.noun(), () -> or(guards));
+    return result;
+  }
+
+  /**
+   * Returns whether the value is of the kind, or any function for a kind of those, and passes the
+   * test.
+   */
+  static Expr is(Scope scope, Value value, Kind kind, Function<Value, Expr> test) {
+    return inAnyCase(
+        value,
+        one -> areComparable(Kind.of(one), kind) ? test.apply(one) : mismatch(scope, one, kind));
+  }
+
+  private static Expr inAnyCase(Value value, Function<Value, Expr> test) {
+    return or(
+        Value.cases(value).values().stream()
+            .map(option -> and(option.guard(), test.apply(option.value())))
+            .toList());
+  }
+
+  private static boolean areComparable(Kind a, Kind b) {
+    return a == b || (a.isFunction() && b.isFunction());
+  }
+
+  /**
+   * Whether a value equals one of another kind. TLA+ does not say; of names, we assume what TLC
+   * does.
+   */
+  private static Expr mismatch(Scope scope, Value value, Kind other) {
+    if (value instanceof Scalar scalar && Kind.of(scalar) == Kind.ATOM) {
+      if (!scalar.opaque()) {
+        scope.noteComparedName();
+        return FALSE;
+      }
+      if (Shapes.isConstant(scalar.term())) {
+        throw new Refusal.OpaqueValue(scope.place(), scalar.term(), other);
+      }
+    }
+    return scope.unspecified();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Closures have no other equality.
+  public static Expr equal(Scope scope, Value a, Value b) {
+    return a == b && a != UNDEFINED
+        ? TRUE
+        : inAnyCase(a, x -> inAnyCase(b, y -> equalCases(scope, x, y)));
+  }
+
+  private static Expr equalCases(Scope scope, Value a, Value b) {
+    if (!areComparable(Kind.of(a), Kind.of(b))) {
+      return Kind.of(a) == Kind.ATOM
+          ? mismatch(scope, a, Kind.of(b))
+          : mismatch(scope, b, Kind.of(a));
+    }
+    if (a instanceof Scalar x && b instanceof Scalar y) {
+      return eq(x.term(), y.term());
+    }
+    if (a instanceof SetValue x && b instanceof SetValue y) {
+      return and(Sets.isSubset(x, y), Sets.isSubset(y, x));
+    }
+    if (a instanceof Fields x && b instanceof Fields y) {
+      return alike(x, y, (p, q) -> equal(scope, p, q));
+    }
+    if (a instanceof Sequence x && b instanceof Sequence y) {
+      return alike(scope, x, y, (p, q) -> equal(scope, p, q));
+    }
+    Mapping f = Functions.asMapping(scope, a);
+    Mapping g = Functions.asMapping(scope, b);
+    return scope
+        .ifSpecified(() -> equal(scope, f.domain(), g.domain()))
+        .map(
+            domains ->
+                scope.andThen(
+                    domains,
+                    () ->
+                        f.domain()
+                            .forall(key -> equal(scope, f.at().apply(key), g.at().apply(key)))))
+        .orElseGet(scope::unspecified);
+  }
+
+  /** Whether both have the same fields, with values that pass the test. */
+  static Expr alike(Fields a, Fields b, BiFunction<Value, Value, Expr> test) {
+    return alike(a.fields(), b.fields(), test);
+  }
+
+  static <K> Expr alike(
+      SortedMap<K, Guarded> a, SortedMap<K, Guarded> b, BiFunction<Value, Value, Expr> test) {
+    List<Expr> parts = new ArrayList<>();
+    for (K key : keys(a, b)) {
+      Guarded x = a.getOrDefault(key, Guarded.ABSENT);
+      Guarded y = b.getOrDefault(key, Guarded.ABSENT);
+      parts.add(eq(x.guard(), y.guard()));
+      Expr both = and(x.guard(), y.guard());
+      if (!both.isFalse()) {
+        parts.add(implies(both, test.apply(x.value(), y.value())));
+      }
+    }
+    return and(parts);
+  }
+
+  /** Whether both have the same length, and items that pass the test. */
+  static Expr alike(Scope scope, Sequence a, Sequence b, BiFunction<Value, Value, Expr> test) {
+    return scope.andThen(
+        eq(a.length(), b.length()),
+        () ->
+            Sequences.atEachIndex(
+                scope,
+                b.length().op() == Op.LITERAL ? b : a,
+                i -> test.apply(a.at().apply(i), b.at().apply(i))));
+  }
+
+  /** Returns {@code IF condition THEN a ELSE b}. */
+  @SuppressWarnings("ReferenceEquality") // Closures have no other equality.
+  public static Value select(Scope scope, Expr condition, Value a, Value b) {
+    if (condition.isTrue() || a == b) {
+      return a;
+    }
+    if (condition.isFalse() || a == UNDEFINED) {
+      return b;
+    }
+    if (b == UNDEFINED) {
+      return a;
+    }
+    if (a instanceof Scalar x && b instanceof Scalar y && Kind.of(x) == Kind.of(y)) {
+      return new Scalar(ite(condition, x.term(), y.term()), x.opaque() || y.opaque());
+    }
+    if (a instanceof SetValue x && b instanceof SetValue y) {
+      return new Sets.Conditional(scope, condition, x, y);
+    }
+    if (a instanceof Fields x && b instanceof Fields y) {
+      return new Fields(selectEach(scope, condition, x.fields(), y.fields()));
+    }
+    if (a instanceof Sequence x && b instanceof Sequence y) {
+      return new Sequence(
+          ite(condition, x.length(), y.length()),
+          i -> select(scope, condition, x.at().apply(i), y.at().apply(i)));
+    }
+    if (a instanceof Mapping x && b instanceof Mapping y) {
+      return new Mapping(
+          (SetValue) select(scope, condition, x.domain(), y.domain()),
+          key -> select(scope, condition, x.at().apply(key), y.at().apply(key)));
+    }
+    return new Either(selectEach(scope, condition, Value.cases(a), Value.cases(b)));
+  }
+
+  private static <K> SortedMap<K, Guarded> selectEach(
+      Scope scope, Expr condition, SortedMap<K, Guarded> a, SortedMap<K, Guarded> b) {
+    SortedMap<K, Guarded> result = new TreeMap<>();
+    for (K key : keys(a, b)) {
+      Guarded x = a.getOrDefault(key, Guarded.ABSENT);
+      Guarded y = b.getOrDefault(key, Guarded.ABSENT);
+      result.put(
+          key,
+          new Guarded(
+              ite(condition, x.guard(), y.guard()),
+              select(scope, condition, x.value(), y.value())));
+    }
+    return result;
+  }
+
+  private static <K> Set<K> keys(Map<K, ?> a, Map<K, ?> b) {
+    Set<K> keys = new TreeSet<>(a.keySet());
+    keys.addAll(b.keySet());
+    return keys;
+  }
+}

@@ -1,0 +1,119 @@
+package dev.lockstep.prover.internal.tactic;
+
+import static dev.lockstep.prover.internal.smt.Arithmetic.minus;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.or;
+
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import dev.lockstep.prover.internal.smt.Quantifiers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Rewrites that keep the meaning of a formula, and suit a solver that instantiates quantifiers by
+ * triggers.
+ */
+final class NormalForms {
+  private static final int MOST_SHIFTS = 3;
+
+  private NormalForms() {}
+
+  /**
+   * Returns formulas whose conjunction is this one, each with its universal quantifiers in front.
+   */
+  static List<Expr> clauses(Expr formula) {
+    List<Expr> variables = new ArrayList<>();
+    return matrices(formula, variables).stream()
+        .map(
+            matrix ->
+                Quantifiers.forall(
+                    matrix.free().stream().filter(variables::contains).toList(), matrix))
+        .filter(clause -> !clause.isTrue())
+        .distinct()
+        .toList();
+  }
+
+  private static List<Expr> matrices(Expr formula, List<Expr> variables) {
+    if (formula.op() == Op.FORALL && formula.body().op() != Op.TRIGGERED) {
+      return matrices(open(formula, variables), variables);
+    }
+    if (formula.op() == Op.EXISTS) {
+      List<Expr> witnesses = new ArrayList<>();
+      Expr body = and(clauses(open(formula, witnesses)));
+      return List.of(Quantifiers.exists(witnesses, body));
+    }
+    if (formula.op() == Op.AND) {
+      return formula.operands().stream()
+          .flatMap(part -> matrices(part, variables).stream())
+          .toList();
+    }
+    if (formula.op() != Op.OR) {
+      return List.of(formula);
+    }
+    // Only the last conjunction is distributed, which is the conclusion of an implication.
+    List<Expr> last = matrices(formula.body(), variables);
+    Expr others =
+        or(
+            formula.bound().stream()
+                .map(part -> part.height() == 0 ? part : and(clauses(part)))
+                .toList());
+    return last.stream().map(conclusion -> or(others, conclusion)).toList();
+  }
+
+  /**
+   * Returns a formula that is satisfiable if this one is, with constants for its outer existential
+   * variables.
+   */
+  static Expr withWitnesses(Expr formula) {
+    return switch (formula.op()) {
+      case EXISTS -> withWitnesses(open(formula, new ArrayList<>()));
+      case AND, OR -> formula.map(NormalForms::withWitnesses);
+      default -> formula;
+    };
+  }
+
+  /**
+   * Adds to each {@code \A k : P(f(k + c))} the same with {@code k - c} for {@code k}. A trigger
+   * cannot match a sum, so without this, no term {@code f(x)} would lead to an instance.
+   */
+  static Expr withShifts(Expr formula) {
+    if (formula.op() == Op.AND || formula.op() == Op.OR) {
+      return formula.map(NormalForms::withShifts);
+    }
+    if (!formula.isBinder() || formula.body().op() == Op.TRIGGERED) {
+      return formula;
+    }
+    List<Expr> variables = new ArrayList<>();
+    Expr body = withShifts(open(formula, variables));
+    if (formula.op() == Op.EXISTS) {
+      return Quantifiers.exists(variables, body);
+    }
+    Stream<Expr> shifted =
+        body.subterms().stream()
+            .filter(term -> term.op() == Op.APPLY)
+            .flatMap(term -> term.operands().stream())
+            .filter(sum -> sum.op() == Op.SUM && body.free().containsAll(sum.free()))
+            .distinct()
+            .flatMap(
+                sum ->
+                    variables.stream()
+                        .filter(
+                            k -> sum.operands().contains(k) && !minus(sum, k).free().contains(k))
+                        .limit(1)
+                        .map(k -> Quantifiers.substitute(body, Map.of(k, minus(k, minus(sum, k))))))
+            .limit(MOST_SHIFTS);
+    return and(
+        Stream.concat(Stream.of(body), shifted)
+            .map(variant -> Quantifiers.forall(variables, variant))
+            .toList());
+  }
+
+  private static Expr open(Expr quantifier, List<Expr> variables) {
+    List<Expr> fresh = Expr.variables(Expr.sorts(quantifier.bound()));
+    variables.addAll(fresh);
+    return Quantifiers.instantiate(quantifier, fresh);
+  }
+}

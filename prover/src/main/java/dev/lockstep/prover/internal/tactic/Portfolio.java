@@ -1,0 +1,106 @@
+package dev.lockstep.prover.internal.tactic;
+
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Schemas.Strength.BASIC;
+import static dev.lockstep.prover.internal.smt.Schemas.Strength.QUORUMS;
+import static dev.lockstep.prover.internal.smt.Schemas.Strength.SIZES;
+import static dev.lockstep.prover.internal.tactic.Attempt.Reach.ALL;
+import static dev.lockstep.prover.internal.tactic.Attempt.Reach.HINTED;
+import static dev.lockstep.prover.internal.tactic.Attempt.Reach.NEAR;
+
+import dev.lockstep.prover.internal.proof.Obligation;
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Schemas;
+import dev.lockstep.prover.internal.solver.Solver;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Tries an obligation in a fixed series of ways, cheap ones first: as a whole, and then conjunct by
+ * conjunct. Many short attempts find more than a long one. Thread-safe.
+ */
+public final class Portfolio {
+  private static final List<Attempt> WHOLE =
+      List.of(
+          new Attempt(NEAR, Triggers.STATE, 3, BASIC, 60),
+          new Attempt(HINTED, Triggers.STATE, 3, BASIC, 150));
+
+  private static final List<Attempt> PARTS =
+      List.of(
+          new Attempt(HINTED, Triggers.STATE, 3, BASIC, 150),
+          new Attempt(HINTED, Triggers.GUARDS, 6, QUORUMS, 400),
+          new Attempt(HINTED, Triggers.SOLVER, 0, QUORUMS, 400),
+          new Attempt(HINTED, Triggers.ANY, 5, QUORUMS, 600),
+          new Attempt(HINTED, Triggers.STATE, 10, SIZES, 1000),
+          new Attempt(ALL, Triggers.SOLVER, 6, Schemas.Strength.ALL, 1000));
+
+  /** The attempt that assumes everything. */
+  static final Attempt LAST = PARTS.getLast();
+
+  private final Solver solver;
+  private final int effort;
+  private final int seed;
+  private final Queries queries = new Queries();
+
+  /**
+   * Makes one that goes through the series {@code effort} times, with other seeds and twice the
+   * limits each time.
+   */
+  public Portfolio(Solver solver, int effort, int seed) {
+    this.solver = solver;
+    this.effort = effort;
+    this.seed = seed;
+  }
+
+  /** Tries to prove the obligation. The outcome does not depend on other calls. */
+  public Outcome prove(Obligation obligation) throws InterruptedException {
+    Search search = new Search(obligation.hypotheses());
+    List<Expr> goals = queries.goals(obligation);
+    if (!goals.isEmpty() && !search.proves(and(goals), WHOLE, 1)) {
+      for (Expr goal : goals) {
+        if (!search.proves(goal, PARTS, effort)) {
+          return new Outcome(
+              obligation,
+              false,
+              List.of(queries.script(obligation.hypotheses(), goal, LAST)),
+              search.resources);
+        }
+      }
+    }
+    return new Outcome(obligation, true, search.proofs, search.resources);
+  }
+
+  private final class Search {
+    private final Obligation.Hypotheses hypotheses;
+    private final List<String> proofs = new ArrayList<>();
+    private final Set<List<Object>> failed = new HashSet<>();
+    private long resources;
+
+    Search(Obligation.Hypotheses hypotheses) {
+      this.hypotheses = hypotheses;
+    }
+
+    boolean proves(Expr goal, List<Attempt> attempts, int rounds) throws InterruptedException {
+      for (int round = 0; round < rounds; round++) {
+        for (Attempt attempt : attempts) {
+          String script = queries.script(hypotheses, goal, attempt);
+          Map<String, String> options = attempt.options(seed + round);
+          long limit = (attempt.limit() * 1000L) << round;
+          if (failed.contains(List.of(script, options, limit))) {
+            continue;
+          }
+          Solver.Answer answer = solver.check(script, limit, options);
+          resources += answer.resources();
+          if (answer.status() == Solver.Status.UNSAT) {
+            return proofs.add(script);
+          }
+          failed.add(List.of(script, options, limit));
+        }
+      }
+      return false;
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package dev.lockstep.prover.internal.translation;
+
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+import static dev.lockstep.prover.internal.smt.Logic.eq;
+import static dev.lockstep.prover.internal.smt.Logic.not;
+
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.symbolic.Choices;
+import dev.lockstep.prover.internal.symbolic.Functions;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.symbolic.Sequences;
+import dev.lockstep.prover.internal.symbolic.SetValue;
+import dev.lockstep.prover.internal.symbolic.Sets;
+import dev.lockstep.prover.internal.symbolic.TypeSets;
+import dev.lockstep.prover.internal.symbolic.Value;
+import dev.lockstep.prover.internal.symbolic.Value.Sequence;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.tlc.internal.term.Term.Parameter;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** The evaluation of a quantifier, a comprehension, a function or a {@code CHOOSE}. */
+final class BinderEvaluation {
+  private static final Set<Operator> ORDERS = Set.of(Operator.AT_MOST, Operator.AT_LEAST);
+
+  private final Evaluator evaluator;
+  private final Scope scope;
+  private final Term.Binder binder;
+  private final Bindings outer;
+  private final List<SetValue> sets;
+
+  BinderEvaluation(Evaluator evaluator, Term.Binder binder, Bindings outer) {
+    this.evaluator = evaluator;
+    this.scope = evaluator.scope();
+    this.binder = binder;
+    this.outer = outer;
+    this.sets =
+        binder.bounds().stream()
+            .map(bound -> evaluator.set(new Closure(bound.set(), outer)))
+            .toList();
+  }
+
+  /** Returns whether the body passes a test for some values of the names. */
+  Expr exists(Function<Closure, Expr> test) {
+    return Sets.existsEach(sets, elements -> test.apply(body(elements)));
+  }
+
+  Value value() {
+    SetValue domain = sets.size() == 1 ? sets.getFirst() : TypeSets.product(scope, sets);
+    return switch (binder.kind()) {
+      case EXISTS -> Value.of(exists(evaluator::formula));
+      case FORALL -> Value.of(not(exists(body -> not(evaluator.formula(body)))));
+      case FILTER -> Sets.filter(scope, domain, onDemand(domain, evaluator::formula));
+      case MAP -> Sets.map(scope, domain, this.<Value>onDemand(domain, evaluator::value)::apply);
+      case FUNCTION ->
+          Functions.of(scope, domain, this.<Value>onDemand(domain, evaluator::value)::apply);
+      case CHOOSE -> choose(domain, onDemand(domain, evaluator::formula));
+    };
+  }
+
+  /** The body as a function of an element. That it is defined is required now, once for all. */
+  private <T> Function<Value, T> onDemand(SetValue domain, Function<Closure, T> evaluation) {
+    Function<Value, T> function =
+        element ->
+            evaluation.apply(
+                body(sets.size() == 1 ? List.of(element) : items(element, sets.size())));
+    if (scope.isChecking()) {
+      domain.forEach(
+          element -> {
+            var unused = function.apply(element);
+          });
+    }
+    return element -> scope.unchecked(() -> function.apply(element));
+  }
+
+  private Value choose(SetValue set, Function<Value, Expr> condition) {
+    Term.Bound bound = binder.bounds().getFirst();
+    if (bound.tuple()
+        || !(binder.body() instanceof Term.Binder all)
+        || all.kind() != Term.Binder.Kind.FORALL
+        || all.bounds().size() != 1
+        || all.bounds().getFirst().tuple()) {
+      return Choices.any(scope, set, condition);
+    }
+    Parameter x = bound.names().getFirst();
+    Parameter y = all.bounds().getFirst().names().getFirst();
+    if (!Terms.areAlike(bound.set(), x, all.bounds().getFirst().set(), y)) {
+      return Choices.any(scope, set, condition);
+    }
+    BiFunction<Value, Value, Expr> above =
+        (a, b) ->
+            scope.unchecked(
+                () ->
+                    evaluator.formula(
+                        new Closure(all.body(), outer.withValue(x, a).withValue(y, b))));
+    List<Term> sides = Terms.parts(all.body());
+    boolean byNumber =
+        all.body() instanceof Term.Operation order
+            && ORDERS.contains(order.operator())
+            && (Terms.areAlike(sides.get(0), x, sides.get(1), y)
+                || Terms.areAlike(sides.get(0), y, sides.get(1), x));
+    boolean ofNumbers =
+        byNumber
+            && sides.get(0) instanceof Term.Local name
+            && List.of(x, y).contains(name.parameter());
+    return ofNumbers
+        ? Choices.extreme(scope, set, above)
+        : Choices.greatest(scope, set, above, byNumber);
+  }
+
+  private Closure body(List<Value> elements) {
+    Bindings inner = outer;
+    for (int i = 0; i < elements.size(); i++) {
+      Term.Bound bound = binder.bounds().get(i);
+      List<Value> values =
+          bound.tuple() ? items(elements.get(i), bound.names().size()) : List.of(elements.get(i));
+      for (int k = 0; k < values.size(); k++) {
+        inner = inner.withValue(bound.names().get(k), values.get(k));
+      }
+    }
+    return new Closure(binder.body(), inner);
+  }
+
+  private List<Value> items(Value value, int length) {
+    Sequence tuple = Sequences.from(scope, value);
+    scope.require("the tuple has " + length + " items", () -> eq(tuple.length(), number(length)));
+    return IntStream.rangeClosed(1, length).mapToObj(i -> tuple.at().apply(number(i))).toList();
+  }
+}

@@ -1,0 +1,82 @@
+package dev.lockstep.prover.internal.translation;
+
+import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A term with the meanings of its free names. */
+record Closure(Term term, Bindings bindings) {
+
+  static Closure of(Term closed) {
+    return new Closure(closed, Bindings.NONE);
+  }
+
+  Closure with(Term inner) {
+    return new Closure(inner, bindings);
+  }
+
+  /** Returns what a call or a parameter stands for, if that is a term. */
+  Optional<Closure> expand() {
+    if (term instanceof Term.Call(Definition definition, List<Term> arguments, var place)) {
+      // Nothing is recursive, so the caller's bindings include those around a local definition.
+      return Optional.of(
+          new Closure(
+              definition.body(),
+              bindings.withArguments(definition.parameters(), arguments, bindings)));
+    }
+    if (term instanceof Term.Local local) {
+      return bindings
+          .argument(local.parameter())
+          .map(
+              argument ->
+                  !local.arguments().isEmpty() && argument.term instanceof Term.Lambda lambda
+                      ? new Closure(
+                          lambda.body(),
+                          argument.bindings.withArguments(
+                              lambda.parameters(), local.arguments(), bindings))
+                      : argument);
+    }
+    return Optional.empty();
+  }
+
+  /** Expands until neither a call nor a parameter is at the root. */
+  Closure unfold() {
+    return expand().map(Closure::unfold).orElse(this);
+  }
+
+  /** Returns whether the term, or an argument that it uses, passes the test. */
+  boolean anyTerm(Predicate<Term> test) {
+    return test.test(term)
+        || Terms.mentions(
+            term,
+            part ->
+                part instanceof Term.Local local
+                    && bindings
+                        .argument(local.parameter())
+                        .filter(argument -> argument.anyTerm(test))
+                        .isPresent());
+  }
+
+  boolean is(Operator operator) {
+    return term instanceof Term.Operation operation && operation.operator() == operator;
+  }
+
+  List<Closure> operands() {
+    return Terms.parts(term).stream().map(this::with).toList();
+  }
+
+  Closure operand(int index) {
+    return with(Terms.parts(term).get(index));
+  }
+
+  /** Returns the unfolded leaves of a tree of this operator. */
+  List<Closure> flatten(Operator operator) {
+    Closure root = unfold();
+    return root.is(operator)
+        ? root.operands().stream().flatMap(operand -> operand.flatten(operator).stream()).toList()
+        : List.of(root);
+  }
+}

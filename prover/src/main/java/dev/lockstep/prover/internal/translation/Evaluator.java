@@ -1,0 +1,290 @@
+package dev.lockstep.prover.internal.translation;
+
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+import static dev.lockstep.prover.internal.smt.Logic.FALSE;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.implies;
+import static dev.lockstep.prover.internal.smt.Logic.not;
+import static dev.lockstep.prover.internal.smt.Logic.or;
+import static dev.lockstep.prover.internal.symbolic.Value.Undefined.UNDEFINED;
+
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Logic;
+import dev.lockstep.prover.internal.symbolic.Cardinalities;
+import dev.lockstep.prover.internal.symbolic.Choices;
+import dev.lockstep.prover.internal.symbolic.Functions;
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.symbolic.SetValue;
+import dev.lockstep.prover.internal.symbolic.Value;
+import dev.lockstep.prover.internal.symbolic.Values;
+import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.tlc.internal.term.Term.Place;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates terms in one state or step. An expression has to be defined where TLC would evaluate
+ * it, from left to right. If the {@link Scope}'s requirements hold, the result means what the term
+ * means. Not thread-safe.
+ */
+public final class Evaluator {
+  private static final int MOST_COUNTED = 2;
+
+  private final Scope scope;
+  private final Function<String, Value> constants;
+  private final Map<Definition, Value> modelValues;
+  private final Map<String, Value> state;
+  private final @Nullable Evaluator next;
+  private final IdentityHashMap<Closure, Value> arguments = new IdentityHashMap<>();
+
+  /** Makes an evaluator of constant terms. */
+  public Evaluator(Scope scope, Function<String, Value> constants) {
+    this(scope, constants, new HashMap<>(), Map.of(), null);
+  }
+
+  private Evaluator(
+      Scope scope,
+      Function<String, Value> constants,
+      Map<Definition, Value> modelValues,
+      Map<String, Value> state,
+      @Nullable Evaluator next) {
+    this.scope = scope;
+    this.constants = constants;
+    this.modelValues = modelValues;
+    this.state = state;
+    this.next = next;
+  }
+
+  /** Returns an evaluator for a state. */
+  public Evaluator in(Map<String, Value> variables) {
+    return new Evaluator(scope, constants, modelValues, variables, null);
+  }
+
+  /** Returns an evaluator for the step from this state to another. */
+  public Evaluator to(Map<String, Value> variables) {
+    return new Evaluator(scope, constants, modelValues, state, in(variables));
+  }
+
+  public Scope scope() {
+    return scope;
+  }
+
+  public Map<String, Value> state() {
+    return state;
+  }
+
+  /** Returns a formula that has no free names, or throws a {@link Refusal}. */
+  public Expr formula(Term term) {
+    return formula(Closure.of(term));
+  }
+
+  Expr formula(Closure closure) {
+    return scope.at(closure.term().place(), () -> Values.bool(scope, value(closure)));
+  }
+
+  SetValue set(Closure closure) {
+    return scope.at(closure.term().place(), () -> Values.set(scope, value(closure)));
+  }
+
+  /** Returns the value of a term that has no free names, or throws a {@link Refusal}. */
+  public Value value(Term term) {
+    return value(Closure.of(term));
+  }
+
+  Value value(Closure closure) {
+    return switch (closure.term()) {
+      case Term.Numeral numeral -> Value.of(number(numeral.value()));
+      case Term.Text text -> Value.of(Expr.atom(text.value()));
+      case Term.Constant constant -> constants.apply(constant.name());
+      case Term.Variable(String name, Place place) ->
+          Optional.ofNullable(state.get(name))
+              .orElseThrow(
+                  () ->
+                      new Refusal(
+                          place,
+                          name
+                              + " is used where it has no value yet. Give it one first, with = or"
+                              + " \\in."));
+      case Term.Local local ->
+          closure
+              .expand()
+              .map(this::argument)
+              .orElseGet(() -> closure.bindings().value(local.parameter()));
+      case Term.Call call
+          when call.definition().body() instanceof Term.Operation body
+              && body.operator() == Operator.CHOOSE_OUTSIDE ->
+          modelValue(call.definition());
+      case Term.Call call -> value(closure.expand().orElseThrow());
+      case Term.Operation operation ->
+          scope.at(operation.place(), () -> operation(operation.operator(), closure));
+      case Term.Except except ->
+          scope.at(
+              except.place(), () -> except(value(closure.with(except.base())), except, 0, closure));
+      case Term.Binder binder ->
+          scope.at(
+              binder.place(), () -> new BinderEvaluation(this, binder, closure.bindings()).value());
+      case Term.Lambda lambda ->
+          throw new Refusal(lambda.place(), "an operator is used as a value.");
+      case Term.Unsupported(String what, Place place) ->
+          throw new Refusal(
+              place, what + " is not supported in proofs; docs/prove.md says what is.");
+    };
+  }
+
+  private Value argument(Closure argument) {
+    // What an argument requires depends on the conditions around each use.
+    Value value = scope.isChecking() ? null : arguments.get(argument);
+    if (value == null) {
+      value = value(argument);
+      arguments.put(argument, value);
+    }
+    return value;
+  }
+
+  private Value modelValue(Definition definition) {
+    Term set = Terms.operand(definition.body(), 0);
+    if (!Terms.isConstant(set) || Terms.hasFreeNames(set)) {
+      throw unboundedChoice(set.place());
+    }
+    SetValue excluded = set(Closure.of(set));
+    Value known = modelValues.get(definition);
+    if (known == null) {
+      known = scope.at(set.place(), () -> Choices.outside(scope, excluded));
+      modelValues.put(definition, known);
+    }
+    return known;
+  }
+
+  private static Refusal unboundedChoice(Place place) {
+    return new Refusal(
+        place,
+        "CHOOSE without a set is supported only as None == CHOOSE x : x \\n"
+            + "otin S, with a constant S.");
+  }
+
+  private Value except(Value base, Term.Except except, int depth, Closure where) {
+    return depth == except.path().size()
+        ? value(new Closure(except.value(), where.bindings().withValue(except.old(), base)))
+        : Functions.except(
+            scope,
+            base,
+            value(where.with(except.path().get(depth))),
+            old -> except(old, except, depth + 1, where));
+  }
+
+  /** The operators that do not simply evaluate all their operands first. */
+  private Value operation(Operator operator, Closure term) {
+    List<Closure> operands = term.operands();
+    return switch (operator) {
+      case AND -> Value.of(all(operands, same -> same));
+      case OR -> Value.of(not(all(operands, Logic::not)));
+      case IMPLIES ->
+          Value.of(
+              not(scope.andThen(formula(operands.get(0)), () -> not(formula(operands.get(1))))));
+      case IF, CASE -> conditional(arms(operands));
+      case PRIME -> primed(operands.get(0));
+      case UNCHANGED -> Value.of(unchanged(operands.get(0)));
+      case STEP_OR_STUTTER ->
+          Value.of(
+              not(
+                  scope.andThen(
+                      not(unchanged(operands.get(1))), () -> not(formula(operands.get(0))))));
+      case STEP_AND_CHANGE ->
+          Value.of(scope.andThen(formula(operands.get(0)), () -> not(unchanged(operands.get(1)))));
+      case EQUAL, NOT_EQUAL, LESS, AT_MOST, GREATER, AT_LEAST ->
+          Operations.apply(
+              scope,
+              operator,
+              List.of(
+                  compared(operands.get(0), operands.get(1)),
+                  compared(operands.get(1), operands.get(0))));
+      case CHOOSE_OUTSIDE -> throw unboundedChoice(scope.place());
+      case ALWAYS, EVENTUALLY, LEADS_TO, WEAK_FAIRNESS, STRONG_FAIRNESS ->
+          throw new Refusal(
+              scope.place(),
+              "only invariants []P, action properties [][A]_v and initial conditions can be proved."
+                  + " Leave liveness and fairness to lockstep check.");
+      default -> Operations.apply(scope, operator, operands.stream().map(this::value).toList());
+    };
+  }
+
+  private Expr all(List<Closure> operands, UnaryOperator<Expr> sign) {
+    Expr all = TRUE;
+    for (Closure operand : operands) {
+      all = scope.andThen(all, () -> sign.apply(formula(operand)));
+    }
+    return all;
+  }
+
+  /** An operand of a comparison. Beside a small number, a set need only be counted one further. */
+  private Value compared(Closure operand, Closure other) {
+    if (other.term() instanceof Term.Numeral limit
+        && limit.value().compareTo(BigInteger.valueOf(MOST_COUNTED)) <= 0
+        && operand.is(Operator.CARDINALITY)) {
+      return Value.of(
+          Cardinalities.upTo(scope, set(operand.operand(0)), limit.value().intValue() + 1));
+    }
+    return value(operand);
+  }
+
+  /** An alternative of {@code IF} or {@code CASE}. */
+  record Arm(Expr guard, Closure body) {}
+
+  /** Returns the possible alternatives, of which one has to apply. */
+  List<Arm> arms(List<Closure> operands) {
+    List<Arm> arms = new ArrayList<>();
+    for (int i = 0; i + 1 < operands.size(); i += 2) {
+      arms.add(new Arm(formula(operands.get(i)), operands.get(i + 1)));
+    }
+    Expr any = or(arms.stream().map(Arm::guard).toList());
+    if (operands.size() % 2 == 1) {
+      arms.add(new Arm(not(any), operands.getLast()));
+    } else {
+      scope.require("an arm of the CASE applies", () -> any);
+    }
+    arms.removeIf(arm -> arm.guard().isFalse());
+    return arms;
+  }
+
+  private Value conditional(List<Arm> arms) {
+    Value result = UNDEFINED;
+    Expr later = FALSE;
+    for (Arm arm : arms.reversed()) {
+      Value value = scope.within(List.of(), arm.guard(), () -> value(arm.body()));
+      Value other = result;
+      Expr both = and(arm.guard(), later);
+      // TLC takes the first arm that applies, but TLA+ any.
+      scope.require(
+          "the arms of the CASE that apply agree",
+          () -> both.isFalse() ? TRUE : implies(both, Values.equal(scope, value, other)));
+      result = Values.select(scope, arm.guard(), value, result);
+      later = or(arm.guard(), later);
+    }
+    return result;
+  }
+
+  private Value primed(Closure operand) {
+    if (next == null) {
+      throw new Refusal(
+          scope.place(),
+          "a prime is used where there is no next state. Write an action property as [][A]_vars.");
+    }
+    return next.value(operand);
+  }
+
+  Expr unchanged(Closure operand) {
+    return Values.equal(scope, value(operand), primed(operand));
+  }
+}

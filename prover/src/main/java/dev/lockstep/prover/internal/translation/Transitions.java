@@ -1,0 +1,234 @@
+package dev.lockstep.prover.internal.translation;
+
+import static dev.lockstep.prover.internal.smt.Logic.FALSE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.symbolic.SetValue;
+import dev.lockstep.prover.internal.symbolic.Sets;
+import dev.lockstep.prover.internal.symbolic.TypeSets;
+import dev.lockstep.prover.internal.symbolic.Value;
+import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.tlc.internal.term.Term.Place;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Splits a formula into cases that each compute the next state, as TLC does. That state is then
+ * substituted into the invariants, so that the solver sees no equations between sets or functions.
+ */
+public final class Transitions {
+  private static final int MOST_CASES = 2_000;
+
+  /** What is known of a case so far; it takes the names of definitions while {@code naming}. */
+  private record Partial(String action, Place place, boolean naming, Map<String, Value> state) {
+    Partial named() {
+      return new Partial(action, place, false, state);
+    }
+
+    Partial with(String variable, Value value) {
+      Map<String, Value> more = new HashMap<>(state);
+      more.put(variable, value);
+      return new Partial(action, place, false, more);
+    }
+  }
+
+  private final Evaluator before;
+  private final Scope scope;
+  private final boolean initial;
+
+  private Transitions(Evaluator before, boolean initial) {
+    this.before = before;
+    this.scope = before.scope();
+    this.initial = initial;
+  }
+
+  /**
+   * Returns the cases of a conjunction, which are named after the definitions in its first
+   * conjunct.
+   *
+   * @param before evaluates in the state before the step; for initial conditions, in none
+   * @throws Refusal if a case leaves one of the variables without a value
+   */
+  public static List<Transition> of(
+      Evaluator before, List<Term> conjuncts, boolean initial, List<String> variables) {
+    List<Transition> found = new ArrayList<>();
+    Scope scope = before.scope();
+    Partial start =
+        new Partial(
+            initial ? "Init" : "a step that changes nothing",
+            conjuncts.getFirst().place(),
+            !initial,
+            Map.of());
+    new Transitions(before, initial)
+        .each(
+            conjuncts.stream().map(Closure::of).toList(),
+            start,
+            end -> {
+              for (String variable : variables) {
+                if (!end.state().containsKey(variable)) {
+                  throw new Refusal(
+                      end.place(),
+                      end.action()
+                          + " gives "
+                          + variable
+                          + (initial ? "" : "'")
+                          + " no value. Do that with =, \\in or UNCHANGED.");
+                }
+              }
+              if (found.size() == MOST_CASES) {
+                throw new Refusal(
+                    end.place(),
+                    "the actions have more than "
+                        + MOST_CASES
+                        + " cases. Write x' = IF … in the place of IF … THEN x' = ….");
+              }
+              found.add(
+                  new Transition(
+                      end.action(),
+                      end.place(),
+                      scope.variables(),
+                      and(scope.guards()),
+                      end.state()));
+            });
+    found.removeIf(transition -> transition.guard().isFalse());
+    return found;
+  }
+
+  private void each(List<Closure> conjuncts, Partial partial, Consumer<Partial> then) {
+    if (conjuncts.isEmpty()) {
+      then.accept(partial);
+    } else {
+      Closure first = conjuncts.getFirst();
+      split(
+          first,
+          partial,
+          next ->
+              each(
+                  conjuncts.subList(1, conjuncts.size()),
+                  mayAssign(first) ? next.named() : next,
+                  then));
+    }
+  }
+
+  private void split(Closure formula, Partial partial, Consumer<Partial> then) {
+    Optional<Closure> expanded = formula.expand();
+    if (expanded.isPresent()) {
+      split(
+          expanded.get(),
+          formula.term() instanceof Term.Call call && partial.naming() && mayAssign(formula)
+              ? enter(call.definition(), partial)
+              : partial,
+          then);
+    } else if (formula.is(Operator.AND)) {
+      each(formula.operands(), partial, then);
+    } else if (!mayAssign(formula)
+        || !scope.at(formula.term().place(), () -> branch(formula, partial, then))) {
+      assume(evaluator(partial).formula(formula), () -> then.accept(partial));
+    }
+  }
+
+  /**
+   * Names the case after a definition. Further ones may rename it while they only list
+   * alternatives.
+   */
+  private static Partial enter(Definition definition, Partial partial) {
+    Term body = definition.body();
+    boolean conjunction =
+        body instanceof Term.Operation operation && operation.operator() != Operator.OR;
+    boolean extendsNext = conjunction && definition.name().endsWith("Next");
+    boolean chooses =
+        body instanceof Term.Binder binder
+            && Terms.is(binder.body(), Operator.AND)
+            && !definition.name().endsWith("Next");
+    return new Partial(
+        definition.name(), body.place(), extendsNext || !(conjunction || chooses), partial.state());
+  }
+
+  /** Splits or assigns; returns false if the formula is a mere condition. */
+  private boolean branch(Closure formula, Partial partial, Consumer<Partial> then) {
+    Evaluator evaluator = evaluator(partial);
+    if (formula.term() instanceof Term.Binder binder && binder.kind() == Term.Binder.Kind.EXISTS) {
+      new BinderEvaluation(evaluator, binder, formula.bindings())
+          .exists(
+              body -> {
+                split(body, partial, then);
+                return FALSE;
+              });
+    } else if (formula.is(Operator.OR)) {
+      formula.operands().forEach(alternative -> split(alternative, partial, then));
+    } else if (formula.is(Operator.IF) || formula.is(Operator.CASE)) {
+      evaluator
+          .arms(formula.operands())
+          .forEach(arm -> assume(arm.guard(), () -> split(arm.body(), partial, then)));
+    } else if (formula.is(Operator.UNCHANGED) && !initial) {
+      keep(formula.operand(0).flatten(Operator.TUPLE), partial, then);
+    } else {
+      return assign(formula, partial, then);
+    }
+    return true;
+  }
+
+  private boolean assign(Closure formula, Partial partial, Consumer<Partial> then) {
+    if (!formula.is(Operator.EQUAL) && !formula.is(Operator.IN) && !formula.is(Operator.SUBSETEQ)) {
+      return false;
+    }
+    Closure target = formula.operand(0).unfold();
+    if (initial == target.is(Operator.PRIME)
+        || !((initial ? target : target.operand(0).unfold()).term()
+            instanceof Term.Variable variable)
+        || partial.state().containsKey(variable.name())) {
+      return false;
+    }
+    Evaluator evaluator = evaluator(partial);
+    Closure source = formula.operand(1);
+    SetValue values =
+        formula.is(Operator.EQUAL)
+            ? Sets.of(scope, List.of(evaluator.value(source)))
+            : formula.is(Operator.IN)
+                ? evaluator.set(source)
+                : TypeSets.subsets(scope, evaluator.set(source));
+    values.forEach(value -> then.accept(partial.with(variable.name(), value)));
+    return true;
+  }
+
+  private void keep(List<Closure> kept, Partial partial, Consumer<Partial> then) {
+    Partial next = partial;
+    List<Expr> conditions = new ArrayList<>();
+    for (Closure one : kept) {
+      if (one.term() instanceof Term.Variable variable
+          && !next.state().containsKey(variable.name())) {
+        next = next.with(variable.name(), before.value(one));
+      } else {
+        conditions.add(evaluator(next).unchanged(one));
+      }
+    }
+    Partial result = next;
+    assume(and(conditions), () -> then.accept(result));
+  }
+
+  private void assume(Expr condition, Runnable rest) {
+    scope.andThen(
+        condition,
+        () -> {
+          rest.run();
+          return FALSE;
+        });
+  }
+
+  private boolean mayAssign(Closure formula) {
+    return formula.anyTerm(initial ? term -> !Terms.isConstant(term) : Terms::isAction);
+  }
+
+  private Evaluator evaluator(Partial partial) {
+    return initial ? before.in(partial.state()) : before.to(partial.state());
+  }
+}

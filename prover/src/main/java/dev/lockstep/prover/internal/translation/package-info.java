@@ -1,0 +1,5 @@
+/** Evaluates the terms of a module to symbolic values, and splits actions into their cases. */
+@NullMarked
+package dev.lockstep.prover.internal.translation;
+
+import org.jspecify.annotations.NullMarked;
