@@ -208,22 +208,15 @@ public final class Obligations {
                 goal));
       }
     }
+Map<Object, Expr> shown = new HashMap<>();
     for (Claim claim : theorem.claims()) {
       if (claim.kind() == Claim.Kind.IN_EACH_STEP) {
-        Hypotheses given =
-            with(
-                hypotheses(assumed, claim.name(), usable),
-                guard,
-                TRUE,
-                primed(claim.name(), usable, after));
-        found.add(
-            new Obligation(
-                Kind.STEP,
-                claim.name(),
-                step.action(),
-                step.place(),
-                given,
-                defined(claim.name(), given, () -> both.formula(claim.formula()))));
+        List<Expr> ofStep = new ArrayList<>(primed(claim.name(), usable, after));
+        hints(claim.name(), false).stream().map(hint -> shown.get(Claim.identity(hint.formula()))).filter(Objects::nonNull).forEach(ofStep::add);
+        Hypotheses given = with(hypotheses(assumed, claim.name(), usable), guard, TRUE, ofStep);
+        Expr goal = defined(claim.name(), given, () -> both.formula(claim.formula()));
+        found.add(new Obligation(Kind.STEP, claim.name(), step.action(), step.place(), given, goal));
+        shown.put(Claim.identity(Terms.operand(claim.formula(), 0)), goal);
       }
     }
     return found;

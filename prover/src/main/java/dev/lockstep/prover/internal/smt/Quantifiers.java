@@ -56,6 +56,9 @@ public final class Quantifiers {
     return substitute(binder.body(), pairs(binder.bound(), values));
   }
 
+  /** Returns whether a part of a formula has no variable that is bound around it. */
+  public static boolean isGround(Expr part) { return part.free().stream().noneMatch(variable -> variable.label() instanceof BoundName); }
+
   /** Replaces free variables. */
   public static Expr substitute(Expr term, Map<Expr, Expr> values) {
     return substitute(term, values, new HashMap<>(values));

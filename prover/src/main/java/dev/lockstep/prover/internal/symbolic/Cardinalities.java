@@ -63,10 +63,7 @@ public final class Cardinalities {
   public static Expr upTo(Scope scope, SetValue set, int limit) {
     scope.require(
         FINITE, () -> or(isSurelyFinite(scope, set), not(hasOthers(scope, set, List.of(), limit))));
-    Expr size = number(limit);
-    for (int n = limit; n > 0; n--) {
-      size = ite(hasOthers(scope, set, List.of(), n), size, number(n - 1L));
-    }
+    Expr size = ZERO; for (int n = 1; n <= limit; n++) { size = ite(hasOthers(scope, set, List.of(), n), number(n), size); }
     return size;
   }
 

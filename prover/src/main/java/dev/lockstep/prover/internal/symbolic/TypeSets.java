@@ -1,5 +1,7 @@
 package dev.lockstep.prover.internal.symbolic;
 
+import dev.lockstep.prover.internal.smt.Quantifiers;
+import dev.lockstep.prover.internal.smt.Symbol;
 import static dev.lockstep.prover.internal.smt.Arithmetic.number;
 import static dev.lockstep.prover.internal.smt.Logic.FALSE;
 import static dev.lockstep.prover.internal.smt.Logic.and;
@@ -135,7 +137,8 @@ public final class TypeSets {
               all.parameters(),
               x -> {
                 Value element = all.at().apply(x);
-                return scope.andThen(membership.apply(element), () -> test.apply(element));
+                Expr isMember = membership.apply(element);
+return scope.andThen(isMember.free().equals(x) && isMember.isRigid() ? Predicates.name(scope, "inType", isMember) : isMember, () -> test.apply(element));
               });
         },
         membership,

@@ -1,5 +1,6 @@
 package dev.lockstep.prover.internal.tactic;
 
+import java.util.Set;
 import static dev.lockstep.prover.internal.smt.Arithmetic.minus;
 import static dev.lockstep.prover.internal.smt.Logic.and;
 import static dev.lockstep.prover.internal.smt.Logic.or;
@@ -40,11 +41,7 @@ final class NormalForms {
     if (formula.op() == Op.FORALL && formula.body().op() != Op.TRIGGERED) {
       return matrices(open(formula, variables), variables);
     }
-    if (formula.op() == Op.EXISTS) {
-      List<Expr> witnesses = new ArrayList<>();
-      Expr body = and(clauses(open(formula, witnesses)));
-      return List.of(Quantifiers.exists(witnesses, body));
-    }
+    
     if (formula.op() == Op.AND) {
       return formula.operands().stream()
           .flatMap(part -> matrices(part, variables).stream())
@@ -67,10 +64,10 @@ final class NormalForms {
    * Returns a formula that is satisfiable if this one is, with constants for its outer existential
    * variables.
    */
-  static Expr withWitnesses(Expr formula) {
+  static Expr withWitnesses(Expr formula, Set<Expr> kept) {
     return switch (formula.op()) {
-      case EXISTS -> withWitnesses(open(formula, new ArrayList<>()));
-      case AND, OR -> formula.map(NormalForms::withWitnesses);
+      case EXISTS -> kept.contains(formula) ? formula : withWitnesses(open(formula, new ArrayList<>()), kept);
+      case AND, OR -> formula.map(part -> withWitnesses(part, kept));
       default -> formula;
     };
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.prover.internal.tactic;
 
+import java.util.function.Function;
 import static dev.lockstep.prover.internal.smt.Logic.and;
 import static dev.lockstep.prover.internal.smt.Schemas.Strength.BASIC;
 import static dev.lockstep.prover.internal.smt.Schemas.Strength.QUORUMS;
@@ -7,6 +8,7 @@ import static dev.lockstep.prover.internal.smt.Schemas.Strength.SIZES;
 import static dev.lockstep.prover.internal.tactic.Attempt.Reach.ALL;
 import static dev.lockstep.prover.internal.tactic.Attempt.Reach.HINTED;
 import static dev.lockstep.prover.internal.tactic.Attempt.Reach.NEAR;
+import static dev.lockstep.prover.internal.tactic.Attempt.Reach.RELATED;
 
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.smt.Expr;
@@ -23,19 +25,18 @@ import java.util.Set;
  * conjunct. Many short attempts find more than a long one. Thread-safe.
  */
 public final class Portfolio {
-  private static final List<Attempt> WHOLE =
-      List.of(
-          new Attempt(NEAR, Triggers.STATE, 3, BASIC, 60),
-          new Attempt(HINTED, Triggers.STATE, 3, BASIC, 150));
+private static final List<Attempt> WHOLE = List.of(
+      new Attempt(NEAR, Triggers.STATE, 5, BASIC, 80),
+      new Attempt(RELATED, Triggers.STATE, 3, BASIC, 200));
 
-  private static final List<Attempt> PARTS =
-      List.of(
-          new Attempt(HINTED, Triggers.STATE, 3, BASIC, 150),
-          new Attempt(HINTED, Triggers.GUARDS, 6, QUORUMS, 400),
-          new Attempt(HINTED, Triggers.SOLVER, 0, QUORUMS, 400),
-          new Attempt(HINTED, Triggers.ANY, 5, QUORUMS, 600),
-          new Attempt(HINTED, Triggers.STATE, 10, SIZES, 1000),
-          new Attempt(ALL, Triggers.SOLVER, 6, Schemas.Strength.ALL, 1000));
+  private static final List<Attempt> PARTS = List.of(
+      new Attempt(RELATED, Triggers.STATE, 3, BASIC, 200),
+      new Attempt(RELATED, Triggers.GUARDS, 8, QUORUMS, 400),
+      new Attempt(HINTED, Triggers.STATE, 4, QUORUMS, 600),
+      new Attempt(RELATED, Triggers.ANY, 6, QUORUMS, 600),
+      new Attempt(RELATED, Triggers.SOLVER, 0, QUORUMS, 400),
+      new Attempt(HINTED, Triggers.STATE, 10, SIZES, 800),
+      new Attempt(ALL, Triggers.SOLVER, 6, Schemas.Strength.ALL, 600));
 
   /** The attempt that assumes everything. */
   static final Attempt LAST = PARTS.getLast();
@@ -65,7 +66,7 @@ public final class Portfolio {
           return new Outcome(
               obligation,
               false,
-              List.of(queries.script(obligation.hypotheses(), goal, LAST)),
+              List.of(queries.scripts(obligation.hypotheses(), goal).apply(LAST)),
               search.resources);
         }
       }
@@ -84,9 +85,10 @@ public final class Portfolio {
     }
 
     boolean proves(Expr goal, List<Attempt> attempts, int rounds) throws InterruptedException {
-      for (int round = 0; round < rounds; round++) {
+      Function<Attempt, String> scripts = queries.scripts(hypotheses, goal);
+for (int round = 0; round < rounds; round++) {
         for (Attempt attempt : attempts) {
-          String script = queries.script(hypotheses, goal, attempt);
+          String script = scripts.apply(attempt);
           Map<String, String> options = attempt.options(seed + round);
           long limit = (attempt.limit() * 1000L) << round;
           if (failed.contains(List.of(script, options, limit))) {

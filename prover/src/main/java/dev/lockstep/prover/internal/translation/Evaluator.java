@@ -1,5 +1,7 @@
 package dev.lockstep.prover.internal.translation;
 
+import dev.lockstep.prover.internal.symbolic.Predicates;
+import java.util.Set;
 import static dev.lockstep.prover.internal.smt.Arithmetic.number;
 import static dev.lockstep.prover.internal.smt.Logic.FALSE;
 import static dev.lockstep.prover.internal.smt.Logic.TRUE;
@@ -126,7 +128,7 @@ public final class Evaluator {
           when call.definition().body() instanceof Term.Operation body
               && body.operator() == Operator.CHOOSE_OUTSIDE ->
           modelValue(call.definition());
-      case Term.Call call -> value(closure.expand().orElseThrow());
+      case Term.Call call -> call(call, closure);
       case Term.Operation operation ->
           scope.at(operation.place(), () -> operation(operation.operator(), closure));
       case Term.Except except ->
@@ -143,7 +145,14 @@ public final class Evaluator {
     };
   }
 
-  private Value argument(Closure argument) {
+  private Value call(Term.Call call, Closure closure) {
+ Value value = value(closure.expand().orElseThrow());
+ // A set such as that of the values with a quorum is too large a formula to repeat.
+ return value instanceof SetValue set && call.arguments().isEmpty()  && Terms.uses(call, Set.of(Operator.CARDINALITY)) && !Terms.isConstant(call)
+   ? Predicates.name(scope, call.definition().name(), set) : value;
+}
+
+private Value argument(Closure argument) {
     // What an argument requires depends on the conditions around each use.
     Value value = scope.isChecking() ? null : arguments.get(argument);
     if (value == null) {

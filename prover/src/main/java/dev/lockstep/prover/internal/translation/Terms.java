@@ -67,7 +67,7 @@ public final class Terms {
     return !mentions(term, Term.Variable.class::isInstance);
   }
 
-  private static boolean uses(Term term, Set<Operator> operators) {
+  static boolean uses(Term term, Set<Operator> operators) {
     return mentions(
         term,
         part ->

@@ -1,0 +1,69 @@
+package dev.lockstep.prover.internal.tactic;
+
+import java.util.ArrayList;
+import dev.lockstep.prover.internal.smt.Expr;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import java.util.Optional;
+import dev.lockstep.prover.internal.smt.Quantifiers;
+import java.util.Set;
+import dev.lockstep.prover.internal.smt.Sort;
+import dev.lockstep.prover.internal.smt.Symbol;
+import static dev.lockstep.prover.internal.smt.Logic.not;
+import static dev.lockstep.prover.internal.smt.Logic.eq;
+/**
+ * Gives a constant to each conditional term without bound variables, and to the quantified formulas in
+ * its condition. The result is much shorter, and has terms that triggers can match. It is satisfiable
+ * if the original is.
+ */
+final class Abbreviations {
+  private final Map<Expr, Expr> done = new HashMap<>();
+  private final Set<Expr> conditions = new HashSet<>();
+  private final List<Expr> result = new ArrayList<>();
+
+  private Abbreviations() {}
+
+  /** Returns the formulas in short, with what is known of the values that they choose. */
+  static List<Expr> of(Expr formula) {
+    Abbreviations abbreviations = new Abbreviations();
+    abbreviations.add(formula);
+    return abbreviations.result;
+  }
+
+  private void add(Expr formula) {
+    formula.subterms().stream().filter(term -> term.op() == Op.ITE).flatMap(term -> term.operand(0).subterms().stream())
+        .filter(term -> term.isBinder() && Quantifiers.isGround(term)).forEach(term -> conditions.addAll(List.of(term, not(term))));
+    result.add(shorten(NormalForms.withWitnesses(formula, conditions)));
+  }
+
+  private Expr shorten(Expr term) {
+    Expr known = done.get(term);
+    if (known != null) { return known; }
+    if (term.op() == Op.FORALL && conditions.contains(term)) { return not(shorten(not(term))); }
+    Optional<Expr> definition = Quantifiers.isGround(term) ? definitionAt(term) : Optional.empty();
+    if (definition.isEmpty() && !conditions.contains(term) && !(term.op() == Op.ITE && Quantifiers.isGround(term))) {
+      Expr same = term.map(this::shorten);
+      done.put(term, same);
+      return same;
+    }
+    Expr name = Expr.variable(term.sort());
+    Expr meaning = term.map(this::shorten);
+    done.put(term, name);
+    result.add(NormalForms.withWitnesses(eq(name, meaning), Set.of()));
+    definition.ifPresent(this::add);
+    return name;
+  }
+
+  /** The instance of a symbol's definition for these arguments, unless the solver easily finds it. */
+  private static Optional<Expr> definitionAt(Expr term) {
+    if (term.label() instanceof Symbol symbol && symbol.definition().op() == Op.FORALL && symbol.definition().height() > 1
+        && !term.sort().equals(Sort.BOOL) && symbol.definition().body().op() == Op.TRIGGERED
+        && symbol.definition().body().operand(1).label().equals(symbol)) {
+      return Optional.of(Quantifiers.instantiate(symbol.definition(), term.operands()).operand(0));
+    }
+    return Optional.empty();
+  }
+}
