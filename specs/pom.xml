@@ -28,6 +28,7 @@
           <include>*/*/*.tla</include>
           <include>*/*/*.cfg</include>
           <include>*/*/models.json</include>
+          <include>*/*/proof.json</include>
           <include>*/*/scenarios/*.txt</include>
         </includes>
         <excludes>

@@ -19,6 +19,7 @@ import dev.lockstep.cli.internal.mutants.MutantsCommand;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.StandardOutput;
 import dev.lockstep.cli.internal.output.Terminal;
+import dev.lockstep.cli.internal.prove.ProveCommand;
 import dev.lockstep.cli.internal.shutdown.Signals;
 import dev.lockstep.cli.internal.shutdown.Watchdog;
 import dev.lockstep.cli.internal.simulate.ScenarioCommand;
@@ -99,6 +100,7 @@ public final class Main {
       List.of(
           CheckCommand.class,
           WorkerCommand.class,
+          ProveCommand.class,
           ConformCommand.class,
           ValidateCommand.class,
           WatchCommand.class,

@@ -1,5 +1,6 @@
 package dev.lockstep.site;
 
+import dev.lockstep.catalog.ProofSummary;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.site.Article.Section;
 import java.io.IOException;
@@ -66,7 +67,10 @@ final class FrontPage {
           protocol,
           articles,
           runs.getOrDefault(protocol, List.of()),
-          graphs.contains(protocol));
+          graphs.contains(protocol),
+          project
+              .files(Project.folder(protocol), 1)
+              .contains(Project.folder(protocol) + "/" + ProofSummary.FILE));
     }
     html.append("</ul>\n");
     if (!javadoc.isEmpty()) {
@@ -103,7 +107,8 @@ final class FrontPage {
       Protocol protocol,
       Map<String, Article> articles,
       List<RunPage> runs,
-      boolean hasGraphs) {
+      boolean hasGraphs,
+      boolean hasProof) {
     String folder = Project.folder(protocol);
     Article article = articles.get(folder + "/README.md");
     // A README often begins with the problem, and not with what the protocol does.
@@ -122,6 +127,9 @@ final class FrontPage {
     }
     if (hasGraphs) {
       html.append(Html.link(GraphPage.path(protocol), "state graphs"));
+    }
+    if (hasProof) {
+      html.append(Html.link(folder + "/RESULTS.html#proof", "what is proved"));
     }
     html.append("</p></li>\n");
   }

@@ -101,6 +101,11 @@ public record Breakable(
     return witness(property, own, read).or(() -> witness(property, holding, read));
   }
 
+  /** Says whether only models of the protocol's problem check it. */
+  public boolean isOnlyOfProblem(Protocol protocol) {
+    return models.stream().allMatch(name -> isOfProblem(protocol, protocol.model(name)));
+  }
+
   private static boolean isOfProblem(Protocol protocol, Model model) {
     return protocol
         .problem()

@@ -335,6 +335,34 @@ public final class Catalog {
     throw new IllegalArgumentException("not a protocol of this catalog: " + protocol.name());
   }
 
+  /** Says whether the folder of {@code protocol} has its {@link Protocol#proofModule}. */
+  public boolean hasProof(Protocol protocol) {
+    return resource(protocol, protocol.proofModule() + MODULE).isPresent();
+  }
+
+  /**
+   * Returns what the proof of {@code protocol} states, if it has one and that is pinned.
+   *
+   * @throws CatalogException if the pinned file is malformed
+   */
+  public Optional<ProofSummary> proof(Protocol protocol) {
+    Optional<URL> file = resource(protocol, ProofSummary.FILE);
+    if (file.isEmpty() || !hasProof(protocol)) {
+      return Optional.empty();
+    }
+    try (InputStream in = file.get().openStream()) {
+      return Optional.of(ProofSummary.read(in));
+    } catch (IOException | IllegalArgumentException e) {
+      throw new CatalogException(
+          "%s of %s cannot be read: `lockstep pin %2$s` writes it anew"
+              .formatted(ProofSummary.FILE, protocol.name()));
+    }
+  }
+
+  private Optional<URL> resource(Protocol protocol, String file) {
+    return resources.resources(protocol.path() + "/" + file).findFirst();
+  }
+
   /** Returns the golden scenarios of {@code protocol}: the text of each, by name. */
   public SortedMap<String, String> scenarios(Protocol protocol) {
     SortedMap<String, String> scenarios = new TreeMap<>();

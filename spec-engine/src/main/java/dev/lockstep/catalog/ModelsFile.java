@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /** Reads a {@code models.json}. What is missing or of the wrong type is an error with its place. */
 final class ModelsFile {
 
-  private static final ObjectMapper JSON =
+  static final ObjectMapper JSON =
       JsonMapper.builder().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION).build();
 
   private static final Pattern CHECKED =

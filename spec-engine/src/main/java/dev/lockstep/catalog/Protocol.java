@@ -115,6 +115,11 @@ public record Protocol(
         .toList();
   }
 
+  /** Returns the name of the module with its proof, which it need not have. */
+  public String proofModule() {
+    return spec + "Proof";
+  }
+
   /** Returns this protocol with what it has from one that it extends. */
   Protocol on(Protocol extended) {
     SortedMap<String, String> all = new TreeMap<>(extended.substitutions);

@@ -19,6 +19,9 @@ public final class ResultsPage {
 
   private static final String CODE = "    ";
 
+  private static final String NO_PROOF =
+      "## Proof\n\nThis protocol has no proof. All its properties are only model checked.\n\n";
+
   /** A part of the page that is measured by itself. */
   public enum Part {
     /** The wrong versions of the code, and what finds them. */
@@ -57,6 +60,7 @@ public final class ResultsPage {
   private final Protocol protocol;
   private final List<Breakable> properties;
   private final Map<Part, List<String>> parts = new EnumMap<>(Part.class);
+  private String proof = NO_PROOF;
 
   private ResultsPage(Protocol protocol, List<Breakable> properties) {
     this.protocol = protocol;
@@ -99,6 +103,34 @@ public final class ResultsPage {
     parts.put(part, trimmed);
   }
 
+  /** Says on the page what the proof of the protocol states. */
+  public void put(ProofSummary summary) {
+    proof =
+        """
+        ## Proof
+
+        [%1$s.tla](%1$s.tla) has theorems about `%2$s` for all values of the constants that meet the
+        assumptions. `./lockstep prove %3$s` checks them. Liveness and the Java code are not proved.
+
+        - With a proof: %4$s
+        - Only model checked: %5$s
+        - Assumptions: %6$s
+
+        """
+            .formatted(
+                protocol.proofModule(),
+                summary.specification(),
+                protocol.name(),
+                summary.theoremsText("`"),
+                summary.onlyModelCheckedText("`"),
+                ProofSummary.join(summary.assumptions(), "; ", "`"));
+  }
+
+  /** Returns the text of a page as it is without a proof. */
+  public static String withoutProof(String page) {
+    return page.replaceFirst("(?ms)^## Proof$.*?(?=^## )", NO_PROOF);
+  }
+
   /** Returns the lines of a part; none if it was never measured. */
   public List<String> lines(Part part) {
     return List.copyOf(parts.getOrDefault(part, List.of()));
@@ -113,7 +145,7 @@ public final class ResultsPage {
 
         `./lockstep pin %s` generates this page. The [README](README.md) explains the protocol and its properties.
 
-        ## Models
+        %s## Models
 
         This table shows the exact results of TLC: the numbers of distinct states and of generated states, and the verdict. Models
         with the time `ci` take seconds, and models with `nightly` take minutes.
@@ -121,7 +153,7 @@ public final class ResultsPage {
         | model | description | distinct | generated | verdict | time |
         |---|---|---|---|---|---|
         """
-            .formatted(protocol.title(), protocol.name()));
+            .formatted(protocol.title(), protocol.name(), proof));
     protocol.models().forEach(model -> text.append(row(model)).append('\n'));
     text.append(
         """

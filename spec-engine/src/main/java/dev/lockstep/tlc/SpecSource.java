@@ -43,8 +43,21 @@ public record SpecSource(String module, List<Path> directories, String configNam
    *     like its file
    */
   public static SpecSource ofFiles(Path tla, Path cfg, List<Path> path) throws SpecException {
-    String text = read(tla, "the module");
-    String config = read(cfg, "the configuration");
+    return of(tla, read(tla, "the module"), path, cfg.toString(), read(cfg, "the configuration"));
+  }
+
+  /**
+   * Looks at a module, and gives it an empty configuration.
+   *
+   * @throws SpecException as {@link #ofFiles} does
+   */
+  public static SpecSource ofModule(Path tla, List<Path> path) throws SpecException {
+    return of(tla, read(tla, "the module"), path, "the configuration", "");
+  }
+
+  private static SpecSource of(
+      Path tla, String text, List<Path> path, String configName, String config)
+      throws SpecException {
     String fileName = String.valueOf(tla.getFileName());
     if (!fileName.endsWith(EXTENSION)) {
       throw new SpecException(
@@ -67,7 +80,7 @@ public record SpecSource(String module, List<Path> directories, String configNam
       }
       directories.add(directory.toAbsolutePath().normalize());
     }
-    return new SpecSource(module, directories, cfg.toString(), config);
+    return new SpecSource(module, directories, configName, config);
   }
 
   private static String read(Path file, String what) throws SpecException {

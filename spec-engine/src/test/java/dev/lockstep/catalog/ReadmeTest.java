@@ -36,7 +36,9 @@ class ReadmeTest {
     try (SpecFiles files = Catalog.load().extract(protocol)) {
       properties = Breakable.of(files);
     }
-    assertThat(results).as(command).isEqualTo(ResultsPage.of(protocol, properties, results).text());
+    ResultsPage page = ResultsPage.of(protocol, properties, results);
+    Catalog.load().proof(protocol).ifPresent(page::put);
+    assertThat(results).as(command).isEqualTo(page.text());
     assertThat(properties)
         .as("each property has a wrong version that breaks it where it holds, or else a reason")
         .allMatch(property -> property.witness().isPresent() != property.reason().isPresent());

@@ -1,6 +1,8 @@
 package dev.lockstep.scaffold.internal;
 
+import dev.lockstep.catalog.ProofSummary;
 import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.ResultsPage;
 import dev.lockstep.trace.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -72,6 +74,14 @@ public final class ProtocolCopy {
     texts.replaceAll(
         (file, text) ->
             file.endsWith("models.json") ? ALIASES.matcher(text).replaceFirst("") : text);
+    // The copy is there to be changed, and would then claim a proof that it does not have.
+    texts
+        .keySet()
+        .removeIf(
+            file ->
+                file.endsWith(ProofSummary.FILE) || file.toString().matches(".*Proof[.](tla|cfg)"));
+    texts.replaceAll(
+        (file, text) -> file.endsWith(ResultsPage.FILE) ? ResultsPage.withoutProof(text) : text);
     if (alone) {
       texts.keySet().removeIf(file -> !file.toString().matches(".*[.](tla|cfg|json)"));
     }

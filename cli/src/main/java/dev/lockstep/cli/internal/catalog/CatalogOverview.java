@@ -57,6 +57,10 @@ final class CatalogOverview {
     int width = chapters.keySet().stream().mapToInt(String::length).max().orElse(0);
     printHeading();
     chapters.forEach((heading, protocols) -> printChapter(heading, width, protocols));
+    if (catalog.protocols().stream().anyMatch(catalog::hasProof)) {
+      output.line(
+          ProgramName.in("* has a proof: `lockstep list PROTOCOL` says of which properties."));
+    }
     output.line(
         ProgramName.in(
             "`lockstep list --about` describes them, `lockstep list raft` shows models."));
@@ -68,14 +72,15 @@ final class CatalogOverview {
     int taken = width;
     for (Protocol protocol : protocols) {
       String mark = mark(protocol).strip();
+      String name = protocol.name() + (catalog.hasProof(protocol) ? " *" : "");
       // Counted apart from the text, which has the codes of colours.
-      int needed = INDENT.length() + protocol.name().length() + (mark.isEmpty() ? 0 : 2);
+      int needed = INDENT.length() + name.length() + (mark.isEmpty() ? 0 : 2);
       if (taken > width && taken + needed > output.columns()) {
         output.line(line.toString());
         line = new StringBuilder(" ".repeat(width));
         taken = width;
       }
-      line.append(INDENT).append(protocol.name()).append(mark.isEmpty() ? "" : " " + mark);
+      line.append(INDENT).append(name).append(mark.isEmpty() ? "" : " " + mark);
       taken += needed;
     }
     output.line(line.toString());

@@ -101,7 +101,7 @@ public final class ListCommand implements Callable<Integer> {
       verified.put(protocol.name(), VerifyResults.about(protocol, catalog, results));
     }
     if (output.isJson()) {
-      print(protocols, verified);
+      print(catalog, protocols, verified);
     } else if (names.isEmpty() && !models && about) {
       new CatalogOverview(catalog, verified, output).printAbout();
     } else if (names.isEmpty() && !models) {
@@ -144,6 +144,7 @@ public final class ListCommand implements Callable<Integer> {
         if (!protocol.aliases().isEmpty()) {
           output.line("  also called " + String.join(", ", protocol.aliases()));
         }
+        ProofNotes.print(catalog, protocol, output);
         extensions(catalog, protocol);
         details(protocol);
       }
@@ -250,7 +251,8 @@ public final class ListCommand implements Callable<Integer> {
     return count.isPresent() ? Output.number(count.getAsLong()) : "-";
   }
 
-  private void print(List<Protocol> protocols, Map<String, List<Result>> verified) {
+  private void print(
+      Catalog catalog, List<Protocol> protocols, Map<String, List<Result>> verified) {
     ObjectNode document = output.document();
     ArrayNode list = document.putArray("protocols");
     for (Protocol protocol : protocols) {
@@ -271,6 +273,7 @@ public final class ListCommand implements Callable<Integer> {
         protocol.otherBases().forEach(others::add);
       }
       protocol.problem().ifPresent(problem -> entry.put("problem", problem));
+      catalog.proof(protocol).ifPresent(proof -> entry.set("proof", ProofNotes.json(proof)));
       ArrayNode models = entry.putArray("models");
       protocol.models().forEach(model -> describe(model, models.addObject()));
       ArrayNode results = entry.putArray("verified");

@@ -7,6 +7,7 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.PinnedCheck;
 import dev.lockstep.catalog.PinnedCounts;
+import dev.lockstep.catalog.ProofSummary;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.ResultsPage;
 import dev.lockstep.catalog.ResultsPage.Part;
@@ -20,6 +21,7 @@ import dev.lockstep.cli.internal.output.Progress;
 import dev.lockstep.cli.internal.output.Table;
 import dev.lockstep.cli.internal.output.TextStyle;
 import dev.lockstep.cli.internal.output.Warnings;
+import dev.lockstep.cli.internal.prove.ProveCommand;
 import dev.lockstep.cli.internal.shutdown.Interruption;
 import dev.lockstep.mutants.KillMatrixText;
 import dev.lockstep.tlc.Verdict;
@@ -60,7 +62,9 @@ import picocli.CommandLine.Parameters;
       "The file RESULTS.md beside it shows the results of the models, and those of the mutants"
           + " after they were measured with --mutants or --spec-mutants. If a mutant of the code"
           + " survives, the tables of these mutants stay as they"
-          + " are, and the exit code is 1."
+          + " are, and the exit code is 1.",
+      "What the theorems of a proof state is written to proof.json and to the pages. Only `lockstep"
+          + " prove` checks the proof."
     },
     footer = {
       "  lockstep pin two-phase-commit",
@@ -176,6 +180,9 @@ public final class PinCommand implements Callable<Integer> {
       }
       verdicts.add(interruption.isAsked() ? Verdict.INCONCLUSIVE : Verdict.HOLDS);
     }
+    if (!protocols.isEmpty()) {
+      pinTableOfProofs(folder(catalog, protocols.getFirst()));
+    }
     Verdict verdict = Verdict.worstOf(verdicts);
     if (output.isJson()) {
       output.print(document(verdict, found));
@@ -183,6 +190,15 @@ public final class PinCommand implements Callable<Integer> {
       output.line("every model has its numbers; --all checks them again");
     }
     return verdict.exitCode();
+  }
+
+  /** In a clone, one page of the manual has the proofs of all protocols in {@code specs}. */
+  private void pinTableOfProofs(Path folder) throws IOException {
+    Path specs = folder.resolve("../..").normalize();
+    Path page = specs.resolveSibling("docs/protocols.md");
+    if (specs.endsWith("specs") && Files.exists(page)) {
+      replace(page, ProofNotes.withTable(Files.readString(page), Catalog.of(List.of(specs))));
+    }
   }
 
   private static Path folder(Catalog catalog, Protocol protocol) throws InputException {
@@ -227,11 +243,17 @@ public final class PinCommand implements Callable<Integer> {
     Catalog written = isWritten ? this.catalog.get() : catalog;
     ResultsPage page;
     try (SpecFiles files = written.extract(written.protocol(protocol.name()))) {
+      List<Breakable> properties = Breakable.of(files);
       page =
           ResultsPage.of(
-              files.protocol(),
-              Breakable.of(files),
-              Files.exists(file) ? Files.readString(file) : "");
+              files.protocol(), properties, Files.exists(file) ? Files.readString(file) : "");
+      if (catalog.hasProof(protocol)) {
+        ProofSummary proof = ProveCommand.summary(files, properties);
+        replace(folder.resolve(ProofSummary.FILE), proof.json());
+        page.put(proof);
+      } else if (!dryRun) {
+        Files.deleteIfExists(folder.resolve(ProofSummary.FILE));
+      }
     }
     if (!putTables(page, answers) && !output.isJson()) {
       output.line("  the tables of mutants of the code are " + output.style().bad("not written"));

@@ -44,6 +44,7 @@ import picocli.CommandLine.Parameters;
           + " their logs against the spec. Then it uses all of these checks to find the mistakes in"
           + " wrong versions of the code.",
       "All figures are computed anew. A figure that differs from the recorded one is a violation."
+          + " The properties with a proof are named, but only `lockstep prove` checks a proof."
     },
     footer = {
       "  lockstep verify",
@@ -147,9 +148,16 @@ public final class VerifyCommand implements Callable<Integer> {
     }
     Verdict verdict = worst(answers);
     if (output.isJson()) {
-      output.print(document(verdict, answers, elapsed));
+      ObjectNode document = document(verdict, answers, elapsed);
+      ObjectNode proofs = document.putObject("proofs");
+      for (Protocol protocol : protocols) {
+        catalog
+            .proof(protocol)
+            .ifPresent(proof -> proofs.set(protocol.name(), ProofNotes.json(proof)));
+      }
+      output.print(document);
     } else {
-      show(verdict, protocols, answers, elapsed);
+      show(catalog, verdict, protocols, answers, elapsed);
     }
     return verdict.exitCode();
   }
@@ -167,7 +175,11 @@ public final class VerifyCommand implements Callable<Integer> {
   }
 
   private void show(
-      Verdict verdict, List<Protocol> protocols, List<Answer> answers, Duration elapsed) {
+      Catalog catalog,
+      Verdict verdict,
+      List<Protocol> protocols,
+      List<Answer> answers,
+      Duration elapsed) {
     TextStyle style = output.style();
     for (Protocol protocol : protocols) {
       List<Answer> about =
@@ -188,6 +200,7 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         Warnings.print(output, answer.question().title() + ": ", answer.warnings());
       }
+      ProofNotes.print(catalog, protocol, output);
       if (matrix) {
         about.stream()
             .flatMap(answer -> answer.matrix().stream())

@@ -28,7 +28,8 @@ public final class UsageHints {
           new Way("Did clients see what is right?", "lockstep history --model queue run.edn"),
           new Way("What does a run look like?", "lockstep scenario 2pc, lockstep simulate raft"),
           new Way("Would checks notice a mistake?", "lockstep mutants 2pc"),
-          new Way("All of that", "lockstep verify 2pc"));
+          new Way("All of that", "lockstep verify 2pc"),
+          new Way("Is it safe at every size?", "lockstep prove 2pc"));
 
   private UsageHints() {}
 
@@ -68,7 +69,7 @@ public final class UsageHints {
             .hint(
                 "For a spec of your own, write --spec "
                     + name
-                    + " (with check, validate, watch, drive, paths or mutants).")
+                    + " (with check, prove, validate, watch, drive, paths or mutants).")
         : InputException.of(String.valueOf(failure.getMessage())).hint(hint);
   }
 

@@ -64,6 +64,13 @@ public final class SpecOptions {
     return Optional.of(SpecSource.ofFiles(module, configuration, path));
   }
 
+  /** Returns the spec, if there is one, with an empty configuration if it has none. */
+  public Optional<SpecSource> sourceWithOptionalConfig() throws InputException, SpecException {
+    return spec.isPresent() && config.isEmpty() && !Files.exists(beside(spec.get()))
+        ? Optional.of(SpecSource.ofModule(spec.get(), path))
+        : source();
+  }
+
   /** Returns the spec, which there must be if there is no {@code protocol}, and only then. */
   public Optional<SpecSource> sourceInsteadOf(Optional<String> protocol)
       throws InputException, SpecException {

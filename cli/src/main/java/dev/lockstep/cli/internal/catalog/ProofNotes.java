@@ -1,0 +1,62 @@
+package dev.lockstep.cli.internal.catalog;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.ProofSummary;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.output.Output;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What the verbs of the catalog say about proofs. None of them runs a solver. */
+final class ProofNotes {
+  private static final Pattern TABLE =
+      Pattern.compile("(?s)(?<=<!-- proofs -->).*(?=<!-- /proofs -->)");
+
+  private ProofNotes() {}
+
+  static void print(Catalog catalog, Protocol protocol, Output output) {
+    if (!catalog.hasProof(protocol)) {
+      output.line("  no proof: all properties are only model checked");
+      return;
+    }
+    Optional<ProofSummary> proof = catalog.proof(protocol);
+    if (proof.isPresent()) {
+      output.line("  with a proof: " + proof.get().theoremsText(""));
+      output.line("  only model checked: " + proof.get().onlyModelCheckedText(""));
+    }
+    output.line(
+        ProgramName.in(
+                "  only `lockstep prove %s` checks the proof; liveness and the Java code have none")
+            .formatted(protocol.name()));
+  }
+
+  static JsonNode json(ProofSummary proof) {
+    return new ObjectMapper().valueToTree(proof);
+  }
+
+  /**
+   * Returns a page of {@code docs} with the table of all proofs between its marks, if it has them.
+   */
+  static String withTable(String page, Catalog catalog) {
+    StringBuilder table =
+        new StringBuilder("\n\n| protocol | with a proof | only model checked |\n|---|---|---|\n");
+    for (Protocol protocol : catalog.protocols()) {
+      catalog.proof(protocol).ifPresent(proof -> table.append(row(protocol, proof)).append('\n'));
+    }
+    return TABLE.matcher(page).replaceFirst(Matcher.quoteReplacement(table + "\n"));
+  }
+
+  private static String row(Protocol protocol, ProofSummary proof) {
+    return "| [%s](../specs/%s/%s/RESULTS.md#proof) | %s | %s |"
+        .formatted(
+            protocol.name(),
+            protocol.chapter(),
+            protocol.name(),
+            proof.theoremsText("`").replace("|", "\\|"),
+            proof.onlyModelCheckedText("`"));
+  }
+}

@@ -1,0 +1,52 @@
+package dev.lockstep.cli.internal.prove;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.ValueJson;
+import dev.lockstep.prover.internal.finite.Counterexample;
+import dev.lockstep.prover.internal.proof.Obligation;
+import dev.lockstep.prover.internal.run.ProofResult;
+
+/** The result of a proof as JSON: docs/verdicts.md. */
+final class ProveJson {
+  private ProveJson() {}
+
+  static void put(ObjectNode node, ProofResult result) {
+    node.put("verdict", Output.word(result.verdict()))
+        .put("seconds", result.elapsed().toMillis() / 1000.0);
+    node.set("theorems", new ObjectMapper().valueToTree(result.theorems()));
+    result.assumptions().forEach(node.putArray("assumptions")::add);
+    node.put("obligations", result.obligations()).put("proved", result.proved());
+    ArrayNode open = node.putArray("open");
+    result.open().forEach(one -> put(open.addObject(), one));
+    result.violation().ifPresent(run -> put(node.putObject("violation"), run));
+    result.notes().forEach(node.putArray("notes")::add);
+  }
+
+  private static void put(ObjectNode node, ProofResult.Open open) {
+    Obligation obligation = open.obligation();
+    node.put("kind", Output.word(obligation.kind()))
+        .put("subject", obligation.subject())
+        .put("title", obligation.title())
+        .put("place", obligation.place().toString());
+    if (obligation.kind() == Obligation.Kind.STEP) {
+      node.put("action", obligation.detail());
+    }
+    open.counterexample().ifPresent(found -> put(node.putObject("counterexample"), found));
+  }
+
+  private static void put(ObjectNode node, Counterexample counterexample) {
+    node.put("property", counterexample.claim());
+    node.set("constants", ValueJson.toJson(counterexample.constants()));
+    ArrayNode trace = node.putArray("trace");
+    for (Counterexample.State state : counterexample.states()) {
+      ObjectNode step = trace.addObject();
+      if (!state.action().isEmpty()) {
+        step.put("action", state.action());
+      }
+      step.set("state", ValueJson.toJson(state.values()));
+    }
+  }
+}

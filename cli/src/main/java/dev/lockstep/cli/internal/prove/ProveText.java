@@ -1,0 +1,81 @@
+package dev.lockstep.cli.internal.prove;
+
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.prover.internal.finite.Counterexample;
+import dev.lockstep.prover.internal.run.ProofResult;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.value.TlaValue;
+import java.util.List;
+import java.util.Map;
+
+/** The result of a proof, for people. */
+final class ProveText {
+  private final Output output;
+
+  ProveText(Output output) {
+    this.output = output;
+  }
+
+  void show(String name, ProofResult result, int seed) {
+    TextStyle style = output.style();
+    String verdict =
+        switch (result.verdict()) {
+          case HOLDS -> style.good("proved");
+          case VIOLATED -> style.bad("violated");
+          case INCONCLUSIVE -> style.unsure("not proved");
+        };
+    output.line(
+        "%s  %s (%s of %s, seed %s, %s)"
+            .formatted(
+                style.strong(name),
+                verdict,
+                Output.number(result.proved()),
+                Output.count(result.obligations(), "obligation"),
+                seed,
+                Output.duration(result.elapsed())));
+    if (result.verdict() == Verdict.HOLDS) {
+      result.theorems().forEach(theorem -> output.line("  theorem: " + theorem.text("")));
+      result.assumptions().forEach(assumption -> output.line("  assumes: " + assumption));
+    } else if (result.violation().isPresent()) {
+      output.line("  this run breaks " + result.violation().get().claim() + ":");
+      states(result.violation().get(), "initially");
+    } else {
+      result.open().forEach(this::open);
+      advise(result.open());
+    }
+    result.notes().forEach(note -> output.line("  " + note));
+    output.out().flush();
+  }
+
+  private void open(ProofResult.Open open) {
+    output.line("  open: " + open.obligation().title() + " (" + open.obligation().place() + ")");
+    open.counterexample().ifPresent(found -> states(found, "in the state"));
+  }
+
+  private void advise(List<ProofResult.Open> open) {
+    if (open.stream().anyMatch(one -> one.counterexample().isPresent())) {
+      output.line("  If no run reaches such a first state, add an invariant that excludes it.");
+    } else if (!open.isEmpty()) {
+      output.line(
+          "  An invariant or an ASSUME may be missing, or the solver needs a higher --effort.");
+    }
+  }
+
+  /** After the first state, only what changes is shown. */
+  private void states(Counterexample counterexample, String first) {
+    counterexample
+        .constants()
+        .forEach((name, value) -> output.line("    with " + name + " = " + value));
+    Map<String, TlaValue> before = Map.of();
+    for (Counterexample.State state : counterexample.states()) {
+      output.line("    " + (state.action().isEmpty() ? first : "after " + state.action()));
+      for (Map.Entry<String, TlaValue> variable : state.values().entrySet()) {
+        if (!variable.getValue().equals(before.get(variable.getKey()))) {
+          output.line("      /\\ " + variable.getKey() + " = " + variable.getValue());
+        }
+      }
+      before = state.values();
+    }
+  }
+}

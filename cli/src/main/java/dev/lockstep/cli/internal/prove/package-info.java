@@ -1,0 +1,5 @@
+/** The verb {@code prove}. */
+@NullMarked
+package dev.lockstep.cli.internal.prove;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,146 @@
+package dev.lockstep.prover.internal.run;
+
+import dev.lockstep.catalog.ProofSummary;
+import dev.lockstep.prover.internal.finite.Counterexample;
+import dev.lockstep.prover.internal.finite.SmallModel;
+import dev.lockstep.prover.internal.proof.Obligation;
+import dev.lockstep.prover.internal.proof.Obligations;
+import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.tactic.Outcome;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
+import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+
+/** One check of a proof. Any thread may stop it. */
+public final class ProofRun {
+
+  /** Hears what is going on, on any thread. */
+  @FunctionalInterface
+  public interface Listener {
+    /** Says how many of all obligations are done; both are 0 in the other phases. */
+    void at(String what, int done, int all);
+  }
+
+  private final ProofSource source;
+  private final Solving solving;
+  private final Listener listener;
+  private final FutureTask<Verdict> task = new FutureTask<>(this::check);
+
+  // What is known so far: a stopped run is reported while its thread may still be at work.
+  private final List<ProofSummary.Statement> theorems = new CopyOnWriteArrayList<>();
+  private final List<String> assumptions = new CopyOnWriteArrayList<>();
+  private final List<Outcome> outcomes = new CopyOnWriteArrayList<>();
+  private final List<String> notes = new CopyOnWriteArrayList<>();
+  private final IdentityHashMap<Obligation, Counterexample> refuted = new IdentityHashMap<>();
+  private volatile int total;
+  private volatile Optional<Counterexample> violation = Optional.empty();
+
+  public ProofRun(ProofSource source, Solving solving, Listener listener) {
+    this.source = source;
+    this.solving = solving;
+    this.listener = listener;
+  }
+
+  /** Makes {@link #result} return at once, with what is known. */
+  public void stop() {
+    task.cancel(/* mayInterruptIfRunning= */ true);
+  }
+
+  /** Checks the proof, or throws a {@code Refusal} or a {@code SolverException}. Call it once. */
+  public ProofResult result() throws SpecException {
+    long start = System.nanoTime();
+    Verdict verdict = Verdict.INCONCLUSIVE;
+    try (Workers worker = new Workers(1)) {
+      worker.execute(task);
+      verdict = Workers.await(task);
+    } catch (CancellationException | InterruptedException e) {
+      notes.add("It was interrupted.");
+    }
+    List<Outcome> tried = List.copyOf(outcomes);
+    synchronized (refuted) {
+      return new ProofResult(
+          verdict,
+          List.copyOf(theorems),
+          List.copyOf(assumptions),
+          total,
+          tried,
+          open(tried).stream()
+              .map(one -> new ProofResult.Open(one, Optional.ofNullable(refuted.get(one))))
+              .toList(),
+          verdict == Verdict.VIOLATED ? violation : Optional.empty(),
+          List.copyOf(notes),
+          Duration.ofNanos(System.nanoTime() - start));
+    }
+  }
+
+  private Verdict check() throws SpecException, InterruptedException {
+    listener.at("translating", 0, 0);
+    Proof proof = source.parse();
+    theorems.addAll(Statements.theorems(proof));
+    assumptions.addAll(Statements.assumptions(source, proof));
+    Obligations obligations = Obligations.of(proof);
+    obligations
+        .modelValues()
+        .forEach(name -> assumptions.add(name + " differs from all numbers, sets and functions"));
+    List<Obligation> all = obligations.all();
+    total = all.size();
+    solving.run(
+        all,
+        outcome -> {
+          outcomes.add(outcome);
+          listener.at(
+              all.get(Math.min(outcomes.size(), total - 1)).title(), outcomes.size(), total);
+        });
+    SmallModel model = new SmallModel(proof, source.spec(), solving.seed());
+    boolean satisfiable = hasWitness(model);
+    if (outcomes.stream().filter(Outcome::proved).count() < total) {
+      return refute(model);
+    }
+    return satisfiable ? Verdict.HOLDS : Verdict.INCONCLUSIVE;
+  }
+
+  /** Everything follows from assumptions that nothing meets. */
+  private boolean hasWitness(SmallModel model) throws InterruptedException {
+    listener.at("looking for an initial state", 0, 0);
+    try {
+      return !model.witnesses().isEmpty();
+    } catch (SpecException e) {
+      notes.add(
+          "Nothing shows that the assumptions and the initial condition can be met: "
+              + e.getMessage());
+      return false;
+    }
+  }
+
+  private Verdict refute(SmallModel model) throws InterruptedException {
+    listener.at("looking for a violating run", 0, 0);
+    violation = model.violation();
+    if (violation.isPresent()) {
+      return Verdict.VIOLATED;
+    }
+    if (outcomes.size() < total) {
+      notes.add(
+          "It stopped after these open obligations; --all tries the other "
+              + (total - outcomes.size())
+              + ".");
+    }
+    for (Obligation open : open(outcomes)) {
+      listener.at("looking for a counterexample to: " + open.title(), 0, 0);
+      Optional<Counterexample> found = model.counterexampleTo(open, solving.solver());
+      synchronized (refuted) {
+        found.ifPresent(states -> refuted.put(open, states));
+      }
+    }
+    return Verdict.INCONCLUSIVE;
+  }
+
+  private static List<Obligation> open(List<Outcome> outcomes) {
+    return outcomes.stream().filter(one -> !one.proved()).map(Outcome::obligation).toList();
+  }
+}

@@ -1,0 +1,40 @@
+package dev.lockstep.prover.internal.run;
+
+import dev.lockstep.prover.internal.tactic.Outcome;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** Obligations as files of SMT-LIB. */
+public final class ScriptFiles {
+  private ScriptFiles() {}
+
+  /** Writes the scripts, and deletes those that an earlier call has left in the directory. */
+  public static void write(List<Outcome> outcomes, Path directory) throws IOException {
+    Files.createDirectories(directory);
+    try (DirectoryStream<Path> earlier =
+        Files.newDirectoryStream(directory, "[0-9]*-{proved,open}.smt2")) {
+      for (Path file : earlier) {
+        Files.delete(file);
+      }
+    }
+    for (int i = 0; i < outcomes.size(); i++) {
+      Outcome outcome = outcomes.get(i);
+      String comment =
+          "; " + outcome.obligation().title() + " (" + outcome.obligation().place() + ")\n";
+      for (int part = 0; part < outcome.scripts().size(); part++) {
+        String name =
+            String.format(
+                Locale.ROOT,
+                "%04d-%d-%s.smt2",
+                i + 1,
+                part + 1,
+                outcome.proved() ? "proved" : "open");
+        Files.writeString(directory.resolve(name), comment + outcome.scripts().get(part));
+      }
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.lockstep.prover.internal.run;
+
+import dev.lockstep.prover.internal.solver.Solver;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Asks Z3 each question once: a wrong version of a spec shares most of them with the others. */
+final class CachingSolver implements Solver {
+  private final Solver solver = Solver.bundled();
+  private final Map<UUID, Solver.Answer> answers = new ConcurrentHashMap<>();
+
+  @Override
+  public Solver.Answer check(String script, long resourceLimit, Map<String, String> options)
+      throws InterruptedException {
+    UUID key =
+        UUID.nameUUIDFromBytes(
+            (script + resourceLimit + new TreeMap<>(options)).getBytes(StandardCharsets.UTF_8));
+    Solver.Answer answer = answers.get(key);
+    if (answer == null) {
+      answer = solver.check(script, resourceLimit, options);
+      answers.put(key, answer);
+    }
+    return answer;
+  }
+
+  @Override
+  public void close() {
+    solver.close();
+  }
+}

@@ -1,0 +1,49 @@
+package dev.lockstep.prover.internal.run;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.prover.internal.solver.Solver;
+import java.util.stream.Stream;
+
+/** Which proofs a build checks: docs/what-is-checked-when.md. */
+final class CatalogProofs {
+  static final Catalog CATALOG = Catalog.load();
+
+  private static final String LEVEL = System.getProperty("lockstep.level", "quick");
+  private static final String EXAMPLE = "two-phase-commit";
+
+  private CatalogProofs() {}
+
+  static Stream<String> all() {
+    String only = System.getProperty("lockstep.protocol");
+    return (only == null ? CATALOG.protocols().stream() : Stream.of(CATALOG.protocol(only)))
+        .filter(CATALOG::hasProof)
+        .map(Protocol::name);
+  }
+
+  static Stream<String> toProve() {
+    return LEVEL.equals("ci")
+        ? all()
+            .filter(
+                name -> !CATALOG.bases(CATALOG.protocol(name)).contains(CATALOG.protocol("raft")))
+        : exampleUnlessLong();
+  }
+
+  static Stream<String> exampleUnlessLong() {
+    return all().filter(name -> LEVEL.equals("long") || name.equals(EXAMPLE));
+  }
+
+  static Stream<String> onlyIfLong() {
+    return LEVEL.equals("long") ? all() : Stream.empty();
+  }
+
+  static SpecFiles files(String protocol) {
+    return CATALOG.extract(CATALOG.protocol(protocol));
+  }
+
+  /** With the command's effort and seed, up to the first open obligation. */
+  static Solving solving(Solver solver) {
+    return new Solving(solver, 2, 0, Runtime.getRuntime().availableProcessors(), 1);
+  }
+}

@@ -1,0 +1,40 @@
+package dev.lockstep.prover.internal.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.catalog.Breakable;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.tlc.Verdict;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@Tag("protocol")
+final class CatalogProofsTest {
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#toProve")
+  void the_theorems_are_proved(String protocol) throws Exception {
+    try (SpecFiles files = CatalogProofs.files(protocol);
+        Solver solver = Solver.bundled()) {
+      ProofResult result =
+          new ProofRun(
+                  ProofSource.of(files), CatalogProofs.solving(solver), (what, done, all) -> {})
+              .result();
+
+      assertThat(result.open()).extracting(open -> open.obligation().title()).isEmpty();
+      assertThat(result.verdict()).as("%s", result.notes()).isEqualTo(Verdict.HOLDS);
+    }
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#all")
+  void what_is_pinned_is_what_the_theorems_state(String protocol) throws Exception {
+    try (SpecFiles files = CatalogProofs.files(protocol)) {
+      assertThat(CatalogProofs.CATALOG.proof(files.protocol()))
+          .as("`./lockstep pin %s` writes it", protocol)
+          .contains(Statements.summary(files, Breakable.of(files)));
+    }
+  }
+}

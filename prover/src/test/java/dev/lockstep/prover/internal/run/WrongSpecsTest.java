@@ -1,0 +1,232 @@
+package dev.lockstep.prover.internal.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.mutation.MutatedModule;
+import dev.lockstep.mutation.MutationModel;
+import dev.lockstep.mutation.MutationPlan;
+import dev.lockstep.mutation.MutationReport;
+import dev.lockstep.mutation.MutationRun;
+import dev.lockstep.prover.internal.proof.Obligations;
+import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.tactic.Outcome;
+import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.ExtendedModules;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.term.ModuleTree;
+import dev.lockstep.tlc.internal.term.ModuleTrees;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The solver alone must fail on a wrong spec: no search for a violating run comes to its help. */
+@Tag("protocol")
+final class WrongSpecsTest {
+  private enum Ending {
+    PROVED,
+    OPEN,
+    REFUSED
+  }
+
+  private static final Solver SOLVER = new CachingSolver();
+
+  @TempDir Path folder;
+
+  @AfterAll
+  static void closeSolver() {
+    SOLVER.close();
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#exampleUnlessLong")
+  void no_twin_that_breaks_a_proved_property_is_proved(String protocol) throws Exception {
+    Map<String, Ending> endings = new TreeMap<>();
+    try (SpecFiles files = CatalogProofs.files(protocol)) {
+      ModuleTree right = ProofSource.of(files).parse().module();
+      Set<String> proved = proved(files);
+      for (Model twin : files.protocol().models()) {
+        if (twin.kind() == Model.Kind.TWIN
+            && twin.property().filter(proved::contains).isPresent()
+            && isOfSpec(files, twin)) {
+          Map<String, String> mistake = mistake(files, twin);
+          // Other twins change constants or the model's own actions, and leave the spec as it is.
+          if (!mistake.isEmpty() && right.definitions().keySet().containsAll(mistake.keySet())) {
+            endings.put(twin.name(), attempt(() -> proofOfTwin(files, twin, mistake)));
+          }
+        }
+      }
+    }
+    assertThat(endings).doesNotContainValue(Ending.PROVED).containsValue(Ending.OPEN);
+  }
+
+  /** The replacements of a twin without the bounds, which models that hold have too. */
+  private static Map<String, String> mistake(SpecFiles files, Model twin) throws SpecException {
+    Map<String, String> replaced =
+        new TreeMap<>(Configuration.of(files.model(twin)).replacements());
+    for (Model model : files.protocol().models()) {
+      if (model.kind() == Model.Kind.HOLDS) {
+        Configuration.of(files.model(model)).replacements().forEach(replaced::remove);
+      }
+    }
+    return replaced;
+  }
+
+  private Proof proofOfTwin(SpecFiles files, Model twin, Map<String, String> mistake)
+      throws Exception {
+    String proof = files.protocol().proofModule();
+    Files.writeString(
+        folder.resolve("Both.tla"),
+        "---- MODULE Both ----\nEXTENDS " + twin.module() + ", " + proof + "\n====\n");
+    Map<String, String> overrides = new TreeMap<>(files.protocol().substitutions());
+    overrides.putAll(mistake);
+    ModuleTree both = ModuleTrees.parse("Both", List.of(folder, files.directory()), overrides);
+    Set<String> modules = ExtendedModules.of(proof, List.of(files.directory())).keySet();
+    return Proof.of(
+        new ModuleTree(
+            proof,
+            both.constants(),
+            both.variables(),
+            both.definitions(),
+            both.assumptions().stream()
+                .filter(one -> modules.contains(one.place().module()))
+                .toList(),
+            both.theorems()));
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#onlyIfLong")
+  void no_mutant_that_breaks_a_proved_property_is_proved(String protocol) throws Exception {
+    Map<String, Ending> endings = new TreeMap<>();
+    try (SpecFiles files = CatalogProofs.files(protocol)) {
+      Set<String> proved = proved(files);
+      List<MutationModel> models = modelsThatCheck(proved, files);
+      MutationPlan plan =
+          MutationPlan.of(models, mutation -> mutation.module().equals(files.protocol().spec()));
+      MutationRun.Options options =
+          new MutationRun.Options(
+              Runtime.getRuntime().availableProcessors(),
+              Duration.ofMinutes(10),
+              OptionalLong.empty(),
+              /* everyProperty= */ false);
+      ProofSource right = ProofSource.of(files);
+      ProofSource wrong =
+          new ProofSource(MutatedModule.in(folder, right.spec()), right.overrides());
+      for (MutationReport.Result result :
+          MutationRun.run(models, List.of(), plan, options, (what, done, all) -> {}).results()) {
+        if (result.property().filter(proved::contains).isPresent()) {
+          MutatedModule.of(result.mutant()).write(folder);
+          endings.put(result.mutant().id(), attempt(wrong::parse));
+        }
+      }
+    }
+    assertThat(endings).doesNotContainValue(Ending.PROVED).containsValue(Ending.OPEN);
+  }
+
+  /** They check nothing else, since another property could fall first. */
+  private static List<MutationModel> modelsThatCheck(Set<String> proved, SpecFiles files)
+      throws Exception {
+    List<MutationModel> models = new ArrayList<>();
+    for (Model model : files.protocol().models()) {
+      if (model.kind() == Model.Kind.HOLDS
+          && model.time() == Model.Time.CI
+          && isOfSpec(files, model)) {
+        SpecSource source = files.model(model);
+        Configuration config = Configuration.of(source);
+        List<String> invariants =
+            config.names(Configuration.INVARIANT).stream().filter(proved::contains).toList();
+        List<String> properties =
+            config.names(Configuration.PROPERTY).stream().filter(proved::contains).toList();
+        if (!invariants.isEmpty() || !properties.isEmpty()) {
+          String text = config.checking(invariants, properties, /* deadlock= */ false).text();
+          models.add(
+              new MutationModel(
+                  model.name(),
+                  new SpecSource(source.module(), source.directories(), source.configName(), text),
+                  model.total()));
+        }
+      }
+    }
+    return models;
+  }
+
+  static Stream<Arguments> faultsOfRaft() {
+    return CatalogProofs.onlyIfLong().noneMatch("raft"::equals)
+        ? Stream.empty()
+        : Stream.of(
+            Arguments.of("RcvAppended", "m.term = currentTerm[i]", "m.term <= currentTerm[i]"),
+            Arguments.of("Timeout", "![i] = {i}]", "![i] = @ \\cup {i}]"),
+            Arguments.of(
+                "ForgetFollowers",
+                "[matchIndex EXCEPT ![i] = [j \\in Server |-> 0]]",
+                "matchIndex"),
+            Arguments.of(
+                "AdvanceCommitIndex",
+                "IsQuorum(i, {i} \\cup {j \\in Server : matchIndex[i][j] >= n})",
+                "(IsQuorum(i, {i}) \\/ {j \\in Server : matchIndex[i][j] >= n} # {})"),
+            Arguments.of(
+                "RcvAppendEntries",
+                "IF Matches(i, m.prevIndex, m.prevTerm)",
+                "IF Matches(i, m.prevIndex, m.prevTerm) \\/ (m.entries = <<>> /\\ m.prevIndex <="
+                    + " LastIndex(i))"));
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("faultsOfRaft")
+  void a_fault_of_raft_that_its_models_miss_is_not_proved(
+      String definition, String right, String wrong) throws Exception {
+    try (SpecFiles files = CatalogProofs.files("raft")) {
+      Path spec = files.directory().resolve("Raft.tla");
+      String text = Files.readString(spec);
+      int start = text.indexOf("\n" + definition + "(");
+      int at = text.indexOf(right, start);
+      assertThat(at).isBetween(start, text.indexOf("\n\n", start));
+      Files.writeString(spec, text.substring(0, at) + wrong + text.substring(at + right.length()));
+
+      assertThat(attempt(ProofSource.of(files)::parse)).isEqualTo(Ending.OPEN);
+    }
+  }
+
+  private static boolean isOfSpec(SpecFiles files, Model model) throws IOException {
+    return ExtendedModules.of(model.module(), List.of(files.directory()))
+        .containsKey(files.protocol().spec());
+  }
+
+  private static Set<String> proved(SpecFiles files) {
+    return CatalogProofs.CATALOG.proof(files.protocol()).orElseThrow().theorems().stream()
+        .flatMap(theorem -> theorem.properties().stream())
+        .collect(Collectors.toSet());
+  }
+
+  private static Ending attempt(Callable<Proof> proof) throws Exception {
+    List<Outcome> outcomes = new ArrayList<>();
+    try (Workers worker = new Workers(1)) {
+      CatalogProofs.solving(SOLVER)
+          .run(
+              Workers.await(worker.start(() -> Obligations.of(proof.call()))).all(), outcomes::add);
+    } catch (Refusal refusal) {
+      return Ending.REFUSED;
+    }
+    return outcomes.stream().allMatch(Outcome::proved) ? Ending.PROVED : Ending.OPEN;
+  }
+}
