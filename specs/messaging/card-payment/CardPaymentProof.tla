@@ -1,0 +1,41 @@
+-------------------------- MODULE CardPaymentProof --------------------------
+(***************************************************************************)
+(* The card is charged at most once, however many attempts it takes.  The  *)
+(* provider decides each key once, and the shop gives up a key only when   *)
+(* it has heard that this key was decided without a charge.                *)
+(***************************************************************************)
+EXTENDS CardPayment
+
+IsCharged(k) == k \in DOMAIN records /\ records[k] = "charged"
+IsVoid(k) == k \in DOMAIN records /\ records[k] \in {"declined", "cancelled"}
+
+\* Keys come from the shop's counter, which survives a crash.
+KeysAreIssued ==
+  /\ InDoubt => key > 0
+  /\ \A m \in msgs : m.key \in 1..key
+  /\ DOMAIN records \subseteq 1..key
+
+\* The provider answers from its record, and a decided record never changes.
+AnswersAreRecorded ==
+  \A m \in msgs :
+    /\ m.type = "Charged" => IsCharged(m.key)
+    /\ m.type \in {"Declined", "Cancelled"} => IsVoid(m.key)
+
+\* Only an answer about the latest key ends the shop's doubt.
+OrderFollowsRecords ==
+  /\ order = "paid" => IsCharged(key)
+  /\ \A k \in 1..key : k < key \/ order \in {"open", "failed"} => IsVoid(k)
+
+\* So no other key can be pending, and a charge needs a pending key.
+OnlyLatestIsCharged == charges = IF IsCharged(key) THEN 1 ELSE 0
+
+Inv ==
+  /\ TypeOK /\ KeysAreIssued /\ AnswersAreRecorded
+  /\ OrderFollowsRecords /\ OnlyLatestIsCharged
+
+LEMMA Inv => AtMostOnce /\ PaidIsCharged /\ FailedIsFree
+
+THEOREM Spec => /\ [](Inv /\ AtMostOnce /\ PaidIsCharged /\ FailedIsFree)
+                /\ DecidedAnew
+                /\ PaidOnceSpec
+=============================================================================
