@@ -1,0 +1,118 @@
+package dev.lockstep.prover.internal.finite;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import dev.lockstep.prover.internal.smt.Expr;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import dev.lockstep.prover.internal.smt.Quantifiers;
+import dev.lockstep.prover.internal.smt.Schemas;
+import dev.lockstep.prover.internal.smt.Script;
+import java.util.Set;
+import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.prover.internal.smt.Sort;
+import java.util.stream.Stream;
+import dev.lockstep.prover.internal.smt.Symbol;
+import dev.lockstep.value.TlaValue;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.or;
+import static dev.lockstep.prover.internal.smt.Logic.eq;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+/** Asks a solver for values of scalars, with quantifiers expanded over a universe. That only approximates a formula, so TLC has to confirm each solution. */
+final class BoundedQuery {
+  private static final long RESOURCES = 10_000_000;
+  private static final int MOST_TERMS = 400_000;
+  private static final Pattern VALUE = Pattern.compile("\\(\\|?(\\$[^\\s|]+)\\|?\\s+(\\([^()]*\\)|[^\\s()]+)\\)");
+
+  private final Solver solver;
+  private final Universe universe;
+  private final List<Expr> scalars;
+  private final Map<Expr, Expr> expanded = new HashMap<>();
+
+  BoundedQuery(Solver solver, Universe universe, List<Expr> scalars) {
+    this.solver = solver;
+    this.universe = universe;
+    this.scalars = scalars;
+  }
+
+  /** Returns values of the scalars that meet the formula, if the solver finds some. */
+  Optional<Map<Expr, TlaValue>> solve(Expr formula) throws InterruptedException {
+    if (formula.isFalse()) {
+      return Optional.empty();
+    }
+    Expr whole = and(Script.withDefinitions(List.of(formula)));
+    universe.addAtomsOf(whole);
+    List<Expr> atoms = universe.of(Sort.ATOM);
+    Script script = new Script().assume(shared(expand(whole)));
+    script.assume(scalars.stream().filter(x -> x.sort().equals(Sort.ATOM)).map(x -> or(atoms.stream().map(atom -> eq(x, atom)).toList())).toList());
+    String asked = Stream.of(List.of(TRUE), scalars, atoms).flatMap(List::stream).map(script::text).collect(Collectors.joining(" "));
+    Solver.Answer answer = solver.check("(set-option :produce-models true)\n" + script.query(Schemas.Strength.BASIC) + "(get-value (" + asked + "))\n", RESOURCES, Map.of());
+    return answer.status() == Solver.Status.SAT ? read(script, atoms, answer.output()) : Optional.empty();
+  }
+
+  private Optional<Map<Expr, TlaValue>> read(Script script, List<Expr> atoms, String output) {
+    Map<String, String> printed = new HashMap<>();
+    VALUE.matcher(output).results().forEach(pair -> printed.put(pair.group(1), pair.group(2).replaceAll("[()\\s]", "")));
+    Map<String, TlaValue> meanings = new HashMap<>(Map.of("true", TlaValue.of(true), "false", TlaValue.of(false)));
+    atoms.forEach(atom -> meanings.put(printed.get(script.text(atom)), Universe.value(atom)));
+    Map<Expr, TlaValue> solution = new LinkedHashMap<>();
+    for (Expr scalar : scalars) {
+      String text = printed.getOrDefault(script.text(scalar), "");
+      TlaValue value = text.matches("-?\\d{1,9}") ? TlaValue.of(Integer.parseInt(text)) : meanings.get(text);
+      if (value == null) {
+        return Optional.empty();
+      }
+      solution.put(scalar, value);
+    }
+    return Optional.of(solution);
+  }
+
+  private Expr expand(Expr term) {
+    Expr result = expanded.get(term);
+    if (result == null) {
+      if (expanded.size() > MOST_TERMS) {
+        throw new Universe.TooLarge();
+      }
+      if (term.isBinder()) {
+        List<Expr> instances = universe.tuples(term).stream().map(values -> expand(Quantifiers.instantiate(term, values))).toList();
+        result = instances.isEmpty() ? term : term.op() == Op.FORALL ? and(instances) : or(instances);
+      } else {
+        result = term.op() == Op.TRIGGERED ? expand(term.operand(0)) : term.map(this::expand);
+      }
+      expanded.put(term, result);
+    }
+    return result;
+  }
+
+  /** A script is a tree, so what occurs twice gets a name. */
+  private static List<Expr> shared(Expr formula) {
+    Set<Expr> once = new HashSet<>();
+    Set<Expr> twice = new HashSet<>();
+    for (Expr term : formula.subterms()) {
+      term.operands().stream().filter(part -> !once.add(part)).forEach(twice::add);
+    }
+    List<Expr> formulas = new ArrayList<>();
+    formulas.add(named(formula, twice, new HashMap<>(), formulas));
+    return formulas;
+  }
+
+  private static Expr named(Expr term, Set<Expr> twice, Map<Expr, Expr> done, List<Expr> definitions) {
+    Expr result = term.isBinder() ? term : done.get(term);
+    if (result == null) {
+      result = term.map(part -> named(part, twice, done, definitions));
+      if (twice.contains(term) && (result.op() == Op.AND || result.op() == Op.OR || result.op() == Op.ITE)) {
+        Expr name = new Symbol("t", List.of(), result.sort(), false).of();
+        definitions.add(eq(name, result));
+        result = name;
+      }
+      done.put(term, result);
+    }
+    return result;
+  }
+}

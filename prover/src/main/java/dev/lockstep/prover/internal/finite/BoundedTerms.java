@@ -1,0 +1,121 @@
+package dev.lockstep.prover.internal.finite;
+
+import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.prover.internal.translation.Evaluator;
+import dev.lockstep.prover.internal.smt.Expr;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import dev.lockstep.tlc.internal.term.Operator;
+import java.util.Optional;
+import dev.lockstep.tlc.internal.term.Term.Place;
+import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.symbolic.SetValue;
+import dev.lockstep.prover.internal.symbolic.Sets;
+import dev.lockstep.prover.internal.proof.Specification;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.prover.internal.proof.Theorem;
+import dev.lockstep.prover.internal.symbolic.TypeSets;
+import dev.lockstep.prover.internal.symbolic.Value;
+import dev.lockstep.prover.internal.symbolic.Values;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+/**
+ * Prepares terms for a bounded query: a configuration's overrides are applied, and sets are listed where the translation would need its schemas. The evaluator sees both as further constants.
+ */
+final class BoundedTerms {
+  private static final String LISTED = "the listed set";
+  private static final String SUBSETS = "the listed subsets";
+
+  private final ModelConfig config;
+  private final Map<String, Value> constants = new HashMap<>();
+  private final Map<Definition, Definition> copies = new HashMap<>();
+  private final Evaluator evaluator;
+
+  BoundedTerms(ModelConfig config, Scope scope, Universe universe, BoundedValues values) {
+    this.config = config;
+    this.evaluator = new Evaluator(scope, this::constant);
+    config.values().forEach((name, value) -> constants.put(name, values.symbolic(value)));
+    SetValue unused = Sets.of(scope, List.of());
+    constants.put(LISTED, new Value.Mapping(unused, set -> GuardedSet.of(scope, universe, Values.set(scope, set))));
+    constants.put(SUBSETS, new Value.Mapping(unused, set -> new Subsets(scope, universe, Values.set(scope, set))));
+  }
+
+  private record Subsets(Scope scope, Universe universe, SetValue base) implements SetValue {
+    @Override
+    public Expr exists(Function<Value, Expr> test) {
+      return GuardedSet.of(scope, universe, base).subsets().exists(test);
+    }
+
+    @Override
+    public Expr contains(Value value) {
+      return TypeSets.subsets(scope, base).contains(value);
+    }
+
+    @Override
+    public Expr finite() {
+      return base.finite();
+    }
+  }
+
+  /** Gives a value to a constant for which the configuration has none. */
+  void define(String constant, Value value) {
+    constants.put(constant, value);
+  }
+
+  Evaluator evaluator() {
+    return evaluator;
+  }
+
+  /** Returns the proof with its specifications prepared, for {@link TransitionSystem}. */
+  Proof specifications() {
+    Proof proof = config.proof();
+    List<Specification> parts = proof.specifications().stream().map(part -> new Specification(part.name(), part.init().stream().map(this::of).toList(), of(part.next()), part.subscript())).toList();
+    return new Proof(proof.module(), List.of(new Theorem(proof.theorems().getFirst().statement(), parts, List.of(), List.of(), List.of())), List.of());
+  }
+
+  Expr all(Evaluator where, List<Term> formulas) {
+    return and(formulas.stream().map(this::of).map(where::formula).toList());
+  }
+
+  private Value constant(String name) {
+    Value value = constants.get(name);
+    return value != null ? value : evaluator.value(of(replacement(name).orElseThrow(() -> new Refusal(new Place(config.source().module(), 1, 1), "the configuration replaces " + name + " by something that is not defined.")).body()));
+  }
+
+  private Optional<Definition> replacement(String name) {
+    return Optional.ofNullable(config.replacements().get(name)).flatMap(config::definition);
+  }
+
+  private Term of(Term original) {
+    Term term = TermCopies.map(original, (i, part) -> of(part));
+    return switch (term) {
+      case Term.Call call -> call(call);
+      case Term.Operation set when set.operator() == Operator.POWER_SET -> applied(SUBSETS, set);
+      case Term.Operation size when size.operator() == Operator.CARDINALITY -> TermCopies.withParts(size, List.of(applied(LISTED, size)));
+      default -> term;
+    };
+  }
+
+  private Term call(Term.Call call) {
+    Definition old = call.definition();
+    if (config.definition(old.name()).equals(Optional.of(old))) {
+      if (config.values().containsKey(old.name())) {
+        return TermCopies.constant(old.name());
+      }
+      old = replacement(old.name()).orElse(old);
+    }
+    Definition copy = copies.get(old);
+    if (copy == null) {
+      copy = new Definition(old.name(), old.parameters(), of(old.body()));
+      copies.put(old, copy);
+    }
+    return new Term.Call(copy, call.arguments(), call.place());
+  }
+
+  private static Term applied(String function, Term.Operation operation) {
+    return TermCopies.operation(Operator.APPLY, new Term.Constant(function, operation.place()), operation.operands().getFirst());
+  }
+}

@@ -1,0 +1,185 @@
+package dev.lockstep.prover.internal.finite;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import java.util.Deque;
+import dev.lockstep.prover.internal.smt.Expr;
+import java.util.function.Function;
+import dev.lockstep.prover.internal.symbolic.Functions;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import dev.lockstep.prover.internal.smt.Quantifiers;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.symbolic.Sequences;
+import dev.lockstep.prover.internal.symbolic.Sets;
+import dev.lockstep.prover.internal.symbolic.Shape;
+import dev.lockstep.prover.internal.smt.Sort;
+import java.util.SortedMap;
+import dev.lockstep.prover.internal.smt.Symbol;
+import dev.lockstep.value.TlaValue;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import dev.lockstep.prover.internal.symbolic.Value;
+import dev.lockstep.prover.internal.symbolic.Values;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+import static dev.lockstep.prover.internal.smt.Arithmetic.atMost;
+/** Makes symbolic values of finitely many scalars, which can be read from a solver's answer. */
+final class BoundedValues {
+
+  /** A symbolic value, and what it is for given values of the scalars. */
+  record Unknown(Value value, Function<Map<Expr, TlaValue>, TlaValue> reader) {
+    TlaValue in(Map<Expr, TlaValue> solution) {
+      return reader.apply(solution);
+    }
+  }
+
+  private record Entry(Expr guard, Unknown key, Unknown value) {
+    boolean isIn(Map<Expr, TlaValue> solution) {
+      return guard.isTrue() || TlaValue.of(true).equals(solution.get(guard));
+    }
+  }
+
+  private final Scope scope;
+  private final Universe universe;
+  private final int capacity;
+  private final List<Expr> scalars = new ArrayList<>();
+  private final List<Expr> presences = new ArrayList<>();
+
+  /** Makes values whose sets and sequences have at most {@code capacity} elements. */
+  BoundedValues(Scope scope, Universe universe, int capacity) {
+    this.scope = scope;
+    this.universe = universe;
+    this.capacity = capacity;
+  }
+
+  List<Expr> scalars() {
+    return List.copyOf(scalars);
+  }
+
+  /** Returns the booleans that say whether an element is there; the fewer, the smaller the values. */
+  List<Expr> presences() {
+    return List.copyOf(presences);
+  }
+
+  /** Returns that no number is further from 0 than the limit. */
+  Expr numbersWithin(int limit) {
+    return and(scalars.stream().filter(x -> x.sort().equals(Sort.INT)).map(x -> and(atMost(number(-limit), x), atMost(x, number(limit)))).toList());
+  }
+
+  Unknown known(TlaValue value) {
+    return new Unknown(symbolic(value), solution -> value);
+  }
+
+  Value symbolic(TlaValue value) {
+    return switch (value) {
+      case TlaValue.SetOf set -> Sets.of(scope, symbolic(set.elements()));
+      case TlaValue.SequenceOf sequence -> Sequences.of(scope, symbolic(sequence.elements()));
+      case TlaValue.RecordOf record -> Functions.record(List.copyOf(record.fields().keySet()), symbolic(record.fields().values()));
+      case TlaValue.FunctionOf function -> function(function.mappings().entrySet().stream().map(entry -> new Entry(TRUE, known(entry.getKey()), known(entry.getValue()))).toList()).value();
+      default -> Value.of(universe.add(value));
+    };
+  }
+
+  private List<Value> symbolic(Collection<TlaValue> values) {
+    return values.stream().map(this::symbolic).toList();
+  }
+
+  Unknown of(Shape shape) {
+    return switch (shape) {
+      case Shape.ScalarOf scalar -> scalar.only().filter(only -> only.op() == Op.LITERAL).map(only -> known(Universe.value(only))).orElseGet(() -> {
+        Expr x = scalar(scalar.sort());
+        return new Unknown(Value.of(x), solution -> Objects.requireNonNull(solution.get(x)));
+      });
+      case Shape.OneOf several -> several.cases().values().stream().map(this::of).reduce((a, b) -> either(scalar(Sort.BOOL), a, b)).orElseGet(() -> new Unknown(Value.Undefined.UNDEFINED, solution -> TlaValue.of(false)));
+      case Shape.TupleOf tuple -> tuple(tuple.items().stream().map(this::of).toList());
+      case Shape.RecordOf record -> record(record);
+      case Shape.SequenceOf sequence -> sequence(elements(sequence.item()));
+      case Shape.SetOf set -> keys(elements(set.element()).stream().map(element -> new Entry(presence(), element, element)).toList());
+      case Shape.FunctionOf function -> function(entries(function));
+    };
+  }
+
+  private List<Unknown> elements(Shape shape) {
+    return IntStream.range(0, shape.equals(Shape.NONE) ? 0 : capacity).mapToObj(i -> of(shape)).toList();
+  }
+
+  private Unknown either(Expr condition, Unknown a, Unknown b) {
+    return new Unknown(Values.select(scope, condition, a.value(), b.value()), solution -> (TlaValue.of(true).equals(solution.get(condition)) ? a : b).in(solution));
+  }
+
+  private Unknown tuple(List<Unknown> items) {
+    return new Unknown(Sequences.of(scope, items.stream().map(Unknown::value).toList()), solution -> TlaValue.sequence(items.stream().map(item -> item.in(solution)).toList()));
+  }
+
+  private Unknown sequence(List<Unknown> items) {
+    Unknown longest = tuple(items);
+    Unknown any = longest;
+    for (int length = items.size() - 1; length >= 0; length--) {
+      any = either(presence(), any, tuple(items.subList(0, length)));
+    }
+    return new Unknown(new Value.Sequence(Sequences.from(scope, any.value()).length(), Sequences.from(scope, longest.value()).at()), any.reader());
+  }
+
+  private Unknown record(Shape.RecordOf shape) {
+    SortedMap<String, Value.Guarded> fields = new TreeMap<>();
+    List<Entry> entries = new ArrayList<>();
+    shape.fields().forEach((name, inner) -> {
+      Entry entry = new Entry(shape.required().contains(name) ? TRUE : scalar(Sort.BOOL), known(TlaValue.of(name)), of(inner));
+      entries.add(entry);
+      fields.put(name, new Value.Guarded(entry.guard(), entry.value().value()));
+    });
+    return new Unknown(new Value.Fields(fields), function(entries).reader());
+  }
+
+  /** Keys that are known make a much easier query than those that the solver has to find. */
+  private List<Entry> entries(Shape.FunctionOf shape) {
+    Shape key = shape.domain().element();
+    return shape.keys().filter(keys -> keys.subterms().stream().noneMatch(Expr::isApplication))
+        .map(keys -> universe.tuples(keys).stream().filter(terms -> Quantifiers.instantiate(keys, terms).isTrue()).map(terms -> new Entry(TRUE, known(key(key, new ArrayDeque<>(terms))), of(shape.value()))))
+        .orElseGet(() -> elements(key).stream().map(any -> new Entry(presence(), any, of(shape.value())))).toList();
+  }
+
+  private static TlaValue key(Shape shape, Deque<Expr> terms) {
+    if (shape instanceof Shape.RecordOf record) {
+      Map<String, TlaValue> fields = new TreeMap<>();
+      record.fields().forEach((name, field) -> fields.put(name, key(field, terms)));
+      return TlaValue.record(fields);
+    }
+    return shape instanceof Shape.TupleOf tuple ? TlaValue.sequence(tuple.items().stream().map(item -> key(item, terms)).toList()) : Universe.value(terms.remove());
+  }
+
+  private Unknown keys(List<Entry> entries) {
+    return new Unknown(new GuardedSet(scope, entries.stream().map(entry -> new Value.Guarded(entry.guard(), entry.key().value())).toList()),
+        solution -> TlaValue.set(entries.stream().filter(entry -> entry.isIn(solution)).map(entry -> entry.key().in(solution)).toList()));
+  }
+
+  /** Of entries with equal keys, the last one counts. */
+  private Unknown function(List<Entry> entries) {
+    UnaryOperator<Value> at = key -> {
+      Value result = Value.Undefined.UNDEFINED;
+      for (Entry entry : entries) {
+        result = Values.select(scope, and(entry.guard(), Values.equal(scope, key, entry.key().value())), entry.value().value(), result);
+      }
+      return result;
+    };
+    return new Unknown(new Value.Mapping(Values.set(scope, keys(entries).value()), at),
+        solution -> TlaValue.function(entries.stream().filter(entry -> entry.isIn(solution)).collect(Collectors.toMap(entry -> entry.key().in(solution), entry -> entry.value().in(solution), (earlier, later) -> later))));
+  }
+
+  private Expr presence() {
+    presences.add(scalar(Sort.BOOL));
+    return presences.getLast();
+  }
+
+  private Expr scalar(Sort sort) {
+    scalars.add(new Symbol("x", List.of(), sort, false).of());
+    return scalars.getLast();
+  }
+}

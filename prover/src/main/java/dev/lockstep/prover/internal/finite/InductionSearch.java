@@ -1,0 +1,189 @@
+package dev.lockstep.prover.internal.finite;
+
+import dev.lockstep.prover.internal.smt.Arithmetic;
+import java.util.ArrayList;
+import java.util.function.BiConsumer;
+import dev.lockstep.prover.internal.proof.Claim;
+import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.prover.internal.translation.Evaluator;
+import dev.lockstep.prover.internal.smt.Expr;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.lockstep.prover.internal.proof.Obligation;
+import java.util.Optional;
+import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import java.util.Set;
+import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import java.util.stream.Stream;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.prover.internal.proof.Theorem;
+import dev.lockstep.value.TlaValue;
+import dev.lockstep.prover.internal.translation.Transition;
+import dev.lockstep.prover.internal.proof.TransitionSystem;
+import dev.lockstep.prover.internal.symbolic.Value;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.or;
+import static dev.lockstep.prover.internal.smt.Logic.not;
+import static dev.lockstep.prover.internal.smt.Logic.ite;
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+import static dev.lockstep.prover.internal.smt.Arithmetic.atMost;
+import static dev.lockstep.prover.internal.smt.Arithmetic.ZERO;
+import static dev.lockstep.prover.internal.smt.Arithmetic.ONE;
+/**
+ * Looks for a counterexample to induction, with given constants. The solver proposes a state; TLC evaluates the hypotheses in it, takes the step, and evaluates the claim.
+ */
+final class InductionSearch {
+  private static final int LARGE_NUMBER = 1_000_000;
+
+  /** An obligation as terms. The group's claims are the hypotheses and, last, what is to be shown. */
+  record Goal(Obligation obligation, TheoremGroup group) {
+
+    /** Returns those that the obligation can be; several theorems may claim the same name. */
+    static List<Goal> of(Proof proof, Obligation open) {
+      List<Goal> goals = new ArrayList<>();
+      for (Theorem theorem : proof.theorems()) {
+        List<Claim> usable = proof.usableIn(theorem).stream().map(Proof.Invariant::claim).toList();
+        BiConsumer<Stream<Claim>, Claim> add = (hypotheses, claim) -> goals.add(new Goal(open, TheoremGroup.of(proof, List.of(theorem)).withClaims(Stream.concat(hypotheses, Stream.of(claim)).toList())));
+        for (Proof.Invariant invariant : proof.invariants()) {
+          Claim claim = invariant.claim();
+          if (invariant.theorem().equals(theorem) && open.kind() == (invariant.premises().isPresent() ? Obligation.Kind.LEMMA : Obligation.Kind.STEP) && claim.name().equals(open.subject())) {
+            add.accept(invariant.premises().map(premises -> Stream.concat(usable.stream().takeWhile(one -> !one.equals(claim)).filter(Claim::isType), premises.stream())).orElseGet(usable::stream), claim);
+          }
+        }
+        theorem.claims().stream().filter(claim -> open.kind() == Obligation.Kind.STEP && claim.kind() == Claim.Kind.IN_EACH_STEP && claim.name().equals(open.subject())).forEach(claim -> add.accept(usable.stream(), claim));
+      }
+      return goals;
+    }
+
+    Claim claim() {
+      return group.claims().getLast();
+    }
+
+    List<Term> hypotheses() {
+      return group.claims().stream().limit(group.claims().size() - 1L).map(Claim::formula).toList();
+    }
+
+    boolean isLemma() {
+      return obligation.kind() == Obligation.Kind.LEMMA;
+    }
+  }
+
+  private final ModelConfig config;
+  private final Goal goal;
+  private final int size;
+  private final Universe universe;
+  private final BoundedValues values;
+  private final BoundedTerms terms;
+  private final Map<String, BoundedValues.Unknown> state = new LinkedHashMap<>();
+
+  /** Makes a search among states whose sets and sequences have at most {@code size} elements. */
+  InductionSearch(ModelConfig config, Goal goal, int size) {
+    Scope scope = new Scope();
+    this.config = config;
+    this.goal = goal;
+    this.size = size;
+    this.universe = new Universe(size + 3);
+    this.values = new BoundedValues(scope, universe, size);
+    this.terms = new BoundedTerms(config, scope, universe, values);
+  }
+
+  Optional<Counterexample> find(Solver solver) throws SpecException, InterruptedException {
+    Expr failure = failure();
+    BoundedQuery query = new BoundedQuery(solver, universe, values.scalars());
+    // TLC checks a hypothesis about all numbers only for small ones.
+    boolean onlySmall = goal.hypotheses().stream().anyMatch(new Narrowing(config.proof().module(), Set.of())::isUnbounded);
+    for (Expr bound : Stream.of(size + 1, onlySmall ? size + 1 : LARGE_NUMBER).map(values::numbersWithin).distinct().toList()) {
+      List<Map<Expr, TlaValue>> solutions = smallestFirst(query, and(failure, bound));
+      Optional<Counterexample> found = solutions.isEmpty() ? Optional.empty() : firstConfirmed(solutions);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** That the hypotheses hold in a bounded state, and the claim fails. */
+  private Expr failure() {
+    Proof spec = terms.specifications();
+    Map<String, Value> symbolic = new LinkedHashMap<>();
+    TransitionSystem.of(spec, terms.evaluator()).shapes().forEach((variable, shape) -> state.put(variable, values.of(shape)));
+    state.forEach((variable, unknown) -> symbolic.put(variable, unknown.value()));
+    Evaluator now = terms.evaluator().in(symbolic);
+    List<Term> claim = List.of(goal.claim().formula());
+    List<Term> constraints = config.constraints().stream().flatMap(name -> config.definition(name).stream()).map(Definition::body).toList();
+    List<Expr> cases = new ArrayList<>();
+    if (goal.isLemma()) {
+      cases.add(not(terms.all(now, claim)));
+    } else {
+      for (Transition step : TransitionSystem.steps(spec, now)) {
+        if (step.action().equals(goal.obligation().detail())) {
+          Evaluator both = now.to(step.state());
+          Evaluator after = now.in(step.state());
+          cases.add(and(step.guard(), terms.all(both, goal.group().restrictions()), terms.all(after, constraints), not(terms.all(goal.claim().kind() == Claim.Kind.ALWAYS ? after : both, claim))));
+        }
+      }
+    }
+    return and(or(cases), terms.all(now, constraints), terms.all(now, goal.hypotheses()));
+  }
+
+  /** Bisects the number of elements in the state. */
+  private List<Map<Expr, TlaValue>> smallestFirst(BoundedQuery query, Expr formula) throws InterruptedException {
+    List<Map<Expr, TlaValue>> solutions = new ArrayList<>(query.solve(formula).stream().toList());
+    Expr count = values.presences().stream().map(present -> ite(present, ONE, ZERO)).reduce(ZERO, Arithmetic::plus);
+    long least = 0;
+    while (!solutions.isEmpty() && least < elements(solutions.getFirst())) {
+      long middle = (least + elements(solutions.getFirst())) / 2;
+      Optional<Map<Expr, TlaValue>> smaller = query.solve(and(formula, atMost(count, number(middle))));
+      if (smaller.isPresent()) {
+        solutions.addFirst(smaller.get());
+      } else {
+        least = middle + 1;
+      }
+    }
+    return solutions;
+  }
+
+  private long elements(Map<Expr, TlaValue> solution) {
+    return values.presences().stream().filter(present -> TlaValue.of(true).equals(solution.get(present))).count();
+  }
+
+  private Optional<Counterexample> firstConfirmed(List<Map<Expr, TlaValue>> solutions) throws SpecException {
+    try (TlcModel model = new TlcModel(config, goal.group())) {
+      for (Map<Expr, TlaValue> solution : solutions) {
+        Map<String, TlaValue> variables = new HashMap<>();
+        state.forEach((variable, unknown) -> variables.put(variable, unknown.in(solution)));
+        Optional<Counterexample> found = confirmed(model, model.state(variables));
+        if (found.isPresent()) {
+          return found;
+        }
+      }
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Counterexample> confirmed(TlcModel model, SpecState from) throws SpecException {
+    Claim claim = goal.claim();
+    if (!model.meetsPremises() || !model.allHold(goal.hypotheses(), from, from)) {
+      return Optional.empty();
+    }
+    if (goal.isLemma()) {
+      return model.holds(claim.formula(), from, from) ? Optional.empty() : Optional.of(model.counterexample(claim, from, List.of()));
+    }
+    // TLC may name a step after another definition on the way to it.
+    List<String> named = model.actions().stream().filter(action -> TlcModel.originalName(action).equals(goal.obligation().detail())).toList();
+    for (String action : named.isEmpty() ? model.actions() : named) {
+      for (SpecStep step : model.steps(from, action)) {
+        if (model.allows(from, step.target()) && !model.holds(claim.formula(), from, step.target())) {
+          return Optional.of(model.counterexample(claim, from, List.of(step)));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,90 @@
+package dev.lockstep.prover.internal.finite;
+
+import java.util.stream.Collectors;
+import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.internal.term.Definition;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.lockstep.tlc.internal.term.Operator;
+import java.util.Optional;
+import java.util.function.Predicate;
+import dev.lockstep.prover.internal.proof.Proof;
+import java.util.Set;
+import java.util.SortedMap;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import java.util.stream.Stream;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.value.TlaValue;
+import java.util.TreeMap;
+/**
+ * The constants, overrides and constraints with which TLC evaluates a proof.
+ *
+ * @param overrides those with which the proof was parsed, and which so are part of what it says
+ * @param values for constants and definitions
+ * @param replacements the configuration's own, for constants and definitions
+ */
+record ModelConfig(Proof proof, SpecSource source, Map<String, String> overrides, Map<String, TlaValue> values, Map<String, String> replacements, List<String> constraints) {
+
+  static ModelConfig of(Proof proof, SpecSource source, Map<String, String> overrides) throws SpecException {
+    Configuration given = Configuration.of(source);
+    Map<String, TlaValue> values = new LinkedHashMap<>(given.constants());
+    Map<String, String> replacements = new TreeMap<>(given.replacements());
+    proof.module().definitions().forEach((name, definition) -> {
+      if (isModelValue(definition) && !name.contains("!")) {
+        values.put(name, new TlaValue.ModelValue(name));
+        replacements.remove(name);
+      }
+    });
+    values.keySet().removeAll(overrides.keySet());
+    replacements.keySet().removeAll(overrides.keySet());
+    return new ModelConfig(proof, source, overrides, values, replacements, given.names("CONSTRAINT"));
+  }
+
+  /** Returns this without the overrides that change what the proof says. */
+  ModelConfig exact() {
+    return keeping(name -> isConstant(name) || definition(name).filter(ModelConfig::isModelValue).isPresent());
+  }
+
+  ModelConfig withoutConstants() {
+    return keeping(name -> !isConstant(name));
+  }
+
+  ModelConfig with(Map<String, TlaValue> constants) {
+    Map<String, TlaValue> all = new LinkedHashMap<>(constants);
+    all.putAll(values);
+    return new ModelConfig(proof, source, overrides, all, replacements, constraints);
+  }
+
+  /** Returns the constants and definitions that get a value or a replacement. */
+  Set<String> names() {
+    return Stream.concat(values.keySet().stream(), replacements.keySet().stream()).collect(Collectors.toSet());
+  }
+
+  Optional<Definition> definition(String name) {
+    return Optional.ofNullable(proof.module().definitions().get(name));
+  }
+
+  String text(String init, String next) {
+    SortedMap<String, String> all = new TreeMap<>(replacements);
+    all.putAll(overrides);
+    return new Configuration(new LinkedHashMap<>(values), all, List.of(), new TreeMap<>(Map.of("INIT", List.of(init), "NEXT", List.of(next), "CONSTRAINT", constraints)), false).text();
+  }
+
+  private ModelConfig keeping(Predicate<String> kept) {
+    Map<String, TlaValue> someValues = new LinkedHashMap<>(values);
+    Map<String, String> someReplacements = new TreeMap<>(replacements);
+    someValues.keySet().removeIf(kept.negate());
+    someReplacements.keySet().removeIf(kept.negate());
+    return new ModelConfig(proof, source, overrides, someValues, someReplacements, constraints);
+  }
+
+  private boolean isConstant(String name) {
+    return proof.module().constants().contains(name);
+  }
+
+  private static boolean isModelValue(Definition definition) {
+    return definition.parameters().isEmpty() && definition.body() instanceof Term.Operation body && body.operator() == Operator.CHOOSE_OUTSIDE;
+  }
+}

@@ -1,0 +1,195 @@
+package dev.lockstep.prover.internal.finite;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import dev.lockstep.prover.internal.proof.Claim;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import java.util.stream.Stream;
+/** Checks claims along runs from the initial states. A claim or an action that TLC cannot evaluate is left out from then on. */
+final class RunSearch {
+  private static final int LONGEST_WALK = 60;
+
+  private record Run(SpecState first, List<SpecStep> steps) {
+    SpecState state(int index) {
+      return index <= 0 ? first : steps.get(index - 1).target();
+    }
+
+    SpecState last() {
+      return state(steps.size());
+    }
+
+    Run then(SpecStep step) {
+      return new Run(first, Stream.concat(steps.stream(), Stream.of(step)).toList());
+    }
+  }
+
+  private final TlcModel model;
+  private final List<Claim> claims;
+  private final List<String> actions;
+  private final List<SpecState> initial;
+  private final Random random;
+  private final Map<String, Integer> taken = new HashMap<>();
+  private final List<SpecException> errors = new ArrayList<>();
+
+  RunSearch(TlcModel model, List<Claim> claims, long seed) throws SpecException {
+    this.model = model;
+    this.claims = new ArrayList<>(claims);
+    this.actions = new ArrayList<>(model.actions());
+    this.initial = model.initialStates();
+    this.random = new Random(seed);
+  }
+
+  boolean canStart() {
+    return !initial.isEmpty();
+  }
+
+  /** Returns why claims and actions were left out. */
+  List<SpecException> errors() {
+    return List.copyOf(errors);
+  }
+
+  List<String> untakenActions() {
+    List<String> names = taken.keySet().stream().map(TlcModel::originalName).toList();
+    return actions.stream().map(TlcModel::originalName).distinct().filter(name -> !names.contains(name)).toList();
+  }
+
+  /** Walks until each action has been taken, or for about that many steps. */
+  void cover(int steps) throws SpecException, InterruptedException {
+    for (int left = steps; left > 0 && canStart() && !untakenActions().isEmpty(); ) {
+      left -= 1 + walk().steps().size();
+    }
+  }
+
+  Optional<Counterexample> breadthFirst(int steps) throws SpecException, InterruptedException {
+    Deque<Run> queue = new ArrayDeque<>();
+    initial.stream().limit(steps).forEach(state -> queue.add(new Run(state, List.of())));
+    Set<SpecState> seen = new HashSet<>();
+    for (int left = steps; left > 0 && !queue.isEmpty(); left--) {
+      Run run = queue.remove();
+      if (broken(run).isPresent()) {
+        return counterexample(run);
+      }
+      if (queue.size() < left && seen.add(run.last())) {
+        for (String action : List.copyOf(actions)) {
+          for (SpecStep step : steps(run, action)) {
+            if (model.allows(run.last(), step.target())) {
+              queue.add(run.then(step));
+            }
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  Optional<Counterexample> randomWalks(int steps) throws SpecException, InterruptedException {
+    for (int left = steps; left > 0 && canStart(); ) {
+      Run run = walk();
+      if (broken(run).isPresent()) {
+        return counterexample(shortened(run));
+      }
+      left -= 1 + run.steps().size();
+    }
+    return Optional.empty();
+  }
+
+  /** Each walk neglects other actions, since a protocol gets nowhere among constant faults. */
+  private Run walk() throws SpecException, InterruptedException {
+    Map<String, Double> neglect = new HashMap<>();
+    actions.forEach(action -> neglect.put(action, random.nextInt(3) == 0 ? 30.0 : 1.0));
+    Run run = new Run(initial.get(random.nextInt(initial.size())), List.of());
+    Set<SpecState> seen = new HashSet<>(Set.of(run.first()));
+    while (run.steps().size() < LONGEST_WALK && broken(run).isEmpty()) {
+      Map<String, Double> delays = new HashMap<>();
+      actions.forEach(action -> delays.put(action, random.nextExponential() * neglect.getOrDefault(action, 1.0) * Math.pow(1 + taken.getOrDefault(action, 0), 2)));
+      Optional<SpecStep> step = firstEnabled(run, actions.stream().sorted(Comparator.comparing(action -> delays.getOrDefault(action, 0.0))).toList(), seen);
+      if (step.isEmpty()) {
+        break;
+      }
+      run = run.then(step.get());
+    }
+    return run;
+  }
+
+  private Optional<SpecStep> firstEnabled(Run run, List<String> order, Set<SpecState> seen) throws SpecException, InterruptedException {
+    for (String action : order) {
+      List<SpecStep> steps = new ArrayList<>(steps(run, action));
+      Collections.shuffle(steps, random);
+      for (SpecStep step : steps) {
+        if (model.allows(run.last(), step.target())) {
+          taken.putIfAbsent(action, 0);
+          if (seen.add(step.target())) {
+            taken.merge(action, 1, Integer::sum);
+            return Optional.of(step);
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Leaves out each step without which the others, as far as they are possible, still break a claim. */
+  private Run shortened(Run run) throws SpecException, InterruptedException {
+    Run best = run;
+    for (int i = run.steps().size() - 2; i >= 0; i--) {
+      Run shorter = new Run(best.first(), best.steps().subList(0, i));
+      for (SpecStep old : best.steps().subList(i + 1, best.steps().size())) {
+        for (SpecStep step : steps(shorter, old.action().name())) {
+          if (step.action().equals(old.action()) && model.allows(shorter.last(), step.target())) {
+            shorter = shorter.then(step);
+            break;
+          }
+        }
+      }
+      if (broken(shorter).isPresent()) {
+        best = shorter;
+      }
+    }
+    return best;
+  }
+
+  private List<SpecStep> steps(Run run, String action) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    try {
+      return model.steps(run.last(), action);
+    } catch (SpecException e) {
+      errors.add(e);
+      actions.remove(action);
+      return List.of();
+    }
+  }
+
+  /** A claim that is false at the end of the run. */
+  private Optional<Claim> broken(Run run) {
+    for (Claim claim : List.copyOf(claims)) {
+      try {
+        if ((run.steps().isEmpty() || claim.kind() != Claim.Kind.INITIALLY) && !model.holds(claim.formula(), run.state(run.steps().size() - 1), run.last())) {
+          return Optional.of(claim);
+        }
+      } catch (SpecException e) {
+        errors.add(new SpecException(e.file(), e.line(), e.column(), claim.name() + ": " + e.getMessage(), e));
+        claims.remove(claim);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Counterexample> counterexample(Run run) throws SpecException {
+    Optional<Claim> claim = broken(run);
+    return claim.isEmpty() ? Optional.empty() : Optional.of(model.counterexample(claim.get(), run.first(), run.steps()));
+  }
+}

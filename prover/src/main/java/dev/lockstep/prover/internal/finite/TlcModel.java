@@ -1,0 +1,208 @@
+package dev.lockstep.prover.internal.finite;
+
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionFilter;
+import java.util.ArrayList;
+import dev.lockstep.prover.internal.proof.Claim;
+import java.util.stream.Collectors;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term.Place;
+import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.prover.internal.proof.Specification;
+import java.util.stream.Stream;
+import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.value.TlaValue;
+import java.util.function.UnaryOperator;
+import java.io.UncheckedIOException;
+/**
+ * A group of theorems, loaded into TLC. Histories that range over infinite sets are left out, which changes no behaviour; their variables stay {@code FALSE}, and no formula about them has a value.
+ */
+final class TlcModel implements AutoCloseable {
+  private static final String NEXT = "Small_Next";
+
+  private final Proof proof;
+  private final TheoremGroup group;
+  private final List<String> variables;
+  private final Map<Term, String> names = new HashMap<>();
+  private final TemporaryDirectory directory;
+  private final Spec spec;
+
+  /** Loads it, or throws, as for a false assumption. */
+  TlcModel(ModelConfig config, TheoremGroup group) throws SpecException {
+    this.proof = config.proof();
+    this.group = group;
+    Narrowing narrowing = new Narrowing(proof.module(), config.names());
+    List<Specification> parts = new ArrayList<>(List.of(proof.specifications().getFirst()));
+    proof.specifications().stream().skip(1)
+        .takeWhile(part -> !narrowing.isUnbounded(part.next()) && part.init().stream().noneMatch(narrowing::isUnbounded))
+        .forEach(parts::add);
+    this.variables = proof.variables().stream().filter(Terms.variablesIn(parts.getLast().subscript())::contains).toList();
+    ModuleText text = new ModuleText(proof.module());
+    String configText = config.text(defineInit(text, narrowing, parts), defineNext(text, narrowing, parts));
+    group.claims().forEach(claim -> define(text, claim.formula(), narrowing::weaker));
+    Stream.of(group.premises(), group.restrictions()).flatMap(List::stream).forEach(premise -> define(text, premise, same -> same));
+    proof.module().constants().forEach(name -> define(text, TermCopies.constant(name), same -> same));
+    this.directory = TemporaryDirectory.create("lockstep-small-model");
+    try {
+      this.spec = load(text.whole(), config.source(), configText);
+    } catch (SpecException | RuntimeException e) {
+      directory.close();
+      throw e;
+    }
+  }
+
+  private Spec load(String module, SpecSource source, String config) throws SpecException {
+    try {
+      Files.writeString(directory.path().resolve(ModuleText.NAME + ".tla"), module);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Spec.load(new SpecSource(ModuleText.NAME, Stream.concat(Stream.of(directory.path()), source.directories().stream()).toList(), source.configName(), config));
+  }
+
+  private String defineInit(ModuleText text, Narrowing narrowing, List<Specification> parts) {
+    return text.define(Stream.concat(parts.stream().flatMap(part -> part.init().stream()).map(narrowing::strongerInit).map(text::of), otherVariables().map(name -> name + " = FALSE")).collect(Collectors.joining(" /\\ ")));
+  }
+
+  /** The spec engine finds the actions of X in a conjunction only if that is called MCX. */
+  private String defineNext(ModuleText text, Narrowing narrowing, List<Specification> parts) {
+    List<Term> conjuncts = new ArrayList<>(parts.stream().map(Specification::next).map(narrowing::strongerAction).toList());
+    while (Terms.is(conjuncts.getFirst(), Operator.AND) && Terms.operand(conjuncts.getFirst(), 0) instanceof Term.Call first && Terms.isAction(first)) {
+      conjuncts.addAll(0, Terms.parts(Terms.unfold(conjuncts.removeFirst())));
+    }
+    text.define(NEXT, text.of(conjuncts.removeFirst()));
+    List<String> rest = Stream.concat(conjuncts.stream().map(text::of), otherVariables().map(name -> name + "' = FALSE")).toList();
+    return rest.isEmpty() ? NEXT : text.define("MC" + NEXT, NEXT + " /\\ " + String.join(" /\\ ", rest));
+  }
+
+  private void define(ModuleText text, Term term, UnaryOperator<Term> change) {
+    if (!Terms.mentions(term, part -> part instanceof Term.Variable variable && !variables.contains(variable.name()))) {
+      names.put(term, text.define(isOfStep(term) ? "[]" + text.of(change.apply(Terms.unfold(term))) : text.of(change.apply(term))));
+    }
+  }
+
+  private static boolean isOfStep(Term term) {
+    return Terms.is(term, Operator.STEP_OR_STUTTER);
+  }
+
+  private Stream<String> otherVariables() {
+    return proof.module().variables().stream().filter(name -> !variables.contains(name));
+  }
+
+  Map<String, TlaValue> constants() throws SpecException {
+    Map<String, TlaValue> values = new LinkedHashMap<>();
+    for (String constant : proof.module().constants()) {
+      values.put(constant, spec.evaluate(name(TermCopies.constant(constant)), state(Map.of())));
+    }
+    return values;
+  }
+
+  SpecState state(Map<String, TlaValue> values) {
+    Map<String, TlaValue> all = new HashMap<>(values);
+    spec.variables().forEach(variable -> all.putIfAbsent(variable, TlaValue.of(false)));
+    return spec.state(all);
+  }
+
+  boolean meetsPremises() throws SpecException {
+    SpecState any = state(Map.of());
+    return allHold(group.premises(), any, any);
+  }
+
+  /** Returns those that the theorems' premises allow. */
+  List<SpecState> initialStates() throws SpecException {
+    List<SpecState> allowed = new ArrayList<>();
+    if (meetsPremises()) {
+      for (SpecState state : spec.initialStates()) {
+        if (allHold(group.restrictions(), state, state)) {
+          allowed.add(state);
+        }
+      }
+    }
+    return allowed;
+  }
+
+  List<String> actions() {
+    return spec.actionLabels().stream().sorted().toList();
+  }
+
+  /** Returns the steps of an action, also those that are not {@linkplain #allows allowed}. */
+  List<SpecStep> steps(SpecState from, String action) throws SpecException {
+    return spec.successors(from, new Named(action)).stream().filter(step -> step.action().name().equals(action)).toList();
+  }
+
+  private record Named(String action) implements ActionFilter {
+    @Override
+    public boolean wantsName(String name) {
+      return name.equals(action);
+    }
+
+    @Override
+    public boolean wants(String name, List<TlaValue> arguments) {
+      return wantsName(name);
+    }
+  }
+
+  /** Returns whether a step meets the constraints and the theorems' premises. */
+  boolean allows(SpecState from, SpecState to) throws SpecException {
+    return spec.withinConstraints(to) && allHold(group.restrictions(), from, to);
+  }
+
+  /** Evaluates a formula of the group in a step, or in the state after it. */
+  boolean holds(Term formula, SpecState from, SpecState to) throws SpecException {
+    return isOfStep(formula) ? spec.holds(name(formula), from, to) : spec.holds(name(formula), to);
+  }
+
+  boolean allHold(List<Term> formulas, SpecState from, SpecState to) throws SpecException {
+    for (Term formula : formulas) {
+      if (!holds(formula, from, to)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private String name(Term term) throws SpecException {
+    String name = names.get(term);
+    if (name == null) {
+      Place place = term.place();
+      throw new SpecException(place.module() + ".tla", place.line(), place.column(), "this is about a history that ranges over an infinite set. Name that set, and give it a finite value in the configuration.", null);
+    }
+    return name;
+  }
+
+  Counterexample counterexample(Claim claim, SpecState first, List<SpecStep> steps) throws SpecException {
+    List<Counterexample.State> states = new ArrayList<>(List.of(shown("", first)));
+    steps.forEach(step -> states.add(shown(new ActionCall(originalName(step.action().name()), step.action().arguments()).toString(), step.target())));
+    return new Counterexample(claim.name(), constants(), states);
+  }
+
+  /** Returns what the spec calls one of the {@link #actions}. */
+  static String originalName(String action) {
+    return action.replaceFirst(Narrowing.SUFFIX + "\\d+$", "").replaceFirst("^(MC)?Small_(Next|\\d+)$", "Next");
+  }
+
+  private Counterexample.State shown(String action, SpecState state) {
+    Map<String, TlaValue> values = new LinkedHashMap<>();
+    variables.forEach(variable -> values.put(variable, state.get(variable)));
+    return new Counterexample.State(action, values);
+  }
+
+  @Override
+  public void close() {
+    spec.close();
+    directory.close();
+  }
+}

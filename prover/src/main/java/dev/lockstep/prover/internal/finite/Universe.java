@@ -1,0 +1,74 @@
+package dev.lockstep.prover.internal.finite;
+
+import java.math.BigInteger;
+import dev.lockstep.prover.internal.smt.Expr;
+import java.util.stream.IntStream;
+import java.util.LinkedHashSet;
+import java.util.List;
+import dev.lockstep.prover.internal.smt.Logic;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import java.util.Set;
+import dev.lockstep.prover.internal.smt.Sort;
+import java.util.stream.Stream;
+import dev.lockstep.value.TlaValue;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.FALSE;
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+/** The finitely many literals over which a bounded query lets quantifiers range. */
+final class Universe {
+  private static final int MOST_TUPLES = 50_000;
+
+  /** A query would be too large to be worth the wait. */
+  static final class TooLarge extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  private final Set<Expr> literals = new LinkedHashSet<>(List.of(FALSE, TRUE));
+
+  Universe(int largestNumber) {
+    IntStream.rangeClosed(-1, largestNumber).forEach(n -> literals.add(number(n)));
+  }
+
+  /** Adds a boolean, a number, a string or a model value, and returns its literal. */
+  Expr add(TlaValue scalar) {
+    Expr literal = switch (scalar) {
+      case TlaValue.Bool bool -> Logic.truth(bool.value());
+      case TlaValue.Int integer -> number(integer.value());
+      case TlaValue.Str string -> Expr.atom(string.value());
+      default -> Expr.atom(scalar);
+    };
+    literals.add(literal);
+    return literal;
+  }
+
+  void addAtomsOf(Expr formula) {
+    formula.subterms().stream().filter(term -> term.op() == Op.LITERAL && term.sort().equals(Sort.ATOM)).forEach(literals::add);
+  }
+
+  static TlaValue value(Expr literal) {
+    return switch (literal.label()) {
+      case Boolean bool -> TlaValue.of(bool);
+      case BigInteger integer -> TlaValue.of(integer.intValue());
+      case String string -> TlaValue.of(string);
+      default -> (TlaValue) literal.label();
+    };
+  }
+
+  List<Expr> of(Sort sort) {
+    return literals.stream().filter(literal -> literal.sort().equals(sort)).toList();
+  }
+
+  /** Returns all values for the variables of a binder; none if one is of a sort without literals. */
+  List<List<Expr>> tuples(Expr binder) {
+    addAtomsOf(binder);
+    List<List<Expr>> tuples = List.of(List.of());
+    for (Expr variable : binder.bound()) {
+      List<Expr> values = of(variable.sort());
+      if (tuples.size() * values.size() > MOST_TUPLES) {
+        throw new TooLarge();
+      }
+      tuples = tuples.stream().flatMap(first -> values.stream().map(last -> Stream.concat(first.stream(), Stream.of(last)).toList())).toList();
+    }
+    return tuples;
+  }
+}
