@@ -1,5 +1,7 @@
 package dev.lockstep.prover.internal.run;
 
+import java.util.ArrayList;
+import dev.lockstep.prover.internal.finite.Witness;
 import dev.lockstep.catalog.ProofSummary;
 import dev.lockstep.prover.internal.finite.Counterexample;
 import dev.lockstep.prover.internal.finite.SmallModel;
@@ -88,6 +90,7 @@ public final class ProofRun {
     obligations
         .modelValues()
         .forEach(name -> assumptions.add(name + " differs from all numbers, sets and functions"));
+SmallModel model = new SmallModel(proof, obligations, source.spec(), source.overrides(), solving.solver(), solving.seed());
     List<Obligation> all = obligations.all();
     total = all.size();
     solving.run(
@@ -97,7 +100,6 @@ public final class ProofRun {
           listener.at(
               all.get(Math.min(outcomes.size(), total - 1)).title(), outcomes.size(), total);
         });
-    SmallModel model = new SmallModel(proof, source.spec(), solving.seed());
     boolean satisfiable = hasWitness(model);
     if (outcomes.stream().filter(Outcome::proved).count() < total) {
       return refute(model);
@@ -109,7 +111,13 @@ public final class ProofRun {
   private boolean hasWitness(SmallModel model) throws InterruptedException {
     listener.at("looking for an initial state", 0, 0);
     try {
-      return !model.witnesses().isEmpty();
+List<Witness> witnesses = model.witnesses();
+List<String> untaken = new ArrayList<>(witnesses.getFirst().untakenActions());
+witnesses.forEach(witness -> untaken.retainAll(witness.untakenActions()));
+if (!untaken.isEmpty()) {
+notes.add("Short random runs never took " + String.join(", ", untaken) + ", which may be rare or never enabled.");
+}
+return true;
     } catch (SpecException e) {
       notes.add(
           "Nothing shows that the assumptions and the initial condition can be met: "
@@ -132,7 +140,7 @@ public final class ProofRun {
     }
     for (Obligation open : open(outcomes)) {
       listener.at("looking for a counterexample to: " + open.title(), 0, 0);
-      Optional<Counterexample> found = model.counterexampleTo(open, solving.solver());
+      Optional<Counterexample> found = model.counterexampleTo(open);
       synchronized (refuted) {
         found.ifPresent(states -> refuted.put(open, states));
       }

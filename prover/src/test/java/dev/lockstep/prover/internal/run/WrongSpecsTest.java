@@ -70,8 +70,9 @@ final class WrongSpecsTest {
             && twin.property().filter(proved::contains).isPresent()
             && isOfSpec(files, twin)) {
           Map<String, String> mistake = mistake(files, twin);
+          mistake.keySet().retainAll(right.definitions().keySet());
           // Other twins change constants or the model's own actions, and leave the spec as it is.
-          if (!mistake.isEmpty() && right.definitions().keySet().containsAll(mistake.keySet())) {
+          if (!mistake.isEmpty()) {
             endings.put(twin.name(), attempt(() -> proofOfTwin(files, twin, mistake)));
           }
         }
