@@ -1,34 +1,40 @@
 package dev.lockstep.prover.internal.finite;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.eq;
+import static dev.lockstep.prover.internal.smt.Logic.or;
+
 import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import dev.lockstep.prover.internal.smt.Quantifiers;
+import dev.lockstep.prover.internal.smt.Schemas;
+import dev.lockstep.prover.internal.smt.Script;
+import dev.lockstep.prover.internal.smt.Sort;
+import dev.lockstep.prover.internal.smt.Symbol;
+import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.prover.internal.smt.Expr.Op;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import dev.lockstep.prover.internal.smt.Quantifiers;
-import dev.lockstep.prover.internal.smt.Schemas;
-import dev.lockstep.prover.internal.smt.Script;
 import java.util.Set;
-import dev.lockstep.prover.internal.solver.Solver;
-import dev.lockstep.prover.internal.smt.Sort;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.lockstep.prover.internal.smt.Symbol;
-import dev.lockstep.value.TlaValue;
-import static dev.lockstep.prover.internal.smt.Logic.and;
-import static dev.lockstep.prover.internal.smt.Logic.or;
-import static dev.lockstep.prover.internal.smt.Logic.eq;
-import static dev.lockstep.prover.internal.smt.Logic.TRUE;
-/** Asks a solver for values of scalars, with quantifiers expanded over a universe. That only approximates a formula, so TLC has to confirm each solution. */
+
+/**
+ * Asks a solver for values of scalars, with quantifiers expanded over a universe. That only
+ * approximates a formula, so TLC has to confirm each solution.
+ */
 final class BoundedQuery {
   private static final long RESOURCES = 10_000_000;
   private static final int MOST_TERMS = 400_000;
-  private static final Pattern VALUE = Pattern.compile("\\(\\|?(\\$[^\\s|]+)\\|?\\s+(\\([^()]*\\)|[^\\s()]+)\\)");
+  private static final Pattern VALUE =
+      Pattern.compile("\\(\\|?(\\$[^\\s|]+)\\|?\\s+(\\([^()]*\\)|[^\\s()]+)\\)");
 
   private final Solver solver;
   private final Universe universe;
@@ -50,21 +56,44 @@ final class BoundedQuery {
     universe.addAtomsOf(whole);
     List<Expr> atoms = universe.of(Sort.ATOM);
     Script script = new Script().assume(shared(expand(whole)));
-    script.assume(scalars.stream().filter(x -> x.sort().equals(Sort.ATOM)).map(x -> or(atoms.stream().map(atom -> eq(x, atom)).toList())).toList());
-    String asked = Stream.of(List.of(TRUE), scalars, atoms).flatMap(List::stream).map(script::text).collect(Collectors.joining(" "));
-    Solver.Answer answer = solver.check("(set-option :produce-models true)\n" + script.query(Schemas.Strength.BASIC) + "(get-value (" + asked + "))\n", RESOURCES, Map.of());
-    return answer.status() == Solver.Status.SAT ? read(script, atoms, answer.output()) : Optional.empty();
+    script.assume(
+        scalars.stream()
+            .filter(x -> x.sort().equals(Sort.ATOM))
+            .map(x -> or(atoms.stream().map(atom -> eq(x, atom)).toList()))
+            .toList());
+    String asked =
+        Stream.of(List.of(TRUE), scalars, atoms)
+            .flatMap(List::stream)
+            .map(script::text)
+            .collect(Collectors.joining(" "));
+    Solver.Answer answer =
+        solver.check(
+            "(set-option :produce-models true)\n"
+                + script.query(Schemas.Strength.BASIC)
+                + "(get-value ("
+                + asked
+                + "))\n",
+            RESOURCES,
+            Map.of());
+    return answer.status() == Solver.Status.SAT
+        ? read(script, atoms, answer.output())
+        : Optional.empty();
   }
 
   private Optional<Map<Expr, TlaValue>> read(Script script, List<Expr> atoms, String output) {
     Map<String, String> printed = new HashMap<>();
-    VALUE.matcher(output).results().forEach(pair -> printed.put(pair.group(1), pair.group(2).replaceAll("[()\\s]", "")));
-    Map<String, TlaValue> meanings = new HashMap<>(Map.of("true", TlaValue.of(true), "false", TlaValue.of(false)));
+    VALUE
+        .matcher(output)
+        .results()
+        .forEach(pair -> printed.put(pair.group(1), pair.group(2).replaceAll("[()\\s]", "")));
+    Map<String, TlaValue> meanings =
+        new HashMap<>(Map.of("true", TlaValue.of(true), "false", TlaValue.of(false)));
     atoms.forEach(atom -> meanings.put(printed.get(script.text(atom)), Universe.value(atom)));
     Map<Expr, TlaValue> solution = new LinkedHashMap<>();
     for (Expr scalar : scalars) {
       String text = printed.getOrDefault(script.text(scalar), "");
-      TlaValue value = text.matches("-?\\d{1,9}") ? TlaValue.of(Integer.parseInt(text)) : meanings.get(text);
+      TlaValue value =
+          text.matches("-?\\d{1,9}") ? TlaValue.of(Integer.parseInt(text)) : meanings.get(text);
       if (value == null) {
         return Optional.empty();
       }
@@ -80,8 +109,12 @@ final class BoundedQuery {
         throw new Universe.TooLarge();
       }
       if (term.isBinder()) {
-        List<Expr> instances = universe.tuples(term).stream().map(values -> expand(Quantifiers.instantiate(term, values))).toList();
-        result = instances.isEmpty() ? term : term.op() == Op.FORALL ? and(instances) : or(instances);
+        List<Expr> instances =
+            universe.tuples(term).stream()
+                .map(values -> expand(Quantifiers.instantiate(term, values)))
+                .toList();
+        result =
+            instances.isEmpty() ? term : term.op() == Op.FORALL ? and(instances) : or(instances);
       } else {
         result = term.op() == Op.TRIGGERED ? expand(term.operand(0)) : term.map(this::expand);
       }
@@ -102,11 +135,13 @@ final class BoundedQuery {
     return formulas;
   }
 
-  private static Expr named(Expr term, Set<Expr> twice, Map<Expr, Expr> done, List<Expr> definitions) {
+  private static Expr named(
+      Expr term, Set<Expr> twice, Map<Expr, Expr> done, List<Expr> definitions) {
     Expr result = term.isBinder() ? term : done.get(term);
     if (result == null) {
       result = term.map(part -> named(part, twice, done, definitions));
-      if (twice.contains(term) && (result.op() == Op.AND || result.op() == Op.OR || result.op() == Op.ITE)) {
+      if (twice.contains(term)
+          && (result.op() == Op.AND || result.op() == Op.OR || result.op() == Op.ITE)) {
         Expr name = new Symbol("t", List.of(), result.sort(), false).of();
         definitions.add(eq(name, result));
         result = name;

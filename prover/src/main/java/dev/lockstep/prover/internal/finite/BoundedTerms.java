@@ -1,29 +1,32 @@
 package dev.lockstep.prover.internal.finite;
 
-import dev.lockstep.tlc.internal.term.Definition;
-import dev.lockstep.prover.internal.translation.Evaluator;
-import dev.lockstep.prover.internal.smt.Expr;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import dev.lockstep.tlc.internal.term.Operator;
-import java.util.Optional;
-import dev.lockstep.tlc.internal.term.Term.Place;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+
 import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.proof.Specification;
+import dev.lockstep.prover.internal.proof.Theorem;
+import dev.lockstep.prover.internal.smt.Expr;
 import dev.lockstep.prover.internal.symbolic.Refusal;
 import dev.lockstep.prover.internal.symbolic.Scope;
 import dev.lockstep.prover.internal.symbolic.SetValue;
 import dev.lockstep.prover.internal.symbolic.Sets;
-import dev.lockstep.prover.internal.proof.Specification;
-import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.prover.internal.proof.Theorem;
 import dev.lockstep.prover.internal.symbolic.TypeSets;
 import dev.lockstep.prover.internal.symbolic.Value;
 import dev.lockstep.prover.internal.symbolic.Values;
-import static dev.lockstep.prover.internal.smt.Logic.and;
+import dev.lockstep.prover.internal.translation.Evaluator;
+import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.tlc.internal.term.Term.Place;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
 /**
- * Prepares terms for a bounded query: a configuration's overrides are applied, and sets are listed where the translation would need its schemas. The evaluator sees both as further constants.
+ * Prepares terms for a bounded query: a configuration's overrides are applied, and sets are listed
+ * where the translation would need its schemas. The evaluator sees both as further constants.
  */
 final class BoundedTerms {
   private static final String LISTED = "the listed set";
@@ -39,8 +42,12 @@ final class BoundedTerms {
     this.evaluator = new Evaluator(scope, this::constant);
     config.values().forEach((name, value) -> constants.put(name, values.symbolic(value)));
     SetValue unused = Sets.of(scope, List.of());
-    constants.put(LISTED, new Value.Mapping(unused, set -> GuardedSet.of(scope, universe, Values.set(scope, set))));
-    constants.put(SUBSETS, new Value.Mapping(unused, set -> new Subsets(scope, universe, Values.set(scope, set))));
+    constants.put(
+        LISTED,
+        new Value.Mapping(unused, set -> GuardedSet.of(scope, universe, Values.set(scope, set))));
+    constants.put(
+        SUBSETS,
+        new Value.Mapping(unused, set -> new Subsets(scope, universe, Values.set(scope, set))));
   }
 
   private record Subsets(Scope scope, Universe universe, SetValue base) implements SetValue {
@@ -72,8 +79,22 @@ final class BoundedTerms {
   /** Returns the proof with its specifications prepared, for {@link TransitionSystem}. */
   Proof specifications() {
     Proof proof = config.proof();
-    List<Specification> parts = proof.specifications().stream().map(part -> new Specification(part.name(), part.init().stream().map(this::of).toList(), of(part.next()), part.subscript())).toList();
-    return new Proof(proof.module(), List.of(new Theorem(proof.theorems().getFirst().statement(), parts, List.of(), List.of(), List.of())), List.of());
+    List<Specification> parts =
+        proof.specifications().stream()
+            .map(
+                part ->
+                    new Specification(
+                        part.name(),
+                        part.init().stream().map(this::of).toList(),
+                        of(part.next()),
+                        part.subscript()))
+            .toList();
+    return new Proof(
+        proof.module(),
+        List.of(
+            new Theorem(
+                proof.theorems().getFirst().statement(), parts, List.of(), List.of(), List.of())),
+        List.of());
   }
 
   Expr all(Evaluator where, List<Term> formulas) {
@@ -82,7 +103,19 @@ final class BoundedTerms {
 
   private Value constant(String name) {
     Value value = constants.get(name);
-    return value != null ? value : evaluator.value(of(replacement(name).orElseThrow(() -> new Refusal(new Place(config.source().module(), 1, 1), "the configuration replaces " + name + " by something that is not defined.")).body()));
+    return value != null
+        ? value
+        : evaluator.value(
+            of(
+                replacement(name)
+                    .orElseThrow(
+                        () ->
+                            new Refusal(
+                                new Place(config.source().module(), 1, 1),
+                                "the configuration replaces "
+                                    + name
+                                    + " by something that is not defined."))
+                    .body()));
   }
 
   private Optional<Definition> replacement(String name) {
@@ -94,7 +127,8 @@ final class BoundedTerms {
     return switch (term) {
       case Term.Call call -> call(call);
       case Term.Operation set when set.operator() == Operator.POWER_SET -> applied(SUBSETS, set);
-      case Term.Operation size when size.operator() == Operator.CARDINALITY -> TermCopies.withParts(size, List.of(applied(LISTED, size)));
+      case Term.Operation size when size.operator() == Operator.CARDINALITY ->
+          TermCopies.withParts(size, List.of(applied(LISTED, size)));
       default -> term;
     };
   }
@@ -116,6 +150,9 @@ final class BoundedTerms {
   }
 
   private static Term applied(String function, Term.Operation operation) {
-    return TermCopies.operation(Operator.APPLY, new Term.Constant(function, operation.place()), operation.operands().getFirst());
+    return TermCopies.operation(
+        Operator.APPLY,
+        new Term.Constant(function, operation.place()),
+        operation.operands().getFirst());
   }
 }

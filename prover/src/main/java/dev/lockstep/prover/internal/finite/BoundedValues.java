@@ -1,35 +1,37 @@
 package dev.lockstep.prover.internal.finite;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.Deque;
+import static dev.lockstep.prover.internal.smt.Arithmetic.atMost;
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+
 import dev.lockstep.prover.internal.smt.Expr;
-import java.util.function.Function;
-import dev.lockstep.prover.internal.symbolic.Functions;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import dev.lockstep.prover.internal.smt.Expr.Op;
 import dev.lockstep.prover.internal.smt.Quantifiers;
+import dev.lockstep.prover.internal.smt.Sort;
+import dev.lockstep.prover.internal.smt.Symbol;
+import dev.lockstep.prover.internal.symbolic.Functions;
 import dev.lockstep.prover.internal.symbolic.Scope;
 import dev.lockstep.prover.internal.symbolic.Sequences;
 import dev.lockstep.prover.internal.symbolic.Sets;
 import dev.lockstep.prover.internal.symbolic.Shape;
-import dev.lockstep.prover.internal.smt.Sort;
-import java.util.SortedMap;
-import dev.lockstep.prover.internal.smt.Symbol;
-import dev.lockstep.value.TlaValue;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import dev.lockstep.prover.internal.symbolic.Value;
 import dev.lockstep.prover.internal.symbolic.Values;
-import static dev.lockstep.prover.internal.smt.Logic.and;
-import static dev.lockstep.prover.internal.smt.Logic.TRUE;
-import static dev.lockstep.prover.internal.smt.Arithmetic.number;
-import static dev.lockstep.prover.internal.smt.Arithmetic.atMost;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /** Makes symbolic values of finitely many scalars, which can be read from a solver's answer. */
 final class BoundedValues {
 
@@ -63,14 +65,20 @@ final class BoundedValues {
     return List.copyOf(scalars);
   }
 
-  /** Returns the booleans that say whether an element is there; the fewer, the smaller the values. */
+  /**
+   * Returns the booleans that say whether an element is there; the fewer, the smaller the values.
+   */
   List<Expr> presences() {
     return List.copyOf(presences);
   }
 
   /** Returns that no number is further from 0 than the limit. */
   Expr numbersWithin(int limit) {
-    return and(scalars.stream().filter(x -> x.sort().equals(Sort.INT)).map(x -> and(atMost(number(-limit), x), atMost(x, number(limit)))).toList());
+    return and(
+        scalars.stream()
+            .filter(x -> x.sort().equals(Sort.INT))
+            .map(x -> and(atMost(number(-limit), x), atMost(x, number(limit))))
+            .toList());
   }
 
   Unknown known(TlaValue value) {
@@ -81,8 +89,15 @@ final class BoundedValues {
     return switch (value) {
       case TlaValue.SetOf set -> Sets.of(scope, symbolic(set.elements()));
       case TlaValue.SequenceOf sequence -> Sequences.of(scope, symbolic(sequence.elements()));
-      case TlaValue.RecordOf record -> Functions.record(List.copyOf(record.fields().keySet()), symbolic(record.fields().values()));
-      case TlaValue.FunctionOf function -> function(function.mappings().entrySet().stream().map(entry -> new Entry(TRUE, known(entry.getKey()), known(entry.getValue()))).toList()).value();
+      case TlaValue.RecordOf record ->
+          Functions.record(
+              List.copyOf(record.fields().keySet()), symbolic(record.fields().values()));
+      case TlaValue.FunctionOf function ->
+          function(
+                  function.mappings().entrySet().stream()
+                      .map(entry -> new Entry(TRUE, known(entry.getKey()), known(entry.getValue())))
+                      .toList())
+              .value();
       default -> Value.of(universe.add(value));
     };
   }
@@ -93,29 +108,51 @@ final class BoundedValues {
 
   Unknown of(Shape shape) {
     return switch (shape) {
-      case Shape.ScalarOf scalar -> scalar.only().filter(only -> only.op() == Op.LITERAL).map(only -> known(Universe.value(only))).orElseGet(() -> {
-        Expr x = scalar(scalar.sort());
-        return new Unknown(Value.of(x), solution -> Objects.requireNonNull(solution.get(x)));
-      });
-      case Shape.OneOf several -> several.cases().values().stream().map(this::of).reduce((a, b) -> either(scalar(Sort.BOOL), a, b)).orElseGet(() -> new Unknown(Value.Undefined.UNDEFINED, solution -> TlaValue.of(false)));
+      case Shape.ScalarOf scalar ->
+          scalar
+              .only()
+              .filter(only -> only.op() == Op.LITERAL)
+              .map(only -> known(Universe.value(only)))
+              .orElseGet(
+                  () -> {
+                    Expr x = scalar(scalar.sort());
+                    return new Unknown(
+                        Value.of(x), solution -> Objects.requireNonNull(solution.get(x)));
+                  });
+      case Shape.OneOf several ->
+          several.cases().values().stream()
+              .map(this::of)
+              .reduce((a, b) -> either(scalar(Sort.BOOL), a, b))
+              .orElseGet(
+                  () -> new Unknown(Value.Undefined.UNDEFINED, solution -> TlaValue.of(false)));
       case Shape.TupleOf tuple -> tuple(tuple.items().stream().map(this::of).toList());
       case Shape.RecordOf record -> record(record);
       case Shape.SequenceOf sequence -> sequence(elements(sequence.item()));
-      case Shape.SetOf set -> keys(elements(set.element()).stream().map(element -> new Entry(presence(), element, element)).toList());
+      case Shape.SetOf set ->
+          keys(
+              elements(set.element()).stream()
+                  .map(element -> new Entry(presence(), element, element))
+                  .toList());
       case Shape.FunctionOf function -> function(entries(function));
     };
   }
 
   private List<Unknown> elements(Shape shape) {
-    return IntStream.range(0, shape.equals(Shape.NONE) ? 0 : capacity).mapToObj(i -> of(shape)).toList();
+    return IntStream.range(0, shape.equals(Shape.NONE) ? 0 : capacity)
+        .mapToObj(i -> of(shape))
+        .toList();
   }
 
   private Unknown either(Expr condition, Unknown a, Unknown b) {
-    return new Unknown(Values.select(scope, condition, a.value(), b.value()), solution -> (TlaValue.of(true).equals(solution.get(condition)) ? a : b).in(solution));
+    return new Unknown(
+        Values.select(scope, condition, a.value(), b.value()),
+        solution -> (TlaValue.of(true).equals(solution.get(condition)) ? a : b).in(solution));
   }
 
   private Unknown tuple(List<Unknown> items) {
-    return new Unknown(Sequences.of(scope, items.stream().map(Unknown::value).toList()), solution -> TlaValue.sequence(items.stream().map(item -> item.in(solution)).toList()));
+    return new Unknown(
+        Sequences.of(scope, items.stream().map(Unknown::value).toList()),
+        solution -> TlaValue.sequence(items.stream().map(item -> item.in(solution)).toList()));
   }
 
   private Unknown sequence(List<Unknown> items) {
@@ -124,26 +161,48 @@ final class BoundedValues {
     for (int length = items.size() - 1; length >= 0; length--) {
       any = either(presence(), any, tuple(items.subList(0, length)));
     }
-    return new Unknown(new Value.Sequence(Sequences.from(scope, any.value()).length(), Sequences.from(scope, longest.value()).at()), any.reader());
+    return new Unknown(
+        new Value.Sequence(
+            Sequences.from(scope, any.value()).length(),
+            Sequences.from(scope, longest.value()).at()),
+        any.reader());
   }
 
   private Unknown record(Shape.RecordOf shape) {
     SortedMap<String, Value.Guarded> fields = new TreeMap<>();
     List<Entry> entries = new ArrayList<>();
-    shape.fields().forEach((name, inner) -> {
-      Entry entry = new Entry(shape.required().contains(name) ? TRUE : scalar(Sort.BOOL), known(TlaValue.of(name)), of(inner));
-      entries.add(entry);
-      fields.put(name, new Value.Guarded(entry.guard(), entry.value().value()));
-    });
+    shape
+        .fields()
+        .forEach(
+            (name, inner) -> {
+              Entry entry =
+                  new Entry(
+                      shape.required().contains(name) ? TRUE : scalar(Sort.BOOL),
+                      known(TlaValue.of(name)),
+                      of(inner));
+              entries.add(entry);
+              fields.put(name, new Value.Guarded(entry.guard(), entry.value().value()));
+            });
     return new Unknown(new Value.Fields(fields), function(entries).reader());
   }
 
   /** Keys that are known make a much easier query than those that the solver has to find. */
   private List<Entry> entries(Shape.FunctionOf shape) {
     Shape key = shape.domain().element();
-    return shape.keys().filter(keys -> keys.subterms().stream().noneMatch(Expr::isApplication))
-        .map(keys -> universe.tuples(keys).stream().filter(terms -> Quantifiers.instantiate(keys, terms).isTrue()).map(terms -> new Entry(TRUE, known(key(key, new ArrayDeque<>(terms))), of(shape.value()))))
-        .orElseGet(() -> elements(key).stream().map(any -> new Entry(presence(), any, of(shape.value())))).toList();
+    return shape
+        .keys()
+        .filter(keys -> keys.subterms().stream().noneMatch(Expr::isApplication))
+        .map(
+            keys ->
+                universe.tuples(keys).stream()
+                    .filter(terms -> Quantifiers.instantiate(keys, terms).isTrue())
+                    .map(
+                        terms ->
+                            new Entry(
+                                TRUE, known(key(key, new ArrayDeque<>(terms))), of(shape.value()))))
+        .orElseGet(
+            () -> elements(key).stream().map(any -> new Entry(presence(), any, of(shape.value()))))
+        .toList();
   }
 
   private static TlaValue key(Shape shape, Deque<Expr> terms) {
@@ -152,25 +211,52 @@ final class BoundedValues {
       record.fields().forEach((name, field) -> fields.put(name, key(field, terms)));
       return TlaValue.record(fields);
     }
-    return shape instanceof Shape.TupleOf tuple ? TlaValue.sequence(tuple.items().stream().map(item -> key(item, terms)).toList()) : Universe.value(terms.remove());
+    return shape instanceof Shape.TupleOf tuple
+        ? TlaValue.sequence(tuple.items().stream().map(item -> key(item, terms)).toList())
+        : Universe.value(terms.remove());
   }
 
   private Unknown keys(List<Entry> entries) {
-    return new Unknown(new GuardedSet(scope, entries.stream().map(entry -> new Value.Guarded(entry.guard(), entry.key().value())).toList()),
-        solution -> TlaValue.set(entries.stream().filter(entry -> entry.isIn(solution)).map(entry -> entry.key().in(solution)).toList()));
+    return new Unknown(
+        new GuardedSet(
+            scope,
+            entries.stream()
+                .map(entry -> new Value.Guarded(entry.guard(), entry.key().value()))
+                .toList()),
+        solution ->
+            TlaValue.set(
+                entries.stream()
+                    .filter(entry -> entry.isIn(solution))
+                    .map(entry -> entry.key().in(solution))
+                    .toList()));
   }
 
   /** Of entries with equal keys, the last one counts. */
   private Unknown function(List<Entry> entries) {
-    UnaryOperator<Value> at = key -> {
-      Value result = Value.Undefined.UNDEFINED;
-      for (Entry entry : entries) {
-        result = Values.select(scope, and(entry.guard(), Values.equal(scope, key, entry.key().value())), entry.value().value(), result);
-      }
-      return result;
-    };
-    return new Unknown(new Value.Mapping(Values.set(scope, keys(entries).value()), at),
-        solution -> TlaValue.function(entries.stream().filter(entry -> entry.isIn(solution)).collect(Collectors.toMap(entry -> entry.key().in(solution), entry -> entry.value().in(solution), (earlier, later) -> later))));
+    UnaryOperator<Value> at =
+        key -> {
+          Value result = Value.Undefined.UNDEFINED;
+          for (Entry entry : entries) {
+            result =
+                Values.select(
+                    scope,
+                    and(entry.guard(), Values.equal(scope, key, entry.key().value())),
+                    entry.value().value(),
+                    result);
+          }
+          return result;
+        };
+    return new Unknown(
+        new Value.Mapping(Values.set(scope, keys(entries).value()), at),
+        solution ->
+            TlaValue.function(
+                entries.stream()
+                    .filter(entry -> entry.isIn(solution))
+                    .collect(
+                        Collectors.toMap(
+                            entry -> entry.key().in(solution),
+                            entry -> entry.value().in(solution),
+                            (earlier, later) -> later))));
   }
 
   private Expr presence() {

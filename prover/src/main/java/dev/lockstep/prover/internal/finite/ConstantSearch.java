@@ -1,39 +1,44 @@
 package dev.lockstep.prover.internal.finite;
 
-import java.util.ArrayList;
-import dev.lockstep.prover.internal.symbolic.Cardinalities;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.lockstep.prover.internal.translation.Evaluator;
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.eq;
+import static dev.lockstep.prover.internal.smt.Logic.or;
+
+import dev.lockstep.prover.internal.proof.TransitionSystem;
 import dev.lockstep.prover.internal.smt.Expr;
-import java.util.stream.IntStream;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import dev.lockstep.tlc.internal.term.ModuleTree;
-import dev.lockstep.tlc.internal.term.Operator;
-import java.util.Optional;
+import dev.lockstep.prover.internal.smt.Sort;
+import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.prover.internal.symbolic.Cardinalities;
 import dev.lockstep.prover.internal.symbolic.Refusal;
 import dev.lockstep.prover.internal.symbolic.Scope;
 import dev.lockstep.prover.internal.symbolic.SetValue;
 import dev.lockstep.prover.internal.symbolic.Shape;
 import dev.lockstep.prover.internal.symbolic.Shapes;
-import dev.lockstep.prover.internal.solver.Solver;
-import dev.lockstep.prover.internal.smt.Sort;
-import java.util.stream.Stream;
-import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.prover.internal.translation.Terms;
-import dev.lockstep.value.TlaValue;
-import dev.lockstep.prover.internal.translation.Transition;
-import dev.lockstep.prover.internal.proof.TransitionSystem;
 import dev.lockstep.prover.internal.symbolic.Values;
-import static dev.lockstep.prover.internal.smt.Logic.and;
-import static dev.lockstep.prover.internal.smt.Logic.or;
-import static dev.lockstep.prover.internal.smt.Logic.eq;
-import static dev.lockstep.prover.internal.smt.Logic.TRUE;
-import static dev.lockstep.prover.internal.smt.Arithmetic.number;
-/** Finds values for the constants that a configuration leaves open: those that one would write into it, as far as the assumptions allow them. */
+import dev.lockstep.prover.internal.translation.Evaluator;
+import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.prover.internal.translation.Transition;
+import dev.lockstep.tlc.internal.term.ModuleTree;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds values for the constants that a configuration leaves open: those that one would write into
+ * it, as far as the assumptions allow them.
+ */
 final class ConstantSearch {
   private final Evaluator general;
   private final Solver solver;
@@ -45,9 +50,14 @@ final class ConstantSearch {
   }
 
   /** Returns the configuration with all constants; sets have {@code size} elements if they can. */
-  Optional<ModelConfig> complete(ModelConfig config, List<Term> premises, int size) throws InterruptedException {
+  Optional<ModelConfig> complete(ModelConfig config, List<Term> premises, int size)
+      throws InterruptedException {
     ModuleTree module = config.proof().module();
-    List<String> open = module.constants().stream().filter(name -> !config.names().contains(name)).sorted(Comparator.comparing(name -> isDeclared(module, name))).toList();
+    List<String> open =
+        module.constants().stream()
+            .filter(name -> !config.names().contains(name))
+            .sorted(Comparator.comparing(name -> isDeclared(module, name)))
+            .toList();
     if (open.isEmpty()) {
       return Optional.of(config);
     }
@@ -62,7 +72,10 @@ final class ConstantSearch {
       BoundedValues.Unknown unknown = values.of(shape);
       unknowns.put(name, unknown);
       terms.define(name, unknown.value());
-      TlaValue usual = shape instanceof Shape.ScalarOf scalar && scalar.sort().equals(Sort.ATOM) ? new TlaValue.ModelValue(name) : usual(shape, name.toLowerCase(Locale.ROOT), size, size);
+      TlaValue usual =
+          shape instanceof Shape.ScalarOf scalar && scalar.sort().equals(Sort.ATOM)
+              ? new TlaValue.ModelValue(name)
+              : usual(shape, name.toLowerCase(Locale.ROOT), size, size);
       wishes.add(Values.equal(scope, unknown.value(), values.symbolic(usual)));
     }
     for (BoundedValues.Unknown unknown : unknowns.values()) {
@@ -73,20 +86,32 @@ final class ConstantSearch {
     }
     Stream.of(size, 10, 1000).map(values::numbersWithin).forEach(wishes::add);
     try {
-      Expr required = and(terms.all(terms.evaluator(), module.assumptions().stream().map(ModuleTree.Statement::formula).toList()), terms.all(terms.evaluator(), premises));
-      wishes.addFirst(or(TransitionSystem.starts(terms.specifications(), terms.evaluator()).stream().map(Transition::guard).toList()));
-      return best(new BoundedQuery(solver, universe, values.scalars()), required, wishes).map(solution -> {
-        Map<String, TlaValue> found = new LinkedHashMap<>();
-        unknowns.forEach((name, unknown) -> found.put(name, unknown.in(solution)));
-        return config.with(found);
-      });
+      Expr required =
+          and(
+              terms.all(
+                  terms.evaluator(),
+                  module.assumptions().stream().map(ModuleTree.Statement::formula).toList()),
+              terms.all(terms.evaluator(), premises));
+      wishes.addFirst(
+          or(
+              TransitionSystem.starts(terms.specifications(), terms.evaluator()).stream()
+                  .map(Transition::guard)
+                  .toList()));
+      return best(new BoundedQuery(solver, universe, values.scalars()), required, wishes)
+          .map(
+              solution -> {
+                Map<String, TlaValue> found = new LinkedHashMap<>();
+                unknowns.forEach((name, unknown) -> found.put(name, unknown.in(solution)));
+                return config.with(found);
+              });
     } catch (Refusal | Universe.TooLarge beyondReach) {
       return Optional.empty();
     }
   }
 
   /** Grants each wish that the earlier ones allow. */
-  private static Optional<Map<Expr, TlaValue>> best(BoundedQuery query, Expr required, List<Expr> wishes) throws InterruptedException {
+  private static Optional<Map<Expr, TlaValue>> best(
+      BoundedQuery query, Expr required, List<Expr> wishes) throws InterruptedException {
     Optional<Map<Expr, TlaValue>> best = query.solve(and(required, and(wishes)));
     if (best.isPresent()) {
       return best;
@@ -105,23 +130,53 @@ final class ConstantSearch {
 
   /** Such a constant is made of others, which should get their values first. */
   private static boolean isDeclared(ModuleTree module, String name) {
-    return module.assumptions().stream().anyMatch(assumption -> Terms.mentions(assumption.formula(),
-        part -> Stream.of(Operator.IN, Operator.SUBSETEQ, Operator.EQUAL).anyMatch(operator -> Terms.is(part, operator))
-            && Terms.operand(part, 0) instanceof Term.Constant constant && constant.name().equals(name)));
+    return module.assumptions().stream()
+        .anyMatch(
+            assumption ->
+                Terms.mentions(
+                    assumption.formula(),
+                    part ->
+                        Stream.of(Operator.IN, Operator.SUBSETEQ, Operator.EQUAL)
+                                .anyMatch(operator -> Terms.is(part, operator))
+                            && Terms.operand(part, 0) instanceof Term.Constant constant
+                            && constant.name().equals(name)));
   }
 
   /** The value with this index among {@code size} of a shape, such as {@code client2}. */
   private static TlaValue usual(Shape shape, String name, int index, int size) {
     List<Integer> indices = IntStream.rangeClosed(1, size).boxed().toList();
     return switch (shape) {
-      case Shape.ScalarOf scalar when scalar.sort().equals(Sort.ATOM) -> new TlaValue.ModelValue(name + index);
-      case Shape.ScalarOf scalar -> scalar.sort().equals(Sort.INT) ? TlaValue.of(index) : TlaValue.of(index % 2 == 1);
-      case Shape.OneOf several -> several.cases().values().stream().findFirst().map(one -> usual(one, name, index, size)).orElse(TlaValue.of(false));
-      case Shape.SetOf set -> TlaValue.set(indices.stream().map(i -> usual(set.element(), name, i, size)).toList());
-      case Shape.SequenceOf sequence -> TlaValue.sequence(indices.stream().map(i -> usual(sequence.item(), name, i, size)).toList());
-      case Shape.TupleOf tuple -> TlaValue.sequence(tuple.items().stream().map(item -> usual(item, name, index, size)).toList());
-      case Shape.RecordOf record -> TlaValue.record(record.fields().entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, field -> usual(field.getValue(), name, index, size))));
-      case Shape.FunctionOf function -> TlaValue.function(indices.stream().collect(Collectors.toMap(i -> usual(function.domain().element(), "n", i, size), i -> usual(function.value(), name, i, size), (first, second) -> first)));
+      case Shape.ScalarOf scalar when scalar.sort().equals(Sort.ATOM) ->
+          new TlaValue.ModelValue(name + index);
+      case Shape.ScalarOf scalar ->
+          scalar.sort().equals(Sort.INT) ? TlaValue.of(index) : TlaValue.of(index % 2 == 1);
+      case Shape.OneOf several ->
+          several.cases().values().stream()
+              .findFirst()
+              .map(one -> usual(one, name, index, size))
+              .orElse(TlaValue.of(false));
+      case Shape.SetOf set ->
+          TlaValue.set(indices.stream().map(i -> usual(set.element(), name, i, size)).toList());
+      case Shape.SequenceOf sequence ->
+          TlaValue.sequence(
+              indices.stream().map(i -> usual(sequence.item(), name, i, size)).toList());
+      case Shape.TupleOf tuple ->
+          TlaValue.sequence(
+              tuple.items().stream().map(item -> usual(item, name, index, size)).toList());
+      case Shape.RecordOf record ->
+          TlaValue.record(
+              record.fields().entrySet().stream()
+                  .collect(
+                      Collectors.toMap(
+                          Map.Entry::getKey, field -> usual(field.getValue(), name, index, size))));
+      case Shape.FunctionOf function ->
+          TlaValue.function(
+              indices.stream()
+                  .collect(
+                      Collectors.toMap(
+                          i -> usual(function.domain().element(), "n", i, size),
+                          i -> usual(function.value(), name, i, size),
+                          (first, second) -> first)));
     };
   }
 }

@@ -1,20 +1,22 @@
 package dev.lockstep.prover.internal.finite;
 
-import dev.lockstep.prover.internal.smt.Expr;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.LinkedHashSet;
-import java.util.List;
-import dev.lockstep.prover.internal.symbolic.Scope;
-import java.util.Set;
-import dev.lockstep.prover.internal.symbolic.SetValue;
-import dev.lockstep.prover.internal.symbolic.Sets;
-import dev.lockstep.prover.internal.smt.Sort;
-import dev.lockstep.prover.internal.symbolic.Value;
-import dev.lockstep.prover.internal.symbolic.Values;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
 import static dev.lockstep.prover.internal.smt.Logic.and;
 import static dev.lockstep.prover.internal.smt.Logic.or;
-import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Sort;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.symbolic.SetValue;
+import dev.lockstep.prover.internal.symbolic.Sets;
+import dev.lockstep.prover.internal.symbolic.Value;
+import dev.lockstep.prover.internal.symbolic.Values;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
 /** The set of those listed values whose guard is true. It needs no quantifier. */
 record GuardedSet(Scope scope, List<Value.Guarded> elements) implements SetValue {
   private static final int MOST_ELEMENTS_OF_SUBSETS = 6;
@@ -25,26 +27,47 @@ record GuardedSet(Scope scope, List<Value.Guarded> elements) implements SetValue
     int guards = scope.guards().size();
     Set<Value.Guarded> elements = new LinkedHashSet<>();
     Set<Sort> sorts = new LinkedHashSet<>();
-    set.forEach(element -> {
-      if (scope.variables().size() == variables) {
-        elements.add(new Value.Guarded(and(scope.guards().subList(guards, scope.guards().size())), element));
-      } else if (element instanceof Value.Scalar scalar) {
-        sorts.add(scalar.term().sort());
-      }
-    });
-    sorts.stream().flatMap(sort -> universe.of(sort).stream()).map(Value::of).forEach(value -> elements.add(new Value.Guarded(set.contains(value), value)));
-    return new GuardedSet(scope, elements.stream().filter(element -> !element.guard().isFalse()).toList());
+    set.forEach(
+        element -> {
+          if (scope.variables().size() == variables) {
+            elements.add(
+                new Value.Guarded(
+                    and(scope.guards().subList(guards, scope.guards().size())), element));
+          } else if (element instanceof Value.Scalar scalar) {
+            sorts.add(scalar.term().sort());
+          }
+        });
+    sorts.stream()
+        .flatMap(sort -> universe.of(sort).stream())
+        .map(Value::of)
+        .forEach(value -> elements.add(new Value.Guarded(set.contains(value), value)));
+    return new GuardedSet(
+        scope, elements.stream().filter(element -> !element.guard().isFalse()).toList());
   }
 
   /** Returns the subsets; of a large set, only some. */
   SetValue subsets() {
     int count = Math.min(elements.size(), MOST_ELEMENTS_OF_SUBSETS);
-    return Sets.of(scope, IntStream.range(0, 1 << count).<Value>mapToObj(bits -> new GuardedSet(scope, IntStream.range(0, count).filter(i -> (bits & (1 << i)) != 0).mapToObj(elements::get).toList())).toList());
+    return Sets.of(
+        scope,
+        IntStream.range(0, 1 << count)
+            .<Value>mapToObj(
+                bits ->
+                    new GuardedSet(
+                        scope,
+                        IntStream.range(0, count)
+                            .filter(i -> (bits & (1 << i)) != 0)
+                            .mapToObj(elements::get)
+                            .toList()))
+            .toList());
   }
 
   @Override
   public Expr exists(Function<Value, Expr> test) {
-    return or(elements.stream().map(element -> scope.andThen(element.guard(), () -> test.apply(element.value()))).toList());
+    return or(
+        elements.stream()
+            .map(element -> scope.andThen(element.guard(), () -> test.apply(element.value())))
+            .toList());
   }
 
   @Override

@@ -1,47 +1,52 @@
 package dev.lockstep.prover.internal.finite;
 
-import dev.lockstep.prover.internal.smt.Arithmetic;
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
+import static dev.lockstep.prover.internal.smt.Arithmetic.ONE;
+import static dev.lockstep.prover.internal.smt.Arithmetic.ZERO;
+import static dev.lockstep.prover.internal.smt.Arithmetic.atMost;
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.ite;
+import static dev.lockstep.prover.internal.smt.Logic.not;
+import static dev.lockstep.prover.internal.smt.Logic.or;
+
 import dev.lockstep.prover.internal.proof.Claim;
-import dev.lockstep.tlc.internal.term.Definition;
-import dev.lockstep.prover.internal.translation.Evaluator;
+import dev.lockstep.prover.internal.proof.Obligation;
+import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.proof.Theorem;
+import dev.lockstep.prover.internal.proof.TransitionSystem;
+import dev.lockstep.prover.internal.smt.Arithmetic;
 import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.symbolic.Value;
+import dev.lockstep.prover.internal.translation.Evaluator;
+import dev.lockstep.prover.internal.translation.Transition;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.prover.internal.proof.Obligation;
 import java.util.Optional;
-import dev.lockstep.prover.internal.proof.Proof;
-import dev.lockstep.prover.internal.symbolic.Scope;
 import java.util.Set;
-import dev.lockstep.prover.internal.solver.Solver;
-import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecState;
-import dev.lockstep.tlc.SpecStep;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.prover.internal.proof.Theorem;
-import dev.lockstep.value.TlaValue;
-import dev.lockstep.prover.internal.translation.Transition;
-import dev.lockstep.prover.internal.proof.TransitionSystem;
-import dev.lockstep.prover.internal.symbolic.Value;
-import static dev.lockstep.prover.internal.smt.Logic.and;
-import static dev.lockstep.prover.internal.smt.Logic.or;
-import static dev.lockstep.prover.internal.smt.Logic.not;
-import static dev.lockstep.prover.internal.smt.Logic.ite;
-import static dev.lockstep.prover.internal.smt.Arithmetic.number;
-import static dev.lockstep.prover.internal.smt.Arithmetic.atMost;
-import static dev.lockstep.prover.internal.smt.Arithmetic.ZERO;
-import static dev.lockstep.prover.internal.smt.Arithmetic.ONE;
+
 /**
- * Looks for a counterexample to induction, with given constants. The solver proposes a state; TLC evaluates the hypotheses in it, takes the step, and evaluates the claim.
+ * Looks for a counterexample to induction, with given constants. The solver proposes a state; TLC
+ * evaluates the hypotheses in it, takes the step, and evaluates the claim.
  */
 final class InductionSearch {
   private static final int LARGE_NUMBER = 1_000_000;
 
-  /** An obligation as terms. The group's claims are the hypotheses and, last, what is to be shown. */
+  /**
+   * An obligation as terms. The group's claims are the hypotheses and, last, what is to be shown.
+   */
   record Goal(Obligation obligation, TheoremGroup group) {
 
     /** Returns those that the obligation can be; several theorems may claim the same name. */
@@ -49,14 +54,42 @@ final class InductionSearch {
       List<Goal> goals = new ArrayList<>();
       for (Theorem theorem : proof.theorems()) {
         List<Claim> usable = proof.usableIn(theorem).stream().map(Proof.Invariant::claim).toList();
-        BiConsumer<Stream<Claim>, Claim> add = (hypotheses, claim) -> goals.add(new Goal(open, TheoremGroup.of(proof, List.of(theorem)).withClaims(Stream.concat(hypotheses, Stream.of(claim)).toList())));
+        BiConsumer<Stream<Claim>, Claim> add =
+            (hypotheses, claim) ->
+                goals.add(
+                    new Goal(
+                        open,
+                        TheoremGroup.of(proof, List.of(theorem))
+                            .withClaims(Stream.concat(hypotheses, Stream.of(claim)).toList())));
         for (Proof.Invariant invariant : proof.invariants()) {
           Claim claim = invariant.claim();
-          if (invariant.theorem().equals(theorem) && open.kind() == (invariant.premises().isPresent() ? Obligation.Kind.LEMMA : Obligation.Kind.STEP) && claim.name().equals(open.subject())) {
-            add.accept(invariant.premises().map(premises -> Stream.concat(usable.stream().takeWhile(one -> !one.equals(claim)).filter(Claim::isType), premises.stream())).orElseGet(usable::stream), claim);
+          if (invariant.theorem().equals(theorem)
+              && open.kind()
+                  == (invariant.premises().isPresent()
+                      ? Obligation.Kind.LEMMA
+                      : Obligation.Kind.STEP)
+              && claim.name().equals(open.subject())) {
+            add.accept(
+                invariant
+                    .premises()
+                    .map(
+                        premises ->
+                            Stream.concat(
+                                usable.stream()
+                                    .takeWhile(one -> !one.equals(claim))
+                                    .filter(Claim::isType),
+                                premises.stream()))
+                    .orElseGet(usable::stream),
+                claim);
           }
         }
-        theorem.claims().stream().filter(claim -> open.kind() == Obligation.Kind.STEP && claim.kind() == Claim.Kind.IN_EACH_STEP && claim.name().equals(open.subject())).forEach(claim -> add.accept(usable.stream(), claim));
+        theorem.claims().stream()
+            .filter(
+                claim ->
+                    open.kind() == Obligation.Kind.STEP
+                        && claim.kind() == Claim.Kind.IN_EACH_STEP
+                        && claim.name().equals(open.subject()))
+            .forEach(claim -> add.accept(usable.stream(), claim));
       }
       return goals;
     }
@@ -97,10 +130,17 @@ final class InductionSearch {
     Expr failure = failure();
     BoundedQuery query = new BoundedQuery(solver, universe, values.scalars());
     // TLC checks a hypothesis about all numbers only for small ones.
-    boolean onlySmall = goal.hypotheses().stream().anyMatch(new Narrowing(config.proof().module(), Set.of())::isUnbounded);
-    for (Expr bound : Stream.of(size + 1, onlySmall ? size + 1 : LARGE_NUMBER).map(values::numbersWithin).distinct().toList()) {
+    boolean onlySmall =
+        goal.hypotheses().stream()
+            .anyMatch(new Narrowing(config.proof().module(), Set.of())::isUnbounded);
+    for (Expr bound :
+        Stream.of(size + 1, onlySmall ? size + 1 : LARGE_NUMBER)
+            .map(values::numbersWithin)
+            .distinct()
+            .toList()) {
       List<Map<Expr, TlaValue>> solutions = smallestFirst(query, and(failure, bound));
-      Optional<Counterexample> found = solutions.isEmpty() ? Optional.empty() : firstConfirmed(solutions);
+      Optional<Counterexample> found =
+          solutions.isEmpty() ? Optional.empty() : firstConfirmed(solutions);
       if (found.isPresent()) {
         return found;
       }
@@ -112,11 +152,17 @@ final class InductionSearch {
   private Expr failure() {
     Proof spec = terms.specifications();
     Map<String, Value> symbolic = new LinkedHashMap<>();
-    TransitionSystem.of(spec, terms.evaluator()).shapes().forEach((variable, shape) -> state.put(variable, values.of(shape)));
+    TransitionSystem.of(spec, terms.evaluator())
+        .shapes()
+        .forEach((variable, shape) -> state.put(variable, values.of(shape)));
     state.forEach((variable, unknown) -> symbolic.put(variable, unknown.value()));
     Evaluator now = terms.evaluator().in(symbolic);
     List<Term> claim = List.of(goal.claim().formula());
-    List<Term> constraints = config.constraints().stream().flatMap(name -> config.definition(name).stream()).map(Definition::body).toList();
+    List<Term> constraints =
+        config.constraints().stream()
+            .flatMap(name -> config.definition(name).stream())
+            .map(Definition::body)
+            .toList();
     List<Expr> cases = new ArrayList<>();
     if (goal.isLemma()) {
       cases.add(not(terms.all(now, claim)));
@@ -125,7 +171,12 @@ final class InductionSearch {
         if (step.action().equals(goal.obligation().detail())) {
           Evaluator both = now.to(step.state());
           Evaluator after = now.in(step.state());
-          cases.add(and(step.guard(), terms.all(both, goal.group().restrictions()), terms.all(after, constraints), not(terms.all(goal.claim().kind() == Claim.Kind.ALWAYS ? after : both, claim))));
+          cases.add(
+              and(
+                  step.guard(),
+                  terms.all(both, goal.group().restrictions()),
+                  terms.all(after, constraints),
+                  not(terms.all(goal.claim().kind() == Claim.Kind.ALWAYS ? after : both, claim))));
         }
       }
     }
@@ -133,13 +184,18 @@ final class InductionSearch {
   }
 
   /** Bisects the number of elements in the state. */
-  private List<Map<Expr, TlaValue>> smallestFirst(BoundedQuery query, Expr formula) throws InterruptedException {
+  private List<Map<Expr, TlaValue>> smallestFirst(BoundedQuery query, Expr formula)
+      throws InterruptedException {
     List<Map<Expr, TlaValue>> solutions = new ArrayList<>(query.solve(formula).stream().toList());
-    Expr count = values.presences().stream().map(present -> ite(present, ONE, ZERO)).reduce(ZERO, Arithmetic::plus);
+    Expr count =
+        values.presences().stream()
+            .map(present -> ite(present, ONE, ZERO))
+            .reduce(ZERO, Arithmetic::plus);
     long least = 0;
     while (!solutions.isEmpty() && least < elements(solutions.getFirst())) {
       long middle = (least + elements(solutions.getFirst())) / 2;
-      Optional<Map<Expr, TlaValue>> smaller = query.solve(and(formula, atMost(count, number(middle))));
+      Optional<Map<Expr, TlaValue>> smaller =
+          query.solve(and(formula, atMost(count, number(middle))));
       if (smaller.isPresent()) {
         solutions.addFirst(smaller.get());
       } else {
@@ -150,10 +206,13 @@ final class InductionSearch {
   }
 
   private long elements(Map<Expr, TlaValue> solution) {
-    return values.presences().stream().filter(present -> TlaValue.of(true).equals(solution.get(present))).count();
+    return values.presences().stream()
+        .filter(present -> TlaValue.of(true).equals(solution.get(present)))
+        .count();
   }
 
-  private Optional<Counterexample> firstConfirmed(List<Map<Expr, TlaValue>> solutions) throws SpecException {
+  private Optional<Counterexample> firstConfirmed(List<Map<Expr, TlaValue>> solutions)
+      throws SpecException {
     try (TlcModel model = new TlcModel(config, goal.group())) {
       for (Map<Expr, TlaValue> solution : solutions) {
         Map<String, TlaValue> variables = new HashMap<>();
@@ -173,13 +232,19 @@ final class InductionSearch {
       return Optional.empty();
     }
     if (goal.isLemma()) {
-      return model.holds(claim.formula(), from, from) ? Optional.empty() : Optional.of(model.counterexample(claim, from, List.of()));
+      return model.holds(claim.formula(), from, from)
+          ? Optional.empty()
+          : Optional.of(model.counterexample(claim, from, List.of()));
     }
     // TLC may name a step after another definition on the way to it.
-    List<String> named = model.actions().stream().filter(action -> TlcModel.originalName(action).equals(goal.obligation().detail())).toList();
+    List<String> named =
+        model.actions().stream()
+            .filter(action -> TlcModel.originalName(action).equals(goal.obligation().detail()))
+            .toList();
     for (String action : named.isEmpty() ? model.actions() : named) {
       for (SpecStep step : model.steps(from, action)) {
-        if (model.allows(from, step.target()) && !model.holds(claim.formula(), from, step.target())) {
+        if (model.allows(from, step.target())
+            && !model.holds(claim.formula(), from, step.target())) {
           return Optional.of(model.counterexample(claim, from, List.of(step)));
         }
       }

@@ -1,23 +1,24 @@
 package dev.lockstep.prover.internal.finite;
 
-import java.util.stream.Collectors;
+import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.value.TlaValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.tlc.internal.term.Operator;
 import java.util.Optional;
-import java.util.function.Predicate;
-import dev.lockstep.prover.internal.proof.Proof;
 import java.util.Set;
 import java.util.SortedMap;
-import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
-import java.util.stream.Stream;
-import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.value.TlaValue;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * The constants, overrides and constraints with which TLC evaluates a proof.
  *
@@ -25,26 +26,39 @@ import java.util.TreeMap;
  * @param values for constants and definitions
  * @param replacements the configuration's own, for constants and definitions
  */
-record ModelConfig(Proof proof, SpecSource source, Map<String, String> overrides, Map<String, TlaValue> values, Map<String, String> replacements, List<String> constraints) {
+record ModelConfig(
+    Proof proof,
+    SpecSource source,
+    Map<String, String> overrides,
+    Map<String, TlaValue> values,
+    Map<String, String> replacements,
+    List<String> constraints) {
 
-  static ModelConfig of(Proof proof, SpecSource source, Map<String, String> overrides) throws SpecException {
+  static ModelConfig of(Proof proof, SpecSource source, Map<String, String> overrides)
+      throws SpecException {
     Configuration given = Configuration.of(source);
     Map<String, TlaValue> values = new LinkedHashMap<>(given.constants());
     Map<String, String> replacements = new TreeMap<>(given.replacements());
-    proof.module().definitions().forEach((name, definition) -> {
-      if (isModelValue(definition) && !name.contains("!")) {
-        values.put(name, new TlaValue.ModelValue(name));
-        replacements.remove(name);
-      }
-    });
+    proof
+        .module()
+        .definitions()
+        .forEach(
+            (name, definition) -> {
+              if (isModelValue(definition) && !name.contains("!")) {
+                values.put(name, new TlaValue.ModelValue(name));
+                replacements.remove(name);
+              }
+            });
     values.keySet().removeAll(overrides.keySet());
     replacements.keySet().removeAll(overrides.keySet());
-    return new ModelConfig(proof, source, overrides, values, replacements, given.names("CONSTRAINT"));
+    return new ModelConfig(
+        proof, source, overrides, values, replacements, given.names("CONSTRAINT"));
   }
 
   /** Returns this without the overrides that change what the proof says. */
   ModelConfig exact() {
-    return keeping(name -> isConstant(name) || definition(name).filter(ModelConfig::isModelValue).isPresent());
+    return keeping(
+        name -> isConstant(name) || definition(name).filter(ModelConfig::isModelValue).isPresent());
   }
 
   ModelConfig withoutConstants() {
@@ -59,17 +73,26 @@ record ModelConfig(Proof proof, SpecSource source, Map<String, String> overrides
 
   /** Returns the constants and definitions that get a value or a replacement. */
   Set<String> names() {
-    return Stream.concat(values.keySet().stream(), replacements.keySet().stream()).collect(Collectors.toSet());
+    return Stream.concat(values.keySet().stream(), replacements.keySet().stream())
+        .collect(Collectors.toSet());
   }
 
   Optional<Definition> definition(String name) {
     return Optional.ofNullable(proof.module().definitions().get(name));
   }
 
-  String text(String init, String next) {
+  String text(String init, String next, List<String> usableConstraints) {
     SortedMap<String, String> all = new TreeMap<>(replacements);
     all.putAll(overrides);
-    return new Configuration(new LinkedHashMap<>(values), all, List.of(), new TreeMap<>(Map.of("INIT", List.of(init), "NEXT", List.of(next), "CONSTRAINT", constraints)), false).text();
+    return new Configuration(
+            new LinkedHashMap<>(values),
+            all,
+            List.of(),
+            new TreeMap<>(
+                Map.of(
+                    "INIT", List.of(init), "NEXT", List.of(next), "CONSTRAINT", usableConstraints)),
+            false)
+        .text();
   }
 
   private ModelConfig keeping(Predicate<String> kept) {
@@ -85,6 +108,8 @@ record ModelConfig(Proof proof, SpecSource source, Map<String, String> overrides
   }
 
   private static boolean isModelValue(Definition definition) {
-    return definition.parameters().isEmpty() && definition.body() instanceof Term.Operation body && body.operator() == Operator.CHOOSE_OUTSIDE;
+    return definition.parameters().isEmpty()
+        && definition.body() instanceof Term.Operation body
+        && body.operator() == Operator.CHOOSE_OUTSIDE;
   }
 }

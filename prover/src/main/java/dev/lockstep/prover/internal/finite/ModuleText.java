@@ -1,22 +1,25 @@
 package dev.lockstep.prover.internal.finite;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.stream.Collectors;
+import static dev.lockstep.prover.internal.smt.Logic.FALSE;
+
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.translation.Terms;
 import dev.lockstep.tlc.internal.term.Definition;
-import java.util.stream.IntStream;
-import java.util.List;
 import dev.lockstep.tlc.internal.term.ModuleTree;
+import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Parameter;
 import dev.lockstep.tlc.internal.term.Term.Place;
-import dev.lockstep.prover.internal.symbolic.Refusal;
-import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.prover.internal.translation.Terms;
 import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.UnaryOperator;
-import static dev.lockstep.prover.internal.smt.Logic.FALSE;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /**
- * Writes a module that extends a proof and gives names to terms, since TLC evaluates only what has a name. It uses the proof's own definitions wherever it can name them.
+ * Writes a module that extends a proof and gives names to terms, since TLC evaluates only what has
+ * a name. It uses the proof's own definitions wherever it can name them.
  */
 final class ModuleText {
   static final String NAME = "LockstepSmallModel";
@@ -42,13 +45,14 @@ final class ModuleText {
   String whole() {
     // Named instances, because a proof that does not extend these modules may use their names.
     return """
-        ---- MODULE %s ----
-        EXTENDS %s
-        Small_I == INSTANCE Integers
-        Small_S == INSTANCE Sequences
-        Small_F == INSTANCE FiniteSets
-        %s====
-        """.formatted(NAME, module.name(), definitions);
+    ---- MODULE %s ----
+    EXTENDS %s
+    Small_I == INSTANCE Integers
+    Small_S == INSTANCE Sequences
+    Small_F == INSTANCE FiniteSets
+    %s====
+    """
+        .formatted(NAME, module.name(), definitions);
   }
 
   String of(Term term) {
@@ -62,21 +66,32 @@ final class ModuleText {
       case Term.Call call -> call(call, parts);
       case Term.Lambda lambda -> "LAMBDA " + names(lambda.parameters()) + " : " + parts.getFirst();
       case Term.Operation operation -> "(" + operation(operation, parts) + ")";
-      case Term.Except except -> "[%s EXCEPT ![%s] = LET %s == @ IN %s]".formatted(parts.get(parts.size() - 2), String.join("][", parts.subList(0, parts.size() - 2)), name(except.old()), parts.getLast());
+      case Term.Except except ->
+          "[%s EXCEPT ![%s] = LET %s == @ IN %s]"
+              .formatted(
+                  parts.get(parts.size() - 2),
+                  String.join("][", parts.subList(0, parts.size() - 2)),
+                  name(except.old()),
+                  parts.getLast());
       case Term.Binder binder -> binder(binder, parts);
-      case Term.Unsupported(String what, Place place) -> throw new Refusal(place, what + " is not supported in proofs.");
+      case Term.Unsupported(String what, Place place) ->
+          throw new Refusal(place, what + " is not supported in proofs.");
     };
   }
 
   private String call(Term.Call call, List<String> arguments) {
     Definition definition = call.definition();
     String name = definition.name();
-    if (definition.equals(module.definitions().get(name)) && name.matches(arguments.isEmpty() ? "[\\w!]+" : "\\w+")) {
+    if (definition.equals(module.definitions().get(name))
+        && name.matches(arguments.isEmpty() ? "[\\w!]+" : "\\w+")) {
       return applied(name, arguments);
     }
     List<String> parameters = new ArrayList<>();
     for (Parameter parameter : definition.parameters()) {
-      int arity = call.arguments().get(parameters.size()) instanceof Term.Lambda lambda ? lambda.parameters().size() : 0;
+      int arity =
+          call.arguments().get(parameters.size()) instanceof Term.Lambda lambda
+              ? lambda.parameters().size()
+              : 0;
       parameters.add(applied(name(parameter), Collections.nCopies(arity, "_")));
     }
     if (name.matches("\\w+" + Narrowing.SUFFIX)) {
@@ -85,7 +100,8 @@ final class ModuleText {
       return applied(copy, arguments);
     }
     String local = freshName();
-    return "(LET %s == %s IN %s)".formatted(applied(local, parameters), of(definition.body()), applied(local, arguments));
+    return "(LET %s == %s IN %s)"
+        .formatted(applied(local, parameters), of(definition.body()), applied(local, arguments));
   }
 
   private static String binder(Term.Binder binder, List<String> parts) {
@@ -108,7 +124,8 @@ final class ModuleText {
 
   private String operation(Term.Operation operation, List<String> x) {
     return switch (operation.operator()) {
-      case TRUE, FALSE, BOOLEAN, STRING, UNION, DOMAIN, UNCHANGED -> applied(operation.operator().name(), x);
+      case TRUE, FALSE, BOOLEAN, STRING, UNION, DOMAIN, UNCHANGED ->
+          applied(operation.operator().name(), x);
       case NOT -> applied("~", x);
       case AND -> String.join(" /\\ ", x);
       case OR -> String.join(" \\/ ", x);
@@ -117,7 +134,10 @@ final class ModuleText {
       case EQUAL -> String.join(" = ", x);
       case NOT_EQUAL -> String.join(" # ", x);
       case IF -> "IF " + x.get(0) + " THEN " + x.get(1) + " ELSE " + x.get(2);
-      case CASE -> "CASE " + pairs(x, key -> key + " -> ", " [] ") + (x.size() % 2 == 1 ? " [] OTHER -> " + x.getLast() : "");
+      case CASE ->
+          "CASE "
+              + pairs(x, key -> key + " -> ", " [] ")
+              + (x.size() % 2 == 1 ? " [] OTHER -> " + x.getLast() : "");
       case PLUS -> applied("Small_I!+", x);
       case MINUS -> applied("Small_I!-", x);
       case NEGATE -> applied("Small_I!-", List.of("0", x.getFirst()));
@@ -158,12 +178,15 @@ final class ModuleText {
       case PRIME -> x.getFirst() + "'";
       case STEP_OR_STUTTER -> "[" + x.get(0) + "]_(" + x.get(1) + ")";
       case STEP_AND_CHANGE -> "<<" + x.get(0) + ">>_(" + x.get(1) + ")";
-      case ALWAYS, EVENTUALLY, LEADS_TO, WEAK_FAIRNESS, STRONG_FAIRNESS -> throw new Refusal(operation.place(), "a temporal formula has no value in a step.");
+      case ALWAYS, EVENTUALLY, LEADS_TO, WEAK_FAIRNESS, STRONG_FAIRNESS ->
+          throw new Refusal(operation.place(), "a temporal formula has no value in a step.");
     };
   }
 
   private static String pairs(List<String> parts, UnaryOperator<String> key, String separator) {
-    return IntStream.range(0, parts.size() / 2).mapToObj(i -> key.apply(parts.get(2 * i)) + parts.get(2 * i + 1)).collect(Collectors.joining(separator));
+    return IntStream.range(0, parts.size() / 2)
+        .mapToObj(i -> key.apply(parts.get(2 * i)) + parts.get(2 * i + 1))
+        .collect(Collectors.joining(separator));
   }
 
   private static String applied(String operator, List<String> arguments) {

@@ -1,19 +1,22 @@
 package dev.lockstep.prover.internal.finite;
 
-import java.math.BigInteger;
+import dev.lockstep.prover.internal.translation.Terms;
 import dev.lockstep.tlc.internal.term.Definition;
-import java.util.stream.IntStream;
-import java.util.List;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
-import dev.lockstep.tlc.internal.term.Term.Place;
-import java.util.function.Predicate;
-import java.util.Set;
 import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.tlc.internal.term.Term.Place;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
 /**
- * Replaces infinite sets by finite subsets, so that TLC can enumerate them, but only where it is known which way that changes a formula. A run of a stronger spec that breaks a weaker claim is a real counterexample.
+ * Replaces infinite sets by finite subsets, so that TLC can enumerate them, but only where it is
+ * known which way that changes a formula. A run of a stronger spec that breaks a weaker claim is a
+ * real counterexample.
  */
 final class Narrowing {
   /** Ends the name of a changed copy of one of the module's definitions. */
@@ -47,25 +50,44 @@ final class Narrowing {
 
   /** Returns whether a name in the term ranges over an infinite set. */
   boolean isUnbounded(Term term) {
-    return Terms.mentions(term, part -> part instanceof Term.Binder binder && binder.bounds().stream().map(Term.Bound::set).anyMatch(set -> !subset(set).equals(set)));
+    return Terms.mentions(
+        term,
+        part ->
+            part instanceof Term.Binder binder
+                && binder.bounds().stream()
+                    .map(Term.Bound::set)
+                    .anyMatch(set -> !subset(set).equals(set)));
   }
 
   private Term formula(Term term, boolean stronger, Predicate<Term> assigned) {
     UnaryOperator<Term> same = part -> formula(part, stronger, assigned);
     return switch (term) {
       case Term.Call call -> inBody(call, same);
-      case Term.Binder binder when binder.kind() == Term.Binder.Kind.EXISTS || binder.kind() == Term.Binder.Kind.FORALL -> {
+      case Term.Binder binder
+          when binder.kind() == Term.Binder.Kind.EXISTS
+              || binder.kind() == Term.Binder.Kind.FORALL -> {
         boolean narrows = stronger == (binder.kind() == Term.Binder.Kind.EXISTS);
-        yield TermCopies.map(term, (i, part) -> i == binder.bounds().size() ? same.apply(part) : narrows ? subset(part) : part);
+        yield TermCopies.map(
+            term,
+            (i, part) ->
+                i == binder.bounds().size() ? same.apply(part) : narrows ? subset(part) : part);
       }
-      case Term.Operation operation -> TermCopies.map(term, (i, part) -> switch (operation.operator()) {
-        case AND, OR -> same.apply(part);
-        case NOT, IMPLIES -> i == 0 ? formula(part, !stronger, assigned) : same.apply(part);
-        case IF -> i == 0 ? part : same.apply(part);
-        case STEP_OR_STUTTER -> i == 0 ? same.apply(part) : part;
-        case IN, SUBSETEQ -> i == 1 && stronger && assigned.test(operation.operands().getFirst()) ? subset(part) : part;
-        default -> part;
-      });
+      case Term.Operation operation ->
+          TermCopies.map(
+              term,
+              (i, part) ->
+                  switch (operation.operator()) {
+                    case AND, OR -> same.apply(part);
+                    case NOT, IMPLIES ->
+                        i == 0 ? formula(part, !stronger, assigned) : same.apply(part);
+                    case IF -> i == 0 ? part : same.apply(part);
+                    case STEP_OR_STUTTER -> i == 0 ? same.apply(part) : part;
+                    case IN, SUBSETEQ ->
+                        i == 1 && stronger && assigned.test(operation.operands().getFirst())
+                            ? subset(part)
+                            : part;
+                    default -> part;
+                  });
       default -> term;
     };
   }
@@ -73,20 +95,35 @@ final class Narrowing {
   private Term subset(Term set) {
     return switch (set) {
       case Term.Call call -> inBody(call, this::subset);
-      case Term.Binder binder when binder.kind() == Term.Binder.Kind.FILTER || binder.kind() == Term.Binder.Kind.MAP ->
+      case Term.Binder binder
+          when binder.kind() == Term.Binder.Kind.FILTER || binder.kind() == Term.Binder.Kind.MAP ->
           TermCopies.map(set, (i, part) -> i < binder.bounds().size() ? subset(part) : part);
-      case Term.Operation(Operator operator, List<Term> operands, Place place) -> switch (operator) {
-        case NAT -> upTo(numeral(0, place), LARGEST_NUMBER);
-        case INT -> upTo(TermCopies.operation(Operator.NEGATE, numeral(LARGEST_NUMBER, place)), LARGEST_NUMBER);
-        case STRING -> TermCopies.operation(Operator.SET, new Term.Text("a", place), new Term.Text("b", place));
-        case SEQ -> IntStream.rangeClosed(0, 2)
-            .mapToObj(length -> TermCopies.operation(Operator.FUNCTION_SET, upTo(numeral(1, place), length), subset(operands.getFirst())))
-            .reduce((a, b) -> TermCopies.operation(Operator.CUP, a, b)).orElseThrow();
-        case CUP, PRODUCT, RECORD_SET, POWER_SET -> TermCopies.map(set, (i, part) -> subset(part));
-        case SET_MINUS -> TermCopies.map(set, (i, part) -> i == 0 ? subset(part) : part);
-        case FUNCTION_SET -> TermCopies.map(set, (i, part) -> i == 1 ? subset(part) : part);
-        default -> set;
-      };
+      case Term.Operation(Operator operator, List<Term> operands, Place place) ->
+          switch (operator) {
+            case NAT -> upTo(numeral(0, place), LARGEST_NUMBER);
+            case INT ->
+                upTo(
+                    TermCopies.operation(Operator.NEGATE, numeral(LARGEST_NUMBER, place)),
+                    LARGEST_NUMBER);
+            case STRING ->
+                TermCopies.operation(
+                    Operator.SET, new Term.Text("a", place), new Term.Text("b", place));
+            case SEQ ->
+                IntStream.rangeClosed(0, 2)
+                    .mapToObj(
+                        length ->
+                            TermCopies.operation(
+                                Operator.FUNCTION_SET,
+                                upTo(numeral(1, place), length),
+                                subset(operands.getFirst())))
+                    .reduce((a, b) -> TermCopies.operation(Operator.CUP, a, b))
+                    .orElseThrow();
+            case CUP, PRODUCT, RECORD_SET, POWER_SET ->
+                TermCopies.map(set, (i, part) -> subset(part));
+            case SET_MINUS -> TermCopies.map(set, (i, part) -> i == 0 ? subset(part) : part);
+            case FUNCTION_SET -> TermCopies.map(set, (i, part) -> i == 1 ? subset(part) : part);
+            default -> set;
+          };
       default -> set;
     };
   }
@@ -97,8 +134,10 @@ final class Narrowing {
     if (body.equals(old.body())) {
       return call;
     }
-    String name = old.equals(module.definitions().get(old.name())) ? old.name() + SUFFIX : old.name();
-    return new Term.Call(new Definition(name, old.parameters(), body), call.arguments(), call.place());
+    String name =
+        old.equals(module.definitions().get(old.name())) ? old.name() + SUFFIX : old.name();
+    return new Term.Call(
+        new Definition(name, old.parameters(), body), call.arguments(), call.place());
   }
 
   private static Term upTo(Term low, int high) {

@@ -1,8 +1,11 @@
 package dev.lockstep.prover.internal.finite;
 
+import dev.lockstep.prover.internal.proof.Claim;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import dev.lockstep.prover.internal.proof.Claim;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
@@ -13,11 +16,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecState;
-import dev.lockstep.tlc.SpecStep;
 import java.util.stream.Stream;
-/** Checks claims along runs from the initial states. A claim or an action that TLC cannot evaluate is left out from then on. */
+
+/**
+ * Checks claims along runs from the initial states. A claim or an action that TLC cannot evaluate
+ * is left out from then on.
+ */
 final class RunSearch {
   private static final int LONGEST_WALK = 60;
 
@@ -62,11 +66,15 @@ final class RunSearch {
 
   List<String> untakenActions() {
     List<String> names = taken.keySet().stream().map(TlcModel::originalName).toList();
-    return actions.stream().map(TlcModel::originalName).distinct().filter(name -> !names.contains(name)).toList();
+    return actions.stream()
+        .map(TlcModel::originalName)
+        .distinct()
+        .filter(name -> !names.contains(name))
+        .toList();
   }
 
   /** Walks until each action has been taken, or for about that many steps. */
-  void cover(int steps) throws SpecException, InterruptedException {
+  void cover(int steps) throws InterruptedException {
     for (int left = steps; left > 0 && canStart() && !untakenActions().isEmpty(); ) {
       left -= 1 + walk().steps().size();
     }
@@ -84,7 +92,7 @@ final class RunSearch {
       if (queue.size() < left && seen.add(run.last())) {
         for (String action : List.copyOf(actions)) {
           for (SpecStep step : steps(run, action)) {
-            if (model.allows(run.last(), step.target())) {
+            if (queue.size() < left && allows(run, step)) {
               queue.add(run.then(step));
             }
           }
@@ -106,15 +114,27 @@ final class RunSearch {
   }
 
   /** Each walk neglects other actions, since a protocol gets nowhere among constant faults. */
-  private Run walk() throws SpecException, InterruptedException {
+  private Run walk() throws InterruptedException {
     Map<String, Double> neglect = new HashMap<>();
     actions.forEach(action -> neglect.put(action, random.nextInt(3) == 0 ? 30.0 : 1.0));
     Run run = new Run(initial.get(random.nextInt(initial.size())), List.of());
     Set<SpecState> seen = new HashSet<>(Set.of(run.first()));
     while (run.steps().size() < LONGEST_WALK && broken(run).isEmpty()) {
       Map<String, Double> delays = new HashMap<>();
-      actions.forEach(action -> delays.put(action, random.nextExponential() * neglect.getOrDefault(action, 1.0) * Math.pow(1 + taken.getOrDefault(action, 0), 2)));
-      Optional<SpecStep> step = firstEnabled(run, actions.stream().sorted(Comparator.comparing(action -> delays.getOrDefault(action, 0.0))).toList(), seen);
+      actions.forEach(
+          action ->
+              delays.put(
+                  action,
+                  random.nextExponential()
+                      * neglect.getOrDefault(action, 1.0)
+                      * Math.pow(1 + taken.getOrDefault(action, 0), 2)));
+      Optional<SpecStep> step =
+          firstEnabled(
+              run,
+              actions.stream()
+                  .sorted(Comparator.comparing(action -> delays.getOrDefault(action, 0.0)))
+                  .toList(),
+              seen);
       if (step.isEmpty()) {
         break;
       }
@@ -123,12 +143,13 @@ final class RunSearch {
     return run;
   }
 
-  private Optional<SpecStep> firstEnabled(Run run, List<String> order, Set<SpecState> seen) throws SpecException, InterruptedException {
+  private Optional<SpecStep> firstEnabled(Run run, List<String> order, Set<SpecState> seen)
+      throws InterruptedException {
     for (String action : order) {
       List<SpecStep> steps = new ArrayList<>(steps(run, action));
       Collections.shuffle(steps, random);
       for (SpecStep step : steps) {
-        if (model.allows(run.last(), step.target())) {
+        if (allows(run, step)) {
           taken.putIfAbsent(action, 0);
           if (seen.add(step.target())) {
             taken.merge(action, 1, Integer::sum);
@@ -140,14 +161,17 @@ final class RunSearch {
     return Optional.empty();
   }
 
-  /** Leaves out each step without which the others, as far as they are possible, still break a claim. */
-  private Run shortened(Run run) throws SpecException, InterruptedException {
+  /**
+   * Leaves out each step without which the others, as far as they are possible, still break a
+   * claim.
+   */
+  private Run shortened(Run run) throws InterruptedException {
     Run best = run;
     for (int i = run.steps().size() - 2; i >= 0; i--) {
       Run shorter = new Run(best.first(), best.steps().subList(0, i));
       for (SpecStep old : best.steps().subList(i + 1, best.steps().size())) {
         for (SpecStep step : steps(shorter, old.action().name())) {
-          if (step.action().equals(old.action()) && model.allows(shorter.last(), step.target())) {
+          if (step.action().equals(old.action()) && allows(shorter, step)) {
             shorter = shorter.then(step);
             break;
           }
@@ -173,15 +197,28 @@ final class RunSearch {
     }
   }
 
+  private boolean allows(Run run, SpecStep step) {
+    try {
+      return model.allows(run.last(), step.target());
+    } catch (SpecException e) {
+      errors.add(e);
+      actions.remove(step.action().name());
+      return false;
+    }
+  }
+
   /** A claim that is false at the end of the run. */
   private Optional<Claim> broken(Run run) {
     for (Claim claim : List.copyOf(claims)) {
       try {
-        if ((run.steps().isEmpty() || claim.kind() != Claim.Kind.INITIALLY) && !model.holds(claim.formula(), run.state(run.steps().size() - 1), run.last())) {
+        if ((run.steps().isEmpty() || claim.kind() != Claim.Kind.INITIALLY)
+            && !model.holds(claim.formula(), run.state(run.steps().size() - 1), run.last())) {
           return Optional.of(claim);
         }
       } catch (SpecException e) {
-        errors.add(new SpecException(e.file(), e.line(), e.column(), claim.name() + ": " + e.getMessage(), e));
+        errors.add(
+            new SpecException(
+                e.file(), e.line(), e.column(), claim.name() + ": " + e.getMessage(), e));
         claims.remove(claim);
       }
     }
@@ -190,6 +227,8 @@ final class RunSearch {
 
   private Optional<Counterexample> counterexample(Run run) throws SpecException {
     Optional<Claim> claim = broken(run);
-    return claim.isEmpty() ? Optional.empty() : Optional.of(model.counterexample(claim.get(), run.first(), run.steps()));
+    return claim.isEmpty()
+        ? Optional.empty()
+        : Optional.of(model.counterexample(claim.get(), run.first(), run.steps()));
   }
 }

@@ -1,13 +1,14 @@
 package dev.lockstep.prover.internal.finite;
 
+import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.tlc.internal.term.Term.Place;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
-import java.util.List;
-import dev.lockstep.tlc.internal.term.Operator;
-import dev.lockstep.tlc.internal.term.Term.Place;
-import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.prover.internal.translation.Terms;
+
 /** Makes terms of other terms. */
 final class TermCopies {
   private TermCopies() {}
@@ -16,11 +17,19 @@ final class TermCopies {
   static Term withParts(Term term, List<Term> parts) {
     int count = parts.size();
     return switch (term) {
-      case Term.Operation operation -> new Term.Operation(operation.operator(), parts, term.place());
+      case Term.Operation operation ->
+          new Term.Operation(operation.operator(), parts, term.place());
       case Term.Call call -> new Term.Call(call.definition(), parts, term.place());
       case Term.Local local -> new Term.Local(local.parameter(), parts, term.place());
-      case Term.Lambda lambda -> new Term.Lambda(lambda.parameters(), parts.getFirst(), term.place());
-      case Term.Except except -> new Term.Except(parts.get(count - 2), parts.subList(0, count - 2), except.old(), parts.getLast(), term.place());
+      case Term.Lambda lambda ->
+          new Term.Lambda(lambda.parameters(), parts.getFirst(), term.place());
+      case Term.Except except ->
+          new Term.Except(
+              parts.get(count - 2),
+              parts.subList(0, count - 2),
+              except.old(),
+              parts.getLast(),
+              term.place());
       case Term.Binder binder -> {
         List<Term.Bound> bounds = new ArrayList<>();
         for (Term.Bound bound : binder.bounds()) {
@@ -35,7 +44,9 @@ final class TermCopies {
   /** Returns the term with each part changed, given its index. */
   static Term map(Term term, BiFunction<Integer, Term, Term> change) {
     List<Term> parts = Terms.parts(term);
-    return withParts(term, IntStream.range(0, parts.size()).mapToObj(i -> change.apply(i, parts.get(i))).toList());
+    return withParts(
+        term,
+        IntStream.range(0, parts.size()).mapToObj(i -> change.apply(i, parts.get(i))).toList());
   }
 
   static Term operation(Operator operator, Term... operands) {

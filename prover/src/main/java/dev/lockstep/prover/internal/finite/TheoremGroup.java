@@ -1,19 +1,20 @@
 package dev.lockstep.prover.internal.finite;
 
-import java.util.ArrayList;
 import dev.lockstep.prover.internal.proof.Claim;
-import java.util.stream.Collectors;
+import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.proof.Specification;
+import dev.lockstep.prover.internal.proof.Theorem;
+import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.tlc.internal.term.Term.Place;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.tlc.internal.term.Operator;
-import dev.lockstep.tlc.internal.term.Term.Place;
-import dev.lockstep.prover.internal.proof.Proof;
-import dev.lockstep.prover.internal.proof.Specification;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.prover.internal.translation.Terms;
-import dev.lockstep.prover.internal.proof.Theorem;
+
 /**
  * Theorems with the same premises, which can be checked along the same runs.
  *
@@ -22,12 +23,24 @@ import dev.lockstep.prover.internal.proof.Theorem;
  * @param isComplete whether nothing else but fairness restricts a behaviour
  * @param claims with the conclusions of lemmas
  */
-record TheoremGroup(Place place, List<Term> premises, List<Term> restrictions, boolean isComplete, List<Claim> claims) {
+record TheoremGroup(
+    Place place,
+    List<Term> premises,
+    List<Term> restrictions,
+    boolean isComplete,
+    List<Claim> claims) {
 
   static List<TheoremGroup> of(Proof proof) {
     return proof.theorems().stream()
-        .collect(Collectors.groupingBy(theorem -> theorem.conditions().stream().map(Terms::unfold).toList(), LinkedHashMap::new, Collectors.toList()))
-        .values().stream().map(theorems -> of(proof, theorems)).toList();
+        .collect(
+            Collectors.groupingBy(
+                theorem -> theorem.conditions().stream().map(Terms::unfold).toList(),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .values()
+        .stream()
+        .map(theorems -> of(proof, theorems))
+        .toList();
   }
 
   static TheoremGroup of(Proof proof, List<Theorem> theorems) {
@@ -40,15 +53,26 @@ record TheoremGroup(Place place, List<Term> premises, List<Term> restrictions, b
       Term inner = Terms.is(conjunct, Operator.ALWAYS) ? Terms.operand(conjunct, 0) : conjunct;
       if (Terms.isTemporal(inner)) {
         complete &= isFairness(conjunct);
-      } else if (!Terms.is(inner, Operator.STEP_OR_STUTTER) || !relations.contains(Terms.operand(inner, 0))) {
+      } else if (!Terms.is(inner, Operator.STEP_OR_STUTTER)
+          || !relations.contains(Terms.operand(inner, 0))) {
         restrictions.add(inner);
       }
     }
     Map<Object, Claim> claims = new LinkedHashMap<>();
-    Stream.concat(theorems.stream().flatMap(theorem -> theorem.claims().stream()),
-            proof.invariants().stream().filter(one -> theorems.contains(one.theorem())).map(Proof.Invariant::claim))
-        .forEach(claim -> claims.putIfAbsent(List.of(claim.kind(), Terms.unfold(claim.formula())), claim));
-    return new TheoremGroup(first.statement().place(), first.conditions().stream().filter(one -> !Terms.isTemporal(one)).toList(), restrictions, complete, List.copyOf(claims.values()));
+    Stream.concat(
+            theorems.stream().flatMap(theorem -> theorem.claims().stream()),
+            proof.invariants().stream()
+                .filter(one -> theorems.contains(one.theorem()))
+                .map(Proof.Invariant::claim))
+        .forEach(
+            claim ->
+                claims.putIfAbsent(List.of(claim.kind(), Terms.unfold(claim.formula())), claim));
+    return new TheoremGroup(
+        first.statement().place(),
+        first.conditions().stream().filter(one -> !Terms.isTemporal(one)).toList(),
+        restrictions,
+        complete,
+        List.copyOf(claims.values()));
   }
 
   TheoremGroup withClaims(List<Claim> others) {
@@ -57,11 +81,18 @@ record TheoremGroup(Place place, List<Term> premises, List<Term> restrictions, b
 
   private static List<Term> temporalConjuncts(Term formula) {
     return Terms.is(formula, Operator.AND)
-        ? Terms.parts(Terms.unfold(formula)).stream().filter(Terms::isTemporal).flatMap(part -> temporalConjuncts(part).stream()).toList()
+        ? Terms.parts(Terms.unfold(formula)).stream()
+            .filter(Terms::isTemporal)
+            .flatMap(part -> temporalConjuncts(part).stream())
+            .toList()
         : List.of(formula);
   }
 
   private static boolean isFairness(Term formula) {
-    return !Terms.mentions(formula, part -> Stream.of(Operator.ALWAYS, Operator.EVENTUALLY, Operator.LEADS_TO).anyMatch(operator -> Terms.is(part, operator)));
+    return !Terms.mentions(
+        formula,
+        part ->
+            Stream.of(Operator.ALWAYS, Operator.EVENTUALLY, Operator.LEADS_TO)
+                .anyMatch(operator -> Terms.is(part, operator)));
   }
 }

@@ -1,34 +1,37 @@
 package dev.lockstep.prover.internal.finite;
 
+import dev.lockstep.prover.internal.proof.Claim;
+import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.proof.Specification;
+import dev.lockstep.prover.internal.translation.Terms;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
-import java.util.ArrayList;
-import dev.lockstep.prover.internal.proof.Claim;
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import dev.lockstep.tlc.internal.term.Operator;
-import dev.lockstep.tlc.internal.term.Term.Place;
-import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
-import dev.lockstep.prover.internal.proof.Specification;
-import java.util.stream.Stream;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.tlc.internal.term.Term.Place;
 import dev.lockstep.value.TlaValue;
-import java.util.function.UnaryOperator;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
- * A group of theorems, loaded into TLC. Histories that range over infinite sets are left out, which changes no behaviour; their variables stay {@code FALSE}, and no formula about them has a value.
+ * A group of theorems, loaded into TLC. Histories that range over infinite sets are left out, which
+ * changes no behaviour; their variables stay {@code FALSE}, and no formula about them has a value.
  */
 final class TlcModel implements AutoCloseable {
   private static final String NEXT = "Small_Next";
@@ -39,22 +42,44 @@ final class TlcModel implements AutoCloseable {
   private final Map<Term, String> names = new HashMap<>();
   private final TemporaryDirectory directory;
   private final Spec spec;
+  private final StateLimit limit;
 
   /** Loads it, or throws, as for a false assumption. */
   TlcModel(ModelConfig config, TheoremGroup group) throws SpecException {
     this.proof = config.proof();
     this.group = group;
+    this.limit = StateLimit.of(proof);
     Narrowing narrowing = new Narrowing(proof.module(), config.names());
     List<Specification> parts = new ArrayList<>(List.of(proof.specifications().getFirst()));
-    proof.specifications().stream().skip(1)
-        .takeWhile(part -> !narrowing.isUnbounded(part.next()) && part.init().stream().noneMatch(narrowing::isUnbounded))
+    proof.specifications().stream()
+        .skip(1)
+        .takeWhile(
+            part ->
+                !narrowing.isUnbounded(part.next())
+                    && part.init().stream().noneMatch(narrowing::isUnbounded))
         .forEach(parts::add);
-    this.variables = proof.variables().stream().filter(Terms.variablesIn(parts.getLast().subscript())::contains).toList();
+    this.variables =
+        proof.variables().stream()
+            .filter(Terms.variablesIn(parts.getLast().subscript())::contains)
+            .toList();
     ModuleText text = new ModuleText(proof.module());
-    String configText = config.text(defineInit(text, narrowing, parts), defineNext(text, narrowing, parts));
+    List<String> constraints =
+        config.constraints().stream()
+            .filter(
+                name ->
+                    config.definition(name).map(Definition::body).stream().allMatch(this::hasValue))
+            .toList();
+    String configText =
+        config.text(
+            defineInit(text, narrowing, parts), defineNext(text, narrowing, parts), constraints);
     group.claims().forEach(claim -> define(text, claim.formula(), narrowing::weaker));
-    Stream.of(group.premises(), group.restrictions()).flatMap(List::stream).forEach(premise -> define(text, premise, same -> same));
-    proof.module().constants().forEach(name -> define(text, TermCopies.constant(name), same -> same));
+    Stream.of(group.premises(), group.restrictions())
+        .flatMap(List::stream)
+        .forEach(premise -> define(text, premise, same -> same));
+    proof
+        .module()
+        .constants()
+        .forEach(name -> define(text, TermCopies.constant(name), same -> same));
     this.directory = TemporaryDirectory.create("lockstep-small-model");
     try {
       this.spec = load(text.whole(), config.source(), configText);
@@ -70,28 +95,60 @@ final class TlcModel implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return Spec.load(new SpecSource(ModuleText.NAME, Stream.concat(Stream.of(directory.path()), source.directories().stream()).toList(), source.configName(), config));
+    return Spec.load(
+        new SpecSource(
+            ModuleText.NAME,
+            Stream.concat(Stream.of(directory.path()), source.directories().stream()).toList(),
+            source.configName(),
+            config));
   }
 
   private String defineInit(ModuleText text, Narrowing narrowing, List<Specification> parts) {
-    return text.define(Stream.concat(parts.stream().flatMap(part -> part.init().stream()).map(narrowing::strongerInit).map(text::of), otherVariables().map(name -> name + " = FALSE")).collect(Collectors.joining(" /\\ ")));
+    return text.define(
+        Stream.concat(
+                parts.stream()
+                    .flatMap(part -> part.init().stream())
+                    .map(narrowing::strongerInit)
+                    .map(text::of),
+                otherVariables().map(name -> name + " = FALSE"))
+            .collect(Collectors.joining(" /\\ ")));
   }
 
   /** The spec engine finds the actions of X in a conjunction only if that is called MCX. */
   private String defineNext(ModuleText text, Narrowing narrowing, List<Specification> parts) {
-    List<Term> conjuncts = new ArrayList<>(parts.stream().map(Specification::next).map(narrowing::strongerAction).toList());
-    while (Terms.is(conjuncts.getFirst(), Operator.AND) && Terms.operand(conjuncts.getFirst(), 0) instanceof Term.Call first && Terms.isAction(first)) {
+    List<Term> conjuncts =
+        new ArrayList<>(
+            parts.stream().map(Specification::next).map(narrowing::strongerAction).toList());
+    while (Terms.is(conjuncts.getFirst(), Operator.AND)
+        && Terms.operand(conjuncts.getFirst(), 0) instanceof Term.Call first
+        && Terms.isAction(first)) {
       conjuncts.addAll(0, Terms.parts(Terms.unfold(conjuncts.removeFirst())));
     }
     text.define(NEXT, text.of(conjuncts.removeFirst()));
-    List<String> rest = Stream.concat(conjuncts.stream().map(text::of), otherVariables().map(name -> name + "' = FALSE")).toList();
-    return rest.isEmpty() ? NEXT : text.define("MC" + NEXT, NEXT + " /\\ " + String.join(" /\\ ", rest));
+    List<String> rest =
+        Stream.concat(
+                conjuncts.stream().map(text::of), otherVariables().map(name -> name + "' = FALSE"))
+            .toList();
+    return rest.isEmpty()
+        ? NEXT
+        : text.define("MC" + NEXT, NEXT + " /\\ " + String.join(" /\\ ", rest));
   }
 
   private void define(ModuleText text, Term term, UnaryOperator<Term> change) {
-    if (!Terms.mentions(term, part -> part instanceof Term.Variable variable && !variables.contains(variable.name()))) {
-      names.put(term, text.define(isOfStep(term) ? "[]" + text.of(change.apply(Terms.unfold(term))) : text.of(change.apply(term))));
+    if (hasValue(term)) {
+      names.put(
+          term,
+          text.define(
+              isOfStep(term)
+                  ? "[]" + text.of(change.apply(Terms.unfold(term)))
+                  : text.of(change.apply(term))));
     }
+  }
+
+  private boolean hasValue(Term term) {
+    return !Terms.mentions(
+        term,
+        part -> part instanceof Term.Variable variable && !variables.contains(variable.name()));
   }
 
   private static boolean isOfStep(Term term) {
@@ -140,7 +197,9 @@ final class TlcModel implements AutoCloseable {
 
   /** Returns the steps of an action, also those that are not {@linkplain #allows allowed}. */
   List<SpecStep> steps(SpecState from, String action) throws SpecException {
-    return spec.successors(from, new Named(action)).stream().filter(step -> step.action().name().equals(action)).toList();
+    return spec.successors(from, new Named(action)).stream()
+        .filter(step -> step.action().name().equals(action))
+        .toList();
   }
 
   private record Named(String action) implements ActionFilter {
@@ -155,9 +214,11 @@ final class TlcModel implements AutoCloseable {
     }
   }
 
-  /** Returns whether a step meets the constraints and the theorems' premises. */
+  /** Returns whether a step is small, and meets the constraints and the theorems' premises. */
   boolean allows(SpecState from, SpecState to) throws SpecException {
-    return spec.withinConstraints(to) && allHold(group.restrictions(), from, to);
+    return limit.admits(to)
+        && spec.withinConstraints(to)
+        && allHold(group.restrictions(), from, to);
   }
 
   /** Evaluates a formula of the group in a step, or in the state after it. */
@@ -178,20 +239,35 @@ final class TlcModel implements AutoCloseable {
     String name = names.get(term);
     if (name == null) {
       Place place = term.place();
-      throw new SpecException(place.module() + ".tla", place.line(), place.column(), "this is about a history that ranges over an infinite set. Name that set, and give it a finite value in the configuration.", null);
+      throw new SpecException(
+          place.module() + ".tla",
+          place.line(),
+          place.column(),
+          "this is about a history that ranges over an infinite set. Name that set, and give it a"
+              + " finite value in the configuration.",
+          null);
     }
     return name;
   }
 
-  Counterexample counterexample(Claim claim, SpecState first, List<SpecStep> steps) throws SpecException {
+  Counterexample counterexample(Claim claim, SpecState first, List<SpecStep> steps)
+      throws SpecException {
     List<Counterexample.State> states = new ArrayList<>(List.of(shown("", first)));
-    steps.forEach(step -> states.add(shown(new ActionCall(originalName(step.action().name()), step.action().arguments()).toString(), step.target())));
+    steps.forEach(
+        step ->
+            states.add(
+                shown(
+                    new ActionCall(originalName(step.action().name()), step.action().arguments())
+                        .toString(),
+                    step.target())));
     return new Counterexample(claim.name(), constants(), states);
   }
 
   /** Returns what the spec calls one of the {@link #actions}. */
   static String originalName(String action) {
-    return action.replaceFirst(Narrowing.SUFFIX + "\\d+$", "").replaceFirst("^(MC)?Small_(Next|\\d+)$", "Next");
+    return action
+        .replaceFirst(Narrowing.SUFFIX + "\\d+$", "")
+        .replaceFirst("^(MC)?Small_(Next|\\d+)$", "Next");
   }
 
   private Counterexample.State shown(String action, SpecState state) {

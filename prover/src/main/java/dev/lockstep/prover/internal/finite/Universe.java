@@ -1,19 +1,21 @@
 package dev.lockstep.prover.internal.finite;
 
-import java.math.BigInteger;
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+import static dev.lockstep.prover.internal.smt.Logic.FALSE;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+
 import dev.lockstep.prover.internal.smt.Expr;
-import java.util.stream.IntStream;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import dev.lockstep.prover.internal.smt.Logic;
+import dev.lockstep.prover.internal.smt.Sort;
+import dev.lockstep.value.TlaValue;
+import java.math.BigInteger;
 import java.util.LinkedHashSet;
 import java.util.List;
-import dev.lockstep.prover.internal.smt.Logic;
-import dev.lockstep.prover.internal.smt.Expr.Op;
 import java.util.Set;
-import dev.lockstep.prover.internal.smt.Sort;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import dev.lockstep.value.TlaValue;
-import static dev.lockstep.prover.internal.smt.Logic.TRUE;
-import static dev.lockstep.prover.internal.smt.Logic.FALSE;
-import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+
 /** The finitely many literals over which a bounded query lets quantifiers range. */
 final class Universe {
   private static final int MOST_TUPLES = 50_000;
@@ -31,18 +33,21 @@ final class Universe {
 
   /** Adds a boolean, a number, a string or a model value, and returns its literal. */
   Expr add(TlaValue scalar) {
-    Expr literal = switch (scalar) {
-      case TlaValue.Bool bool -> Logic.truth(bool.value());
-      case TlaValue.Int integer -> number(integer.value());
-      case TlaValue.Str string -> Expr.atom(string.value());
-      default -> Expr.atom(scalar);
-    };
+    Expr literal =
+        switch (scalar) {
+          case TlaValue.Bool bool -> Logic.truth(bool.value());
+          case TlaValue.Int integer -> number(integer.value());
+          case TlaValue.Str string -> Expr.atom(string.value());
+          default -> Expr.atom(scalar);
+        };
     literals.add(literal);
     return literal;
   }
 
   void addAtomsOf(Expr formula) {
-    formula.subterms().stream().filter(term -> term.op() == Op.LITERAL && term.sort().equals(Sort.ATOM)).forEach(literals::add);
+    formula.subterms().stream()
+        .filter(term -> term.op() == Op.LITERAL && term.sort().equals(Sort.ATOM))
+        .forEach(literals::add);
   }
 
   static TlaValue value(Expr literal) {
@@ -58,7 +63,9 @@ final class Universe {
     return literals.stream().filter(literal -> literal.sort().equals(sort)).toList();
   }
 
-  /** Returns all values for the variables of a binder; none if one is of a sort without literals. */
+  /**
+   * Returns all values for the variables of a binder; none if one is of a sort without literals.
+   */
   List<List<Expr>> tuples(Expr binder) {
     addAtomsOf(binder);
     List<List<Expr>> tuples = List.of(List.of());
@@ -67,7 +74,13 @@ final class Universe {
       if (tuples.size() * values.size() > MOST_TUPLES) {
         throw new TooLarge();
       }
-      tuples = tuples.stream().flatMap(first -> values.stream().map(last -> Stream.concat(first.stream(), Stream.of(last)).toList())).toList();
+      tuples =
+          tuples.stream()
+              .flatMap(
+                  first ->
+                      values.stream()
+                          .map(last -> Stream.concat(first.stream(), Stream.of(last)).toList()))
+              .toList();
     }
     return tuples;
   }

@@ -1,18 +1,18 @@
 package dev.lockstep.prover.internal.finite;
 
-import java.util.concurrent.FutureTask;
-import java.util.List;
-import dev.lockstep.prover.internal.proof.Obligations;
-import dev.lockstep.prover.internal.proof.Proof;
-import dev.lockstep.prover.internal.solver.Solver;
-import dev.lockstep.tlc.SpecException;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.prover.internal.proof.Obligations;
+import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.run.ProofSource;
+import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.tlc.SpecException;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,13 +27,17 @@ final class CatalogModelsTest {
 
   static Stream<String> protocols() {
     String only = System.getProperty("lockstep.protocol");
-    return (only == null ? CATALOG.protocols().stream() : Stream.of(CATALOG.protocol(only))).filter(CATALOG::hasProof).map(Protocol::name)
-        .filter(name -> LEVEL.equals("ci") || LEVEL.equals("long") || name.equals("two-phase-commit"));
+    return (only == null ? CATALOG.protocols().stream() : Stream.of(CATALOG.protocol(only)))
+        .filter(CATALOG::hasProof)
+        .map(Protocol::name)
+        .filter(
+            name -> LEVEL.equals("ci") || LEVEL.equals("long") || name.equals("two-phase-commit"));
   }
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("protocols")
-  void there_is_a_witness_and_every_claim_is_true_along_random_runs(String protocol) throws Exception {
+  void there_is_a_witness_and_every_claim_is_true_along_random_runs(String protocol)
+      throws Exception {
     FutureTask<List<Counterexample>> check = new FutureTask<>(() -> falseClaims(protocol));
     new Thread(null, check, protocol, STACK_BYTES).start();
 
@@ -41,10 +45,13 @@ final class CatalogModelsTest {
   }
 
   private static List<Counterexample> falseClaims(String protocol) throws Exception {
-    try (SpecFiles files = CATALOG.extract(CATALOG.protocol(protocol)); Solver solver = Solver.bundled()) {
+    try (SpecFiles files = CATALOG.extract(CATALOG.protocol(protocol));
+        Solver solver = Solver.bundled()) {
       ProofSource source = ProofSource.of(files);
       Proof proof = source.parse();
-      SmallModel model = new SmallModel(proof, Obligations.of(proof), source.spec(), source.overrides(), solver, SEED);
+      SmallModel model =
+          new SmallModel(
+              proof, Obligations.of(proof), source.spec(), source.overrides(), solver, SEED);
       assertThat(model.witnesses()).isNotEmpty();
       return model.check(LEVEL.equals("long") ? 4_000 : 400);
     } catch (SpecException e) {

@@ -1,29 +1,30 @@
 package dev.lockstep.prover.internal.finite;
 
-import java.util.stream.Collectors;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import dev.lockstep.tlc.internal.term.ModuleTrees;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Obligations;
-import java.nio.file.Path;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.solver.Solver;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.value.TlaValue;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SmallModelTest {
   private static final Solver SOLVER = Solver.bundled();
-  private static final String LOCK = """
+  private static final String LOCK =
+      """
       CONSTANT Client
       VARIABLES free, holders
       Take(c) == free /\\ free' = FALSE /\\ holders' = holders \\cup {c}
@@ -33,7 +34,8 @@ final class SmallModelTest {
       TypeOK == free \\in BOOLEAN /\\ holders \\subseteq Client
       Mutex == \\A c, d \\in holders : c = d
       """;
-  private static final String COUNTER = """
+  private static final String COUNTER =
+      """
       EXTENDS Integers, Sequences, FiniteSets
       VARIABLE x
       Up == x' = x + 1
@@ -55,15 +57,22 @@ final class SmallModelTest {
 
   @Test
   void constants_are_found_that_meet_the_assumptions_and_each_premise() throws Exception {
-    List<Witness> witnesses = model(COUNTER + """
-        CONSTANTS Leader, Node, Quorum, N
-        ASSUME Leader \\in Node /\\ Quorum \\subseteq SUBSET Node /\\ N \\in 40..41
-        ASSUME \\A p, q \\in Quorum : p \\cap q # {}
-        THEOREM Spec /\\ N > 40 => [](x >= 0)
-        THEOREM Spec /\\ N < 41 => [](x >= 0)
-        """, "").witnesses();
+    List<Witness> witnesses =
+        model(
+                COUNTER
+                    + """
+                    CONSTANTS Leader, Node, Quorum, N
+                    ASSUME Leader \\in Node /\\ Quorum \\subseteq SUBSET Node /\\ N \\in 40..41
+                    ASSUME \\A p, q \\in Quorum : p \\cap q # {}
+                    THEOREM Spec /\\ N > 40 => [](x >= 0)
+                    THEOREM Spec /\\ N < 41 => [](x >= 0)
+                    """,
+                "")
+            .witnesses();
 
-    assertThat(witnesses).extracting(one -> one.constants().get("N")).containsExactly(TlaValue.of(41), TlaValue.of(40));
+    assertThat(witnesses)
+        .extracting(one -> one.constants().get("N"))
+        .containsExactly(TlaValue.of(41), TlaValue.of(40));
     assertThat(witnesses.getFirst().constants().get("Node")).hasToString("{node1, node2, node3}");
     assertThat(witnesses.getFirst().untakenActions()).containsExactly("Reset");
   }
@@ -71,13 +80,18 @@ final class SmallModelTest {
   @Test
   void an_override_fakes_neither_a_premise_nor_an_initial_state() throws Exception {
     for (String premises : List.of("Spec /\\ Possible", "Never")) {
-      SmallModel model = model(COUNTER + """
-          CONSTANT N
-          ASSUME N \\in Nat
-          Possible == N < 0
-          Never == Possible /\\ Spec
-          THEOREM %s => [](x = 7)
-          """.formatted(premises), "CONSTANTS N = 1 Possible = TRUE");
+      SmallModel model =
+          model(
+              COUNTER
+                  + """
+                  CONSTANT N
+                  ASSUME N \\in Nat
+                  Possible == N < 0
+                  Never == Possible /\\ Spec
+                  THEOREM %s => [](x = 7)
+                  """
+                      .formatted(premises),
+              "CONSTANTS N = 1 Possible = TRUE");
 
       assertThatThrownBy(model::witnesses).hasMessageContaining("no small constants");
       assertThat(model.violation()).isEmpty();
@@ -86,38 +100,72 @@ final class SmallModelTest {
 
   @Test
   void a_number_is_no_witness_for_what_the_proof_takes_as_a_model_value() throws Exception {
-    SmallModel model = model(COUNTER + "CONSTANT N ASSUME N \\notin {0} THEOREM Spec /\\ 2 = N => [](x = 7)", "CONSTANT N = 2");
+    SmallModel model =
+        model(
+            COUNTER + "CONSTANT N ASSUME N \\notin {0} THEOREM Spec /\\ 2 = N => [](x = 7)",
+            "CONSTANT N = 2");
 
     assertThatThrownBy(model::witnesses).hasMessageContaining("no small constants");
   }
 
   @Test
   void an_initial_state_may_have_an_infinite_function() throws Exception {
-    SmallModel model = model(COUNTER + """
-        Table == x = [n \\in Nat |-> 0] /\\ [][x' = [x EXCEPT ![1] = 1]]_x
-        THEOREM Table => [](x[0] = 0)
-        """, "");
+    SmallModel model =
+        model(
+            COUNTER
+                + """
+                Table == x = [n \\in Nat |-> 0] /\\ [][x' = [x EXCEPT ![1] = 1]]_x
+                THEOREM Table => [](x[0] = 0)
+                """,
+            "");
 
     assertThat(model.witnesses()).hasSize(1);
     assertThat(model.violation()).isEmpty();
   }
 
   @Test
+  void runs_end_before_a_set_has_too_many_subsets() throws Exception {
+    SmallModel model =
+        model(
+            COUNTER
+                + """
+                Grow == \\E n \\in 1..50 : x' = x \\cup {n}
+                Pick == \\E s \\in SUBSET x : 0 \\in s /\\ x' = s
+                Numbers == x = {} /\\ [][Grow \\/ Pick]_x
+                THEOREM Numbers => [](0 \\notin x)
+                """,
+            "");
+
+    assertThat(model.witnesses().getFirst().untakenActions()).containsExactly("Pick");
+  }
+
+  @Test
   void a_wrong_spec_has_a_shortest_run_with_the_fewest_clients() throws Exception {
-    Counterexample run = model(LOCK.replace("== free /\\", "==") + "THEOREM Spec => []Mutex", "").violation().orElseThrow();
+    Counterexample run =
+        model(LOCK.replace("== free /\\", "==") + "THEOREM Spec => []Mutex", "")
+            .violation()
+            .orElseThrow();
 
     assertThat(run.claim()).isEqualTo("Mutex");
-    assertThat(run.states()).extracting(Counterexample.State::action).containsExactly("", "Take(client1)", "Take(client2)");
+    assertThat(run.states())
+        .extracting(Counterexample.State::action)
+        .containsExactly("", "Take(client1)", "Take(client2)");
   }
 
   @Test
   void a_walk_finds_what_is_too_deep_for_the_search_by_breadth() throws Exception {
-    Counterexample run = model(COUNTER + """
-        Add(n) == x' = Append(x, n)
-        Next == \\E n \\in Nat : Add(n)
-        Log == x = <<>> /\\ [][Next]_x
-        THEOREM Log => [][Len(x') < 12]_x
-        """, "").violation().orElseThrow();
+    Counterexample run =
+        model(
+                COUNTER
+                    + """
+                    Add(n) == x' = Append(x, n)
+                    Next == \\E n \\in Nat : Add(n)
+                    Log == x = <<>> /\\ [][Next]_x
+                    THEOREM Log => [][Len(x') < 12]_x
+                    """,
+                "")
+            .violation()
+            .orElseThrow();
 
     assertThat(run.states()).hasSize(13);
     assertThat(run.states().getLast().action()).startsWith("Add(");
@@ -125,10 +173,14 @@ final class SmallModelTest {
 
   @Test
   void neither_an_override_nor_a_finite_part_of_a_set_makes_a_violation() throws Exception {
-    SmallModel model = model(COUNTER + """
-        Number == Nat
-        THEOREM Spec => [](x \\in Number /\\ (\\E n \\in Nat : n = x) /\\ ~ \\A n \\in Nat : n < x)
-        """, "CONSTANT Number = {0, 1}");
+    SmallModel model =
+        model(
+            COUNTER
+                + """
+                Number == Nat
+                THEOREM Spec => [](x \\in Number /\\ (\\E n \\in Nat : n = x) /\\ ~ \\A n \\in Nat : n < x)
+                """,
+            "CONSTANT Number = {0, 1}");
 
     assertThat(model.violation()).isEmpty();
   }
@@ -136,12 +188,17 @@ final class SmallModelTest {
   @Test
   void a_run_meets_all_premises_and_all_conjuncts_of_the_spec() throws Exception {
     for (String premises : List.of("Spec /\\ Low", "Both", "Each")) {
-      SmallModel model = model(COUNTER + """
-          Low == [][x' < 3]_x
-          Both == Spec /\\ [](x < 3)
-          Each == Spec /\\ \\A n \\in {3} : [](x < n)
-          THEOREM %s => [](x < 3)
-          """.formatted(premises), "");
+      SmallModel model =
+          model(
+              COUNTER
+                  + """
+                  Low == [][x' < 3]_x
+                  Both == Spec /\\ [](x < 3)
+                  Each == Spec /\\ \\A n \\in {3} : [](x < n)
+                  THEOREM %s => [](x < 3)
+                  """
+                      .formatted(premises),
+              "");
 
       assertThat(model.violation()).as(premises).isEmpty();
     }
@@ -149,19 +206,23 @@ final class SmallModelTest {
 
   @Test
   void claims_without_a_name_mean_what_is_written() throws Exception {
-    SmallModel model = model(COUNTER + """
-        None == CHOOSE v : v \\notin {"a"}
-        THEOREM Spec => [](
-          /\\ (2 * x + 1) \\div 2 = x /\\ (2 * x) % 2 = 0 /\\ -x <= 0 /\\ x - 1 \\in Int /\\ x \\in Nat
-          /\\ LET twice(f(_), n) == f(f(n)) IN twice(LAMBDA n : n + 1, x) > x + 1
-          /\\ [[a |-> <<x>>] EXCEPT !.a[1] = @ + 1].a = <<x + 1>> /\\ [a |-> x] \\in [a : Nat]
-          /\\ Head(Tail(Append(<<0>>, x) \\o <<1>>)) = x /\\ SubSeq(<<x>>, 1, 1) \\in Seq(Nat)
-          /\\ Cardinality({n \\in 0..3 : n >= 2}) = 2 /\\ IsFiniteSet({x}) /\\ None # "a"
-          /\\ UNION {{a, b} : <<a, b>> \\in {x} \\X {0}} \\subseteq ({x} \\cap {x}) \\cup ({0} \\ {1})
-          /\\ [n \\in {1} |-> {x}] \\in [DOMAIN <<x>> -> SUBSET {x}]
-          /\\ (CASE x = 0 -> TRUE [] OTHER -> FALSE) <=> (IF x > 0 THEN FALSE ELSE TRUE)
-          /\\ (CHOOSE n \\in {x} : TRUE) \\notin {x} => x < 0 \\/ FALSE)
-        """, "");
+    SmallModel model =
+        model(
+            COUNTER
+                + """
+                None == CHOOSE v : v \\notin {"a"}
+                THEOREM Spec => [](
+                  /\\ (2 * x + 1) \\div 2 = x /\\ (2 * x) % 2 = 0 /\\ -x <= 0 /\\ x - 1 \\in Int /\\ x \\in Nat
+                  /\\ LET twice(f(_), n) == f(f(n)) IN twice(LAMBDA n : n + 1, x) > x + 1
+                  /\\ [[a |-> <<x>>] EXCEPT !.a[1] = @ + 1].a = <<x + 1>> /\\ [a |-> x] \\in [a : Nat]
+                  /\\ Head(Tail(Append(<<0>>, x) \\o <<1>>)) = x /\\ SubSeq(<<x>>, 1, 1) \\in Seq(Nat)
+                  /\\ Cardinality({n \\in 0..3 : n >= 2}) = 2 /\\ IsFiniteSet({x}) /\\ None # "a"
+                  /\\ UNION {{a, b} : <<a, b>> \\in {x} \\X {0}} \\subseteq ({x} \\cap {x}) \\cup ({0} \\ {1})
+                  /\\ [n \\in {1} |-> {x}] \\in [DOMAIN <<x>> -> SUBSET {x}]
+                  /\\ (CASE x = 0 -> TRUE [] OTHER -> FALSE) <=> (IF x > 0 THEN FALSE ELSE TRUE)
+                  /\\ (CHOOSE n \\in {x} : TRUE) \\notin {x} => x < 0 \\/ FALSE)
+                """,
+            "");
 
     assertThat(model.check(10)).isEmpty();
   }
@@ -171,37 +232,51 @@ final class SmallModelTest {
     SmallModel model = model(LOCK + "THEOREM Spec => [](TypeOK /\\ Mutex)", "");
 
     assertThat(model.violation()).isEmpty();
-    assertThat(states(model, "Take keeps Mutex")).matches("\\{free=TRUE, holders=\\{client.}} \\{free=FALSE, holders=\\{client1, client2}}");
+    assertThat(states(model, "Take keeps Mutex"))
+        .matches("\\{free=TRUE, holders=\\{client.}} \\{free=FALSE, holders=\\{client1, client2}}");
     assertThat(states(model, "Give keeps Mutex")).isEmpty();
   }
 
   @Test
   void a_wrong_lemma_has_one_state_which_may_need_a_large_number() throws Exception {
-    SmallModel model = model(COUNTER + """
-        Natural == x >= 0
-        Other == x # 5000
-        LEMMA Natural => Other
-        THEOREM Spec => []Natural
-        """, "");
+    SmallModel model =
+        model(
+            COUNTER
+                + """
+                Natural == x >= 0
+                Other == x # 5000
+                LEMMA Natural => Other
+                THEOREM Spec => []Natural
+                """,
+            "");
 
     assertThat(states(model, "Other follows")).isEqualTo("{x=5000}");
   }
 
   @Test
   void a_state_has_no_more_elements_than_it_needs() throws Exception {
-    SmallModel model = model(COUNTER + """
-        Push == x' = [x EXCEPT !.queue = Append(@, "a"), !.seen = @ \\cup {Len(x.queue)}]
-        Queue == x = [queue |-> <<>>, seen |-> {}] /\\ [][Push]_x
-        Short == Len(x.queue) < 3
-        THEOREM Queue => []Short
-        """, "");
+    SmallModel model =
+        model(
+            COUNTER
+                + """
+                Push == x' = [x EXCEPT !.queue = Append(@, "a"), !.seen = @ \\cup {Len(x.queue)}]
+                Queue == x = [queue |-> <<>>, seen |-> {}] /\\ [][Push]_x
+                Short == Len(x.queue) < 3
+                THEOREM Queue => []Short
+                """,
+            "");
 
-    assertThat(states(model, "Push keeps Short")).startsWith("{x=[queue |-> <<\"a\", \"a\">>, seen |-> {}]}");
+    assertThat(states(model, "Push keeps Short"))
+        .startsWith("{x=[queue |-> <<\"a\", \"a\">>, seen |-> {}]}");
   }
 
   private String states(SmallModel model, String title) throws InterruptedException {
-    Obligation open = obligations.stream().filter(one -> one.title().startsWith(title)).findFirst().orElseThrow();
-    return model.counterexampleTo(open).stream().flatMap(found -> found.states().stream()).map(state -> state.values().toString()).collect(Collectors.joining(" "));
+    Obligation open =
+        obligations.stream().filter(one -> one.title().startsWith(title)).findFirst().orElseThrow();
+    return model.counterexampleTo(open).stream()
+        .flatMap(found -> found.states().stream())
+        .map(state -> state.values().toString())
+        .collect(Collectors.joining(" "));
   }
 
   private SmallModel model(String body, String config) throws IOException, SpecException {
@@ -209,6 +284,12 @@ final class SmallModelTest {
     Proof proof = Proof.of(ModuleTrees.parse("M", List.of(directory), Map.of()));
     Obligations translated = Obligations.of(proof);
     obligations = translated.all();
-    return new SmallModel(proof, translated, new SpecSource("M", List.of(directory), "M.cfg", config), Map.of(), SOLVER, 0);
+    return new SmallModel(
+        proof,
+        translated,
+        new SpecSource("M", List.of(directory), "M.cfg", config),
+        Map.of(),
+        SOLVER,
+        0);
   }
 }
