@@ -35,7 +35,7 @@ public final class Obligations {
   private final Evaluator constants;
   private final TransitionSystem system;
   private final Expr assumptions;
-  private final List<String> modelValues;
+  private final Constants unknowns;
   private final Map<Invariant, Expr> formulas = new HashMap<>();
   private final List<Obligation> all = new ArrayList<>();
 
@@ -43,7 +43,7 @@ public final class Obligations {
     this.proof = proof;
     this.constants = unknowns.evaluator();
     this.scope = constants.scope();
-    this.modelValues = unknowns.modelValues();
+    this.unknowns = unknowns;
     this.assumptions =
         defined(
             "ASSUME",
@@ -74,18 +74,17 @@ public final class Obligations {
 
   /** Returns the constants that were taken to differ from all numbers, sets and functions. */
   public List<String> modelValues() {
-    return scope.comparedNames() ? modelValues : List.of();
+    return scope.comparedNames() ? unknowns.modelValues() : List.of();
   }
 
   private Obligations collect() {
     proof.invariants().forEach(this::translate);
     Hypotheses none = hypotheses(assumptions, "", List.of());
     defined("Init", none, () -> TransitionSystem.starts(proof, constants));
-    List<Invariant> unconditional =
-        proof.invariants().stream().filter(one -> one.theorem().conditions().isEmpty()).toList();
+
     defined(
         "Next",
-        hypotheses(assumptions, "Next", unconditional),
+        hypotheses(assumptions, "Next", unconditional(proof.invariants())),
         () -> TransitionSystem.steps(proof, system.now()));
     for (Theorem theorem : proof.theorems()) {
       Expr assumed = defined("a premise", none, () -> assumed(theorem));
@@ -121,13 +120,17 @@ public final class Obligations {
                         "",
                         claim.formula().place(),
                         new Hypotheses(
-                            assumed,
+                            assumptions,
                             TRUE,
-                            select(earlier, Claim::isType),
+                            select(unconditional(earlier), Claim::isType),
                             select(earlier, one -> premises.stream().anyMatch(one::is)),
                             List.of()),
                         formula)));
     formulas.put(invariant, formula);
+  }
+
+  private static List<Invariant> unconditional(List<Invariant> invariants) {
+    return invariants.stream().filter(one -> one.theorem().conditions().isEmpty()).toList();
   }
 
   private List<Invariant> before(Invariant invariant) {
@@ -208,14 +211,18 @@ public final class Obligations {
                 goal));
       }
     }
-Map<Object, Expr> shown = new HashMap<>();
+    Map<Object, Expr> shown = new HashMap<>();
     for (Claim claim : theorem.claims()) {
       if (claim.kind() == Claim.Kind.IN_EACH_STEP) {
         List<Expr> ofStep = new ArrayList<>(primed(claim.name(), usable, after));
-        hints(claim.name(), false).stream().map(hint -> shown.get(Claim.identity(hint.formula()))).filter(Objects::nonNull).forEach(ofStep::add);
+        hints(claim.name(), false).stream()
+            .map(hint -> shown.get(Claim.identity(hint.formula())))
+            .filter(Objects::nonNull)
+            .forEach(ofStep::add);
         Hypotheses given = with(hypotheses(assumed, claim.name(), usable), guard, TRUE, ofStep);
         Expr goal = defined(claim.name(), given, () -> both.formula(claim.formula()));
-        found.add(new Obligation(Kind.STEP, claim.name(), step.action(), step.place(), given, goal));
+        found.add(
+            new Obligation(Kind.STEP, claim.name(), step.action(), step.place(), given, goal));
         shown.put(Claim.identity(Terms.operand(claim.formula(), 0)), goal);
       }
     }

@@ -39,7 +39,8 @@ public record Theorem(
           "write a theorem as Spec => []Inv, with a definition Spec == Init /\\ [][Next]_vars.");
     }
     for (Term condition : conditions) {
-      if (!Specification.isActionProperty(condition) && (Terms.isTemporal(condition) || !Terms.isConstant(condition))) {
+      if (!Specification.isActionProperty(condition)
+          && (Terms.isTemporal(condition) || !Terms.isConstant(condition))) {
         throw new Refusal(
             condition.place(),
             "beside the spec, a premise has to be a history, a formula of constants, or"

@@ -57,7 +57,9 @@ public final class Quantifiers {
   }
 
   /** Returns whether a part of a formula has no variable that is bound around it. */
-  public static boolean isGround(Expr part) { return part.free().stream().noneMatch(variable -> variable.label() instanceof BoundName); }
+  public static boolean isGround(Expr part) {
+    return part.free().stream().noneMatch(variable -> variable.label() instanceof BoundName);
+  }
 
   /** Replaces free variables. */
   public static Expr substitute(Expr term, Map<Expr, Expr> values) {

@@ -63,7 +63,10 @@ public final class Cardinalities {
   public static Expr upTo(Scope scope, SetValue set, int limit) {
     scope.require(
         FINITE, () -> or(isSurelyFinite(scope, set), not(hasOthers(scope, set, List.of(), limit))));
-    Expr size = ZERO; for (int n = 1; n <= limit; n++) { size = ite(hasOthers(scope, set, List.of(), n), number(n), size); }
+    Expr size = ZERO;
+    for (int n = 1; n <= limit; n++) {
+      size = ite(hasOthers(scope, set, List.of(), n), number(n), size);
+    }
     return size;
   }
 

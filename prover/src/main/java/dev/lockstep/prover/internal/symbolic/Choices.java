@@ -203,8 +203,13 @@ public final class Choices {
     if (copy instanceof Sequence x && original instanceof Sequence y) {
       return Values.alike(scope, x, y, (p, q) -> copies(scope, p, q));
     }
+    if (copy instanceof SetValue x && original instanceof SetValue y) {
+      return and(
+          x.forall(p -> y.exists(q -> copies(scope, p, q))),
+          y.forall(q -> q == UNDEFINED ? TRUE : x.exists(p -> copies(scope, p, q))));
+    }
     throw new Refusal(
         scope.place(),
-        "CHOOSE among sets or functions is not supported. Use \\E, or choose what identifies one.");
+        "CHOOSE among functions is not supported. Use \\E, or choose what identifies one.");
   }
 }

@@ -1,29 +1,51 @@
 package dev.lockstep.prover.internal.symbolic;
 
+import static dev.lockstep.prover.internal.smt.Logic.eq;
+
 import dev.lockstep.prover.internal.smt.Expr;
-import java.util.List;
 import dev.lockstep.prover.internal.smt.Quantifiers;
 import dev.lockstep.prover.internal.smt.Sort;
 import dev.lockstep.prover.internal.smt.Symbol;
-import static dev.lockstep.prover.internal.smt.Logic.eq;
-/** Names for formulas, so that the solver unfolds one once for each argument, and not for each use. */
+import java.util.List;
+
+/**
+ * Names for formulas, so that the solver unfolds one once for each argument, and not for each use.
+ */
 public final class Predicates {
   private Predicates() {}
 
   /** Returns a predicate of the formula's free variables that is defined to mean the same. */
   static Expr name(Scope scope, String name, Expr formula) {
     List<Expr> x = formula.free();
-    return scope.shared(Symbol.class, Quantifiers.lambda(x, formula), () -> new Symbol(name, Expr.sorts(x), Sort.BOOL, formula.isRigid(), self -> Quantifiers.forEach(self.of(x), eq(self.of(x), formula)))).of(x);
+    return scope
+        .shared(
+            Symbol.class,
+            Quantifiers.lambda(x, formula),
+            () ->
+                new Symbol(
+                    name,
+                    Expr.sorts(x),
+                    Sort.BOOL,
+                    formula.isRigid(),
+                    self -> Quantifiers.forEach(self.of(x), eq(self.of(x), formula))))
+        .of(x);
   }
 
-  /** Returns the same set, with a predicate for its elements if a quantifier says which they are. */
+  /**
+   * Returns the same set, with a predicate for its elements if a quantifier says which they are.
+   */
   public static SetValue name(Scope scope, String name, SetValue set) {
-    return Encoding.of(scope, Shapes.ofElements(scope, set)).map(elements -> {
-      List<Expr> x = Expr.variables(elements.sorts());
-      Expr has = Quantifiers.instantiate(elements.membership(set), x);
-      if (has.height() == 0) { return set; }
-      Expr predicate = Quantifiers.lambda(x, name(scope, name, has));
-      return elements.set(terms -> Quantifiers.instantiate(predicate, terms), set::finite);
-    }).orElse(set);
+    return Encoding.of(scope, Shapes.ofElements(scope, set))
+        .map(
+            elements -> {
+              List<Expr> x = Expr.variables(elements.sorts());
+              Expr has = Quantifiers.instantiate(elements.membership(set), x);
+              if (has.height() == 0) {
+                return set;
+              }
+              Expr predicate = Quantifiers.lambda(x, name(scope, name, has));
+              return elements.set(terms -> Quantifiers.instantiate(predicate, terms), set::finite);
+            })
+        .orElse(set);
   }
 }

@@ -1,7 +1,5 @@
 package dev.lockstep.prover.internal.symbolic;
 
-import dev.lockstep.prover.internal.smt.Quantifiers;
-import dev.lockstep.prover.internal.smt.Symbol;
 import static dev.lockstep.prover.internal.smt.Arithmetic.number;
 import static dev.lockstep.prover.internal.smt.Logic.FALSE;
 import static dev.lockstep.prover.internal.smt.Logic.and;
@@ -138,7 +136,11 @@ public final class TypeSets {
               x -> {
                 Value element = all.at().apply(x);
                 Expr isMember = membership.apply(element);
-return scope.andThen(isMember.free().equals(x) && isMember.isRigid() ? Predicates.name(scope, "inType", isMember) : isMember, () -> test.apply(element));
+                return scope.andThen(
+                    isMember.free().equals(x) && isMember.isRigid()
+                        ? Predicates.name(scope, "inType", isMember)
+                        : isMember,
+                    () -> test.apply(element));
               });
         },
         membership,

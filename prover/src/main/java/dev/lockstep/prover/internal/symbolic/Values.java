@@ -110,6 +110,11 @@ public final class Values {
    */
   private static Expr mismatch(Scope scope, Value value, Kind other) {
     if (value instanceof Scalar scalar && Kind.of(scalar) == Kind.ATOM) {
+      if (other.isFunction()
+          && scalar.term().label().equals("")
+          && scalar.term().op() == Op.LITERAL) {
+        return scope.unspecified(); // In TLA+, the empty string is the empty sequence.
+      }
       if (!scalar.opaque()) {
         scope.noteComparedName();
         return FALSE;

@@ -1,23 +1,25 @@
 package dev.lockstep.prover.internal.tactic;
 
-import java.util.ArrayList;
+import static dev.lockstep.prover.internal.smt.Logic.eq;
+import static dev.lockstep.prover.internal.smt.Logic.not;
+
 import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import dev.lockstep.prover.internal.smt.Quantifiers;
+import dev.lockstep.prover.internal.smt.Sort;
+import dev.lockstep.prover.internal.smt.Symbol;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.prover.internal.smt.Expr.Op;
 import java.util.Optional;
-import dev.lockstep.prover.internal.smt.Quantifiers;
 import java.util.Set;
-import dev.lockstep.prover.internal.smt.Sort;
-import dev.lockstep.prover.internal.smt.Symbol;
-import static dev.lockstep.prover.internal.smt.Logic.not;
-import static dev.lockstep.prover.internal.smt.Logic.eq;
+
 /**
- * Gives a constant to each conditional term without bound variables, and to the quantified formulas in
- * its condition. The result is much shorter, and has terms that triggers can match. It is satisfiable
- * if the original is.
+ * Gives a constant to each conditional term without bound variables, and to the quantified formulas
+ * in its condition. The result is much shorter, and has terms that triggers can match. It is
+ * satisfiable if the original is.
  */
 final class Abbreviations {
   private final Map<Expr, Expr> done = new HashMap<>();
@@ -34,17 +36,26 @@ final class Abbreviations {
   }
 
   private void add(Expr formula) {
-    formula.subterms().stream().filter(term -> term.op() == Op.ITE).flatMap(term -> term.operand(0).subterms().stream())
-        .filter(term -> term.isBinder() && Quantifiers.isGround(term)).forEach(term -> conditions.addAll(List.of(term, not(term))));
+    formula.subterms().stream()
+        .filter(term -> term.op() == Op.ITE)
+        .flatMap(term -> term.operand(0).subterms().stream())
+        .filter(term -> term.isBinder() && Quantifiers.isGround(term))
+        .forEach(term -> conditions.addAll(List.of(term, not(term))));
     result.add(shorten(NormalForms.withWitnesses(formula, conditions)));
   }
 
   private Expr shorten(Expr term) {
     Expr known = done.get(term);
-    if (known != null) { return known; }
-    if (term.op() == Op.FORALL && conditions.contains(term)) { return not(shorten(not(term))); }
+    if (known != null) {
+      return known;
+    }
+    if (term.op() == Op.FORALL && conditions.contains(term)) {
+      return not(shorten(not(term)));
+    }
     Optional<Expr> definition = Quantifiers.isGround(term) ? definitionAt(term) : Optional.empty();
-    if (definition.isEmpty() && !conditions.contains(term) && !(term.op() == Op.ITE && Quantifiers.isGround(term))) {
+    if (definition.isEmpty()
+        && !conditions.contains(term)
+        && !(term.op() == Op.ITE && Quantifiers.isGround(term))) {
       Expr same = term.map(this::shorten);
       done.put(term, same);
       return same;
@@ -57,10 +68,15 @@ final class Abbreviations {
     return name;
   }
 
-  /** The instance of a symbol's definition for these arguments, unless the solver easily finds it. */
+  /**
+   * The instance of a symbol's definition for these arguments, unless the solver easily finds it.
+   */
   private static Optional<Expr> definitionAt(Expr term) {
-    if (term.label() instanceof Symbol symbol && symbol.definition().op() == Op.FORALL && symbol.definition().height() > 1
-        && !term.sort().equals(Sort.BOOL) && symbol.definition().body().op() == Op.TRIGGERED
+    if (term.label() instanceof Symbol symbol
+        && symbol.definition().op() == Op.FORALL
+        && symbol.definition().height() > 1
+        && !term.sort().equals(Sort.BOOL)
+        && symbol.definition().body().op() == Op.TRIGGERED
         && symbol.definition().body().operand(1).label().equals(symbol)) {
       return Optional.of(Quantifiers.instantiate(symbol.definition(), term.operands()).operand(0));
     }

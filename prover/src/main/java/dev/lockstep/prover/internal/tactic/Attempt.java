@@ -15,9 +15,13 @@ record Attempt(Reach reach, Triggers triggers, int depth, Strength schemas, int 
 
   /** Which hypotheses are given. */
   enum Reach {
-    /** The types, and the invariant itself. */ NEAR,
-/** Also the hinted ones, or without a hint those that share symbols with the goal. */ RELATED,
-/** Also the hinted ones, or without a hint all invariants. */ HINTED, ALL
+    /** The types, and the invariant itself. */
+    NEAR,
+    /** Also the hinted ones, or without a hint those that share symbols with the goal. */
+    RELATED,
+    /** Also the hinted ones, or without a hint all invariants. */
+    HINTED,
+    ALL
   }
 
   Map<String, String> options(int seed) {

@@ -1,26 +1,28 @@
 package dev.lockstep.prover.internal.tactic;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.concurrent.ConcurrentHashMap;
+import static dev.lockstep.prover.internal.smt.Arithmetic.ONE;
+import static dev.lockstep.prover.internal.smt.Arithmetic.ZERO;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.implies;
+
 import dev.lockstep.prover.internal.smt.Expr;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
 import dev.lockstep.prover.internal.smt.Expr.Op;
 import dev.lockstep.prover.internal.smt.Quantifiers;
 import dev.lockstep.prover.internal.smt.Sort;
-import java.util.stream.Stream;
 import dev.lockstep.prover.internal.smt.Symbol;
-import static dev.lockstep.prover.internal.smt.Logic.and;
-import static dev.lockstep.prover.internal.smt.Logic.implies;
-import static dev.lockstep.prover.internal.smt.Arithmetic.ZERO;
-import static dev.lockstep.prover.internal.smt.Arithmetic.ONE;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
- * Makes triggers for variables that have none, such as the ballot in {@code \A b : \E j : voted(j, b)}.
- * A marker is a predicate that is always true, and so changes no meaning. This quantifier gets the
- * premise {@code marker(b)}, and each term that stands in that position of {@code voted} is marked.
- * Thread-safe.
+ * Makes triggers for variables that have none, such as the ballot in {@code \A b : \E j : voted(j,
+ * b)}. A marker is a predicate that is always true, and so changes no meaning. This quantifier gets
+ * the premise {@code marker(b)}, and each term that stands in that position of {@code voted} is
+ * marked. Thread-safe.
  */
 final class Markers {
 
@@ -30,38 +32,75 @@ final class Markers {
   private final Map<Object, Symbol> markers = new ConcurrentHashMap<>();
 
   /** Returns the formula with markers at its quantifiers, and for its terms without variables. */
-  Expr in(Expr formula) { return and(and(projections(formula, formula.free())), atQuantifiers(formula)); }
+  Expr in(Expr formula) {
+    return and(and(projections(formula, formula.free())), atQuantifiers(formula));
+  }
 
-  /** Returns markers for the numbers in a formula, for variables that are no argument of anything. */
+  /**
+   * Returns markers for the numbers in a formula, for variables that are no argument of anything.
+   */
   Expr ofNumbers(List<Expr> formulas) {
-    return and(Stream.concat(Stream.of(ZERO, ONE), formulas.stream().flatMap(formula -> formula.subterms().stream()))
-        .filter(term -> term.sort().equals(Sort.INT) && term.op() != Op.TIMES && term.height() == 0).map(this::anyNumber).toList());
+    return and(
+        Stream.concat(
+                Stream.of(ZERO, ONE),
+                formulas.stream().flatMap(formula -> formula.subterms().stream()))
+            .filter(
+                term -> term.sort().equals(Sort.INT) && term.op() != Op.TIMES && term.height() == 0)
+            .map(this::anyNumber)
+            .toList());
   }
 
   private Expr atQuantifiers(Expr formula) {
-    if (formula.op() == Op.AND || formula.op() == Op.OR) { return formula.map(this::atQuantifiers); }
-    if (!formula.isBinder() || formula.body().op() == Op.TRIGGERED) { return formula; }
+    if (formula.op() == Op.AND || formula.op() == Op.OR) {
+      return formula.map(this::atQuantifiers);
+    }
+    if (!formula.isBinder() || formula.body().op() == Op.TRIGGERED) {
+      return formula;
+    }
     List<Expr> variables = Expr.variables(Expr.sorts(formula.bound()));
     Expr body = Quantifiers.instantiate(formula, variables);
-    List<Expr> covering = Triggers.candidates(body, variables).stream().filter(term -> !Triggers.isType(term)).toList();
-    List<Expr> lacking = variables.stream().filter(v -> covering.stream().noneMatch(term -> term.free().contains(v))).toList();
-    List<Expr> marks = new ArrayList<>(projections(body, formula.op() == Op.EXISTS ? variables : lacking));
+    List<Expr> covering =
+        Triggers.candidates(body, variables).stream()
+            .filter(term -> !Triggers.isType(term))
+            .toList();
+    List<Expr> lacking =
+        variables.stream()
+            .filter(v -> covering.stream().noneMatch(term -> term.free().contains(v)))
+            .toList();
+    List<Expr> marks =
+        new ArrayList<>(projections(body, formula.op() == Op.EXISTS ? variables : lacking));
     for (Expr variable : lacking) {
-      if (variable.sort().equals(Sort.INT) && marks.stream().noneMatch(mark -> mark.operands().contains(variable))) { marks.add(anyNumber(variable)); }
+      if (variable.sort().equals(Sort.INT)
+          && marks.stream().noneMatch(mark -> mark.operands().contains(variable))) {
+        marks.add(anyNumber(variable));
+      }
     }
-    return formula.op() == Op.EXISTS ? Quantifiers.exists(variables, and(and(marks), atQuantifiers(body)))
+    return formula.op() == Op.EXISTS
+        ? Quantifiers.exists(variables, and(and(marks), atQuantifiers(body)))
         : Quantifiers.forall(variables, implies(and(marks), atQuantifiers(body)));
   }
 
-  /** Markers for the applications that have one of the variables, and also one that is bound further inside. */
+  /**
+   * Markers for the applications that have one of the variables, and also one that is bound further
+   * inside.
+   */
   private List<Expr> projections(Expr body, List<Expr> variables) {
     List<Expr> marks = new ArrayList<>();
     for (Expr term : body.subterms()) {
       if (term.label() instanceof Symbol function && !Quantifiers.isGround(term)) {
-        List<Integer> positions = IntStream.range(0, term.operands().size()).filter(i -> Quantifiers.isGround(term.operand(i))).boxed().toList();
+        List<Integer> positions =
+            IntStream.range(0, term.operands().size())
+                .filter(i -> Quantifiers.isGround(term.operand(i)))
+                .boxed()
+                .toList();
         List<Expr> arguments = positions.stream().map(term::operand).toList();
-        if (arguments.stream().anyMatch(argument -> !Collections.disjoint(argument.free(), variables))) {
-          marks.add(markers.computeIfAbsent(new Projection(function, positions), key -> marker(function, positions)).of(arguments));
+        if (arguments.stream()
+            .anyMatch(argument -> !Collections.disjoint(argument.free(), variables))) {
+          marks.add(
+              markers
+                  .computeIfAbsent(
+                      new Projection(function, positions), key -> marker(function, positions))
+                  .of(arguments));
         }
       }
     }
@@ -71,11 +110,20 @@ final class Markers {
   private static Symbol marker(Symbol function, List<Integer> positions) {
     List<Expr> all = Expr.variables(function.parameters());
     List<Expr> some = positions.stream().map(all::get).toList();
-    return new Symbol("marker." + function, Expr.sorts(some), Sort.BOOL, false, self -> and(alwaysTrue(self), Quantifiers.forEach(function.of(all), self.of(some))));
+    return new Symbol(
+        "marker." + function,
+        Expr.sorts(some),
+        Sort.BOOL,
+        false,
+        self -> and(alwaysTrue(self), Quantifiers.forEach(function.of(all), self.of(some))));
   }
 
   private Expr anyNumber(Expr number) {
-    return markers.computeIfAbsent(Sort.INT, key -> new Symbol("marker", List.of(Sort.INT), Sort.BOOL, false, Markers::alwaysTrue)).of(number);
+    return markers
+        .computeIfAbsent(
+            Sort.INT,
+            key -> new Symbol("marker", List.of(Sort.INT), Sort.BOOL, false, Markers::alwaysTrue))
+        .of(number);
   }
 
   private static Expr alwaysTrue(Symbol marker) {

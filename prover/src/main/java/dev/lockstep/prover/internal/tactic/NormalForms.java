@@ -1,6 +1,5 @@
 package dev.lockstep.prover.internal.tactic;
 
-import java.util.Set;
 import static dev.lockstep.prover.internal.smt.Arithmetic.minus;
 import static dev.lockstep.prover.internal.smt.Logic.and;
 import static dev.lockstep.prover.internal.smt.Logic.or;
@@ -11,6 +10,7 @@ import dev.lockstep.prover.internal.smt.Quantifiers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +41,7 @@ final class NormalForms {
     if (formula.op() == Op.FORALL && formula.body().op() != Op.TRIGGERED) {
       return matrices(open(formula, variables), variables);
     }
-    
+
     if (formula.op() == Op.AND) {
       return formula.operands().stream()
           .flatMap(part -> matrices(part, variables).stream())
@@ -66,7 +66,8 @@ final class NormalForms {
    */
   static Expr withWitnesses(Expr formula, Set<Expr> kept) {
     return switch (formula.op()) {
-      case EXISTS -> kept.contains(formula) ? formula : withWitnesses(open(formula, new ArrayList<>()), kept);
+      case EXISTS ->
+          kept.contains(formula) ? formula : withWitnesses(open(formula, new ArrayList<>()), kept);
       case AND, OR -> formula.map(part -> withWitnesses(part, kept));
       default -> formula;
     };

@@ -1,6 +1,5 @@
 package dev.lockstep.prover.internal.tactic;
 
-import java.util.function.Function;
 import static dev.lockstep.prover.internal.smt.Logic.and;
 import static dev.lockstep.prover.internal.smt.Schemas.Strength.BASIC;
 import static dev.lockstep.prover.internal.smt.Schemas.Strength.QUORUMS;
@@ -19,24 +18,27 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Tries an obligation in a fixed series of ways, cheap ones first: as a whole, and then conjunct by
  * conjunct. Many short attempts find more than a long one. Thread-safe.
  */
 public final class Portfolio {
-private static final List<Attempt> WHOLE = List.of(
-      new Attempt(NEAR, Triggers.STATE, 5, BASIC, 80),
-      new Attempt(RELATED, Triggers.STATE, 3, BASIC, 200));
+  private static final List<Attempt> WHOLE =
+      List.of(
+          new Attempt(NEAR, Triggers.STATE, 5, BASIC, 80),
+          new Attempt(RELATED, Triggers.STATE, 3, BASIC, 200));
 
-  private static final List<Attempt> PARTS = List.of(
-      new Attempt(RELATED, Triggers.STATE, 3, BASIC, 200),
-      new Attempt(RELATED, Triggers.GUARDS, 8, QUORUMS, 400),
-      new Attempt(HINTED, Triggers.STATE, 4, QUORUMS, 600),
-      new Attempt(RELATED, Triggers.ANY, 6, QUORUMS, 600),
-      new Attempt(RELATED, Triggers.SOLVER, 0, QUORUMS, 400),
-      new Attempt(HINTED, Triggers.STATE, 10, SIZES, 800),
-      new Attempt(ALL, Triggers.SOLVER, 6, Schemas.Strength.ALL, 600));
+  private static final List<Attempt> PARTS =
+      List.of(
+          new Attempt(RELATED, Triggers.STATE, 3, BASIC, 200),
+          new Attempt(RELATED, Triggers.GUARDS, 8, QUORUMS, 400),
+          new Attempt(HINTED, Triggers.STATE, 4, QUORUMS, 600),
+          new Attempt(RELATED, Triggers.ANY, 6, QUORUMS, 600),
+          new Attempt(RELATED, Triggers.SOLVER, 0, QUORUMS, 400),
+          new Attempt(HINTED, Triggers.STATE, 10, SIZES, 800),
+          new Attempt(ALL, Triggers.SOLVER, 6, Schemas.Strength.ALL, 600));
 
   /** The attempt that assumes everything. */
   static final Attempt LAST = PARTS.getLast();
@@ -86,7 +88,7 @@ private static final List<Attempt> WHOLE = List.of(
 
     boolean proves(Expr goal, List<Attempt> attempts, int rounds) throws InterruptedException {
       Function<Attempt, String> scripts = queries.scripts(hypotheses, goal);
-for (int round = 0; round < rounds; round++) {
+      for (int round = 0; round < rounds; round++) {
         for (Attempt attempt : attempts) {
           String script = scripts.apply(attempt);
           Map<String, String> options = attempt.options(seed + round);

@@ -1,24 +1,25 @@
 package dev.lockstep.prover.internal.tactic;
 
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.not;
+
+import dev.lockstep.prover.internal.proof.Obligation;
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Expr.Op;
 import dev.lockstep.prover.internal.smt.Quantifiers;
+import dev.lockstep.prover.internal.smt.Script;
+import dev.lockstep.prover.internal.smt.Sort;
+import dev.lockstep.prover.internal.smt.Symbol;
+import dev.lockstep.prover.internal.tactic.Attempt.Reach;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.lockstep.prover.internal.smt.Expr;
-import java.util.function.Function;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.prover.internal.proof.Obligation;
-import dev.lockstep.prover.internal.smt.Expr.Op;
-import dev.lockstep.prover.internal.smt.Script;
 import java.util.Set;
-import dev.lockstep.prover.internal.smt.Sort;
-import dev.lockstep.prover.internal.smt.Symbol;
-import static dev.lockstep.prover.internal.smt.Logic.and;
-import static dev.lockstep.prover.internal.smt.Logic.not;
-import dev.lockstep.prover.internal.tactic.Attempt.Reach;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Turns obligations into scripts. Thread-safe; it remembers the normal forms of hypotheses. */
 final class Queries {
@@ -26,37 +27,62 @@ final class Queries {
   private final Map<Expr, List<Expr>> clauses = new ConcurrentHashMap<>();
   private final Map<Expr, Set<Object>> symbols = new ConcurrentHashMap<>();
   private final Map<Expr, Set<Expr>> disjuncts = new ConcurrentHashMap<>();
-private final Map<List<Sort>, List<Expr>> variables = new ConcurrentHashMap<>();
-private final Map<Expr, Expr> matchable = new ConcurrentHashMap<>();
+  private final Map<List<Sort>, List<Expr>> variables = new ConcurrentHashMap<>();
+  private final Map<Expr, Expr> matchable = new ConcurrentHashMap<>();
   private final Map<List<Object>, List<List<Expr>>> triggers = new ConcurrentHashMap<>();
 
   /** Returns the parts of the goal that are not among the hypotheses. */
   List<Expr> goals(Obligation obligation) {
     Set<Expr> known = Set.copyOf(clauses(obligation.hypotheses().all()));
     List<Expr> near = clauses(obligation.hypotheses().near());
-return NormalForms.clauses(obligation.goal()).stream().filter(goal -> !known.contains(goal) && near.stream().noneMatch(one -> disjuncts(goal).containsAll(disjuncts(one)))).toList(); }
+    return NormalForms.clauses(obligation.goal()).stream()
+        .filter(
+            goal ->
+                !known.contains(goal)
+                    && near.stream().noneMatch(one -> disjuncts(goal).containsAll(disjuncts(one))))
+        .toList();
+  }
 
-/** The disjuncts of a clause, in variables that no obligation has. A clause implies one with more of them. */
-private Set<Expr> disjuncts(Expr clause) {
-  return disjuncts.computeIfAbsent(clause, key -> Set.copyOf((clause.op() == Op.FORALL ? Quantifiers.instantiate(clause, variables.computeIfAbsent(Expr.sorts(clause.bound()), Expr::variables)) : clause).split(Op.OR)));
-}
+  /**
+   * The disjuncts of a clause, in variables that no obligation has. A clause implies one with more
+   * of them.
+   */
+  private Set<Expr> disjuncts(Expr clause) {
+    return disjuncts.computeIfAbsent(
+        clause,
+        key ->
+            Set.copyOf(
+                (clause.op() == Op.FORALL
+                        ? Quantifiers.instantiate(
+                            clause,
+                            variables.computeIfAbsent(Expr.sorts(clause.bound()), Expr::variables))
+                        : clause)
+                    .split(Op.OR)));
+  }
 
   /** Returns, for each attempt, a script that is unsatisfiable only if the goal follows. */
   Function<Attempt, String> scripts(Obligation.Hypotheses given, Expr goal) {
     Expr failure = and(given.guard(), not(goal));
     // A hint may be about the next state, and then shares terms with the goal.
     List<Expr> ofStep = given.hinted().stream().filter(hint -> !hint.free().isEmpty()).toList();
-    List<Expr> focus = Abbreviations.of(and(failure, and(ofStep))).stream().flatMap(part -> NormalForms.clauses(part).stream()).toList();
+    List<Expr> focus =
+        Abbreviations.of(and(failure, and(ofStep))).stream()
+            .flatMap(part -> NormalForms.clauses(part).stream())
+            .toList();
     Set<Object> relevant = symbols(failure);
     return attempt -> {
       Set<Expr> formulas = new LinkedHashSet<>(clauses(List.of(given.assumptions())));
       formulas.removeIf(one -> attempt.reach() != Reach.ALL && isOntoNumbers(one));
       formulas.addAll(clauses(given.near()));
       if (attempt.reach() != Reach.NEAR) {
-        formulas.addAll(clauses(given.hinted().stream().filter(hint -> !ofStep.contains(hint)).toList()));
+        formulas.addAll(
+            clauses(given.hinted().stream().filter(hint -> !ofStep.contains(hint)).toList()));
       }
-      if (attempt.reach() == Reach.ALL || (attempt.reach() != Reach.NEAR && given.hinted().isEmpty())) {
-        clauses(given.others()).stream().filter(one -> attempt.reach() != Reach.RELATED || isRelated(one, relevant)).forEach(formulas::add);
+      if (attempt.reach() == Reach.ALL
+          || (attempt.reach() != Reach.NEAR && given.hinted().isEmpty())) {
+        clauses(given.others()).stream()
+            .filter(one -> attempt.reach() != Reach.RELATED || isRelated(one, relevant))
+            .forEach(formulas::add);
       }
       formulas.addAll(focus);
       return script(Script.withDefinitions(List.copyOf(formulas)), focus, attempt);
@@ -64,13 +90,29 @@ private Set<Expr> disjuncts(Expr clause) {
   }
 
   private String script(List<Expr> formulas, List<Expr> focus, Attempt attempt) {
-    if (attempt.depth() == 0) { return new Script().assume(formulas).query(attempt.schemas()); }
+    if (attempt.depth() == 0) {
+      return new Script().assume(formulas).query(attempt.schemas());
+    }
     List<Expr> all = new ArrayList<>(List.of(markers.ofNumbers(focus)));
-    formulas.forEach(formula -> all.add(matchable.computeIfAbsent(formula, plain -> markers.in(NormalForms.withShifts(plain)))));
+    formulas.forEach(
+        formula ->
+            all.add(
+                matchable.computeIfAbsent(
+                    formula, plain -> markers.in(NormalForms.withShifts(plain)))));
     Set<Expr> defined = Set.copyOf(formulas);
-    List<Expr> ofMarkers = Script.withDefinitions(all).stream().skip(all.size()).filter(one -> !defined.contains(one)).toList();
-    return new Script(quantifier -> triggers.computeIfAbsent(List.of(attempt.triggers(), quantifier), key -> attempt.triggers().of(quantifier)))
-        .assume(all).assume(ofMarkers).query(attempt.schemas());
+    List<Expr> ofMarkers =
+        Script.withDefinitions(all).stream()
+            .skip(all.size())
+            .filter(one -> !defined.contains(one))
+            .toList();
+    return new Script(
+            quantifier ->
+                triggers.computeIfAbsent(
+                    List.of(attempt.triggers(), quantifier),
+                    key -> attempt.triggers().of(quantifier)))
+        .assume(all)
+        .assume(ofMarkers)
+        .query(attempt.schemas());
   }
 
   /** Whether a hypothesis is cheap, or is only about what the goal and the guard are about. */
@@ -80,15 +122,25 @@ private Set<Expr> disjuncts(Expr clause) {
   }
 
   private static Set<Object> symbols(Expr formula) {
-    return formula.subterms().stream().map(Expr::label).filter(label -> label instanceof Symbol symbol && !symbol.isRigid()).collect(Collectors.toSet());
+    return formula.subterms().stream()
+        .map(Expr::label)
+        .filter(label -> label instanceof Symbol symbol && !symbol.isRigid())
+        .collect(Collectors.toSet());
   }
 
-  /** Whether it has an element for each number, as "each rank has a server". That yields instances without end. */
+  /**
+   * Whether it has an element for each number, as "each rank has a server". That yields instances
+   * without end.
+   */
   private static boolean isOntoNumbers(Expr clause) {
-    return clause.op() == Op.FORALL && Expr.sorts(clause.bound()).contains(Sort.INT) && clause.subterms().stream().anyMatch(term -> term.op() == Op.EXISTS);
+    return clause.op() == Op.FORALL
+        && Expr.sorts(clause.bound()).contains(Sort.INT)
+        && clause.subterms().stream().anyMatch(term -> term.op() == Op.EXISTS);
   }
 
   private List<Expr> clauses(List<Expr> formulas) {
-    return formulas.stream().flatMap(formula -> clauses.computeIfAbsent(formula, NormalForms::clauses).stream()).toList();
+    return formulas.stream()
+        .flatMap(formula -> clauses.computeIfAbsent(formula, NormalForms::clauses).stream())
+        .toList();
   }
 }

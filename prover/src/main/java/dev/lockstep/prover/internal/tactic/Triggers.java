@@ -37,7 +37,7 @@ enum Triggers {
       return List.of();
     }
     List<Expr> variables = quantifier.bound();
-List<Expr> candidates = candidates(quantifier.body(), variables);
+    List<Expr> candidates = candidates(quantifier.body(), variables);
     List<Expr> guards =
         quantifier.body().split(Op.OR).stream()
             .map(Logic::not)
@@ -101,12 +101,18 @@ List<Expr> candidates = candidates(quantifier.body(), variables);
   }
 
   /** Returns the terms in the body of a quantifier that can be part of a trigger. */
-static List<Expr> candidates(Expr body, List<Expr> variables) {
-return body.subterms().stream().filter(term -> term.isApplication() && !Collections.disjoint(term.operands(), variables)
-            && body.free().containsAll(term.free()) && isMatchable(term, variables)).toList();
-}
+  static List<Expr> candidates(Expr body, List<Expr> variables) {
+    return body.subterms().stream()
+        .filter(
+            term ->
+                term.isApplication()
+                    && !Collections.disjoint(term.operands(), variables)
+                    && body.free().containsAll(term.free())
+                    && isMatchable(term, variables))
+        .toList();
+  }
 
-static boolean isType(Expr term) {
+  static boolean isType(Expr term) {
     return term.op() == Op.APPLY && term.sort().equals(Sort.BOOL) && term.isRigid();
   }
 

@@ -18,7 +18,6 @@ import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The constants of a module as unknowns. An assumption {@code C \in S}, {@code C \subseteq S} or
@@ -54,6 +54,7 @@ public final class Constants {
     this.assumed =
         module.assumptions().stream()
             .flatMap(statement -> Closure.of(statement.formula()).flatten(Operator.AND).stream())
+            .flatMap(Constants::eachMember)
             .toList();
   }
 
@@ -76,6 +77,19 @@ public final class Constants {
         }
       }
     }
+  }
+
+  /** Reads {@code {A, B} \subseteq S} as one declaration for each. */
+  private static Stream<Closure> eachMember(Closure conjunct) {
+    if (!conjunct.is(Operator.SUBSETEQ) || !conjunct.operand(0).is(Operator.SET)) {
+      return Stream.of(conjunct);
+    }
+    return Terms.parts(conjunct.operand(0).term()).stream()
+        .map(
+            member ->
+                conjunct.with(
+                    new Term.Operation(
+                        Operator.IN, List.of(member, conjunct.operand(1).term()), member.place())));
   }
 
   private static Refusal undeclared(String name, Refusal.OpaqueValue use) {
@@ -107,7 +121,7 @@ public final class Constants {
 
   /** Returns the constants that are taken to be model values or strings. */
   public List<String> modelValues() {
-    return List.copyOf(modelValues);
+    return Stream.concat(modelValues.stream(), evaluator.modelValues().stream()).toList();
   }
 
   /**
@@ -117,13 +131,21 @@ public final class Constants {
   public Expr assumptions() {
     Expr all = TRUE;
     for (Closure conjunct :
-        assumed.stream()
-            .sorted(Comparator.comparing(one -> !declarations.contains(one)))
-            .toList()) {
+        Stream.concat(declarations.stream(), assumed.stream()).distinct().toList()) {
       all =
           scope.andThen(
               all,
               () -> and(evaluator.formula(conjunct), scope.unchecked(() -> consequence(conjunct))));
+      if (all.isFalse()) {
+        throw new Refusal(
+            conjunct.term().place(),
+            "this assumption is false, or contradicts the others"
+                + (modelValues.isEmpty()
+                    ? "."
+                    : ", if "
+                        + String.join(", ", modelValues)
+                        + " is a model value. For a number, write ASSUME N \\in Nat."));
+      }
     }
     return all;
   }
@@ -164,18 +186,10 @@ public final class Constants {
       if (conjunct.is(Operator.IN)
           || conjunct.is(Operator.SUBSETEQ)
           || conjunct.is(Operator.EQUAL)) {
+        Shape shape = shapeBy(conjunct, isIt);
+        // Only now, after those that it builds on: an undefined one must not hide behind another.
         declarations.add(conjunct);
-        Closure right = conjunct.operand(1).unfold();
-        if (!conjunct.is(Operator.IN)) {
-          return Shapes.of(
-              scope, conjunct.is(Operator.EQUAL) ? evaluator.value(right) : evaluator.set(right));
-        }
-        return right.is(Operator.FUNCTION_SET) && Terms.mentions(right.operand(0).term(), isIt)
-            ? new Shape.FunctionOf(
-                ANY_SET,
-                Optional.empty(),
-                Shapes.ofElements(scope, evaluator.set(right.operand(1))))
-            : Shapes.ofElements(scope, evaluator.set(right));
+        return shape;
       }
     }
     if (about.stream().anyMatch(conjunct -> conjunct.is(Operator.NOT_IN))) {
@@ -183,5 +197,17 @@ public final class Constants {
       return new Shape.ScalarOf(Sort.ATOM, false, Optional.empty());
     }
     return undeclaredShape(name);
+  }
+
+  private Shape shapeBy(Closure conjunct, Predicate<Term> isIt) {
+    Closure right = conjunct.operand(1).unfold();
+    if (!conjunct.is(Operator.IN)) {
+      return Shapes.of(
+          scope, conjunct.is(Operator.EQUAL) ? evaluator.value(right) : evaluator.set(right));
+    }
+    return right.is(Operator.FUNCTION_SET) && Terms.mentions(right.operand(0).term(), isIt)
+        ? new Shape.FunctionOf(
+            ANY_SET, Optional.empty(), Shapes.ofElements(scope, evaluator.set(right.operand(1))))
+        : Shapes.ofElements(scope, evaluator.set(right));
   }
 }

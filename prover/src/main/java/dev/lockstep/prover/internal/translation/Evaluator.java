@@ -1,7 +1,5 @@
 package dev.lockstep.prover.internal.translation;
 
-import dev.lockstep.prover.internal.symbolic.Predicates;
-import java.util.Set;
 import static dev.lockstep.prover.internal.smt.Arithmetic.number;
 import static dev.lockstep.prover.internal.smt.Logic.FALSE;
 import static dev.lockstep.prover.internal.smt.Logic.TRUE;
@@ -16,6 +14,7 @@ import dev.lockstep.prover.internal.smt.Logic;
 import dev.lockstep.prover.internal.symbolic.Cardinalities;
 import dev.lockstep.prover.internal.symbolic.Choices;
 import dev.lockstep.prover.internal.symbolic.Functions;
+import dev.lockstep.prover.internal.symbolic.Predicates;
 import dev.lockstep.prover.internal.symbolic.Refusal;
 import dev.lockstep.prover.internal.symbolic.Scope;
 import dev.lockstep.prover.internal.symbolic.SetValue;
@@ -32,6 +31,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +77,11 @@ public final class Evaluator {
   /** Returns an evaluator for the step from this state to another. */
   public Evaluator to(Map<String, Value> variables) {
     return new Evaluator(scope, constants, modelValues, state, in(variables));
+  }
+
+  /** Returns the definitions {@code None == CHOOSE x : x \notin S} that were evaluated so far. */
+  List<String> modelValues() {
+    return modelValues.keySet().stream().map(Definition::name).sorted().toList();
   }
 
   public Scope scope() {
@@ -146,13 +151,17 @@ public final class Evaluator {
   }
 
   private Value call(Term.Call call, Closure closure) {
- Value value = value(closure.expand().orElseThrow());
- // A set such as that of the values with a quorum is too large a formula to repeat.
- return value instanceof SetValue set && call.arguments().isEmpty()  && Terms.uses(call, Set.of(Operator.CARDINALITY)) && !Terms.isConstant(call)
-   ? Predicates.name(scope, call.definition().name(), set) : value;
-}
+    Value value = value(closure.expand().orElseThrow());
+    // A set such as that of the values with a quorum is too large a formula to repeat.
+    return value instanceof SetValue set
+            && call.arguments().isEmpty()
+            && Terms.uses(call, Set.of(Operator.CARDINALITY))
+            && !Terms.isConstant(call)
+        ? Predicates.name(scope, call.definition().name(), set)
+        : value;
+  }
 
-private Value argument(Closure argument) {
+  private Value argument(Closure argument) {
     // What an argument requires depends on the conditions around each use.
     Value value = scope.isChecking() ? null : arguments.get(argument);
     if (value == null) {
