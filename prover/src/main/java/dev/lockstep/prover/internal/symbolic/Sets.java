@@ -78,7 +78,9 @@ public final class Sets {
 
     @Override
     public Expr contains(Value value) {
-      return TypeSets.ofSort(scope, Sort.INT, this::has).contains(value);
+      return atMost(low, high).isFalse()
+          ? FALSE
+          : TypeSets.ofSort(scope, Sort.INT, this::has).contains(value);
     }
 
     @Override
