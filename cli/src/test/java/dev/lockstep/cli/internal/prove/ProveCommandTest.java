@@ -67,8 +67,11 @@ final class ProveCommandTest {
   void assumptions_that_contradict_each_other_prove_nothing() throws IOException {
     CommandRun run =
         prove(
-            "ASSUME Client = {} /\\ \\E c \\in Client : TRUE\n"
-                + "THEOREM Spec => [](TypeOK /\\ Mutex)");
+            """
+            CONSTANTS Admin, root
+            ASSUME root \\in Admin /\\ Admin \\subseteq Client /\\ Client = {}
+            THEOREM Spec => [](TypeOK /\\ Mutex)
+            """);
 
     assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.INCONCLUSIVE);
     assertThat(run.out()).contains("not proved", "assumptions");
@@ -80,9 +83,11 @@ final class ProveCommandTest {
 
     CommandRun run =
         prove(
-            "One == {\"c\"}\n"
-                + "Never(c) == FALSE /\\ UNCHANGED vars\n"
-                + "THEOREM Spec => [](TypeOK /\\ Mutex)");
+            """
+            One == {"c"}
+            Never(c) == FALSE /\\ UNCHANGED vars
+            THEOREM Spec => [](TypeOK /\\ Mutex)
+            """);
 
     assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.INCONCLUSIVE);
     assertThat(run.out()).contains("Acquire keeps Mutex");

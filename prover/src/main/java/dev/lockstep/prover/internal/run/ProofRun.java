@@ -1,10 +1,9 @@
 package dev.lockstep.prover.internal.run;
 
-import java.util.ArrayList;
-import dev.lockstep.prover.internal.finite.Witness;
 import dev.lockstep.catalog.ProofSummary;
 import dev.lockstep.prover.internal.finite.Counterexample;
 import dev.lockstep.prover.internal.finite.SmallModel;
+import dev.lockstep.prover.internal.finite.Witness;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Obligations;
 import dev.lockstep.prover.internal.proof.Proof;
@@ -12,6 +11,7 @@ import dev.lockstep.prover.internal.tactic.Outcome;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +90,14 @@ public final class ProofRun {
     obligations
         .modelValues()
         .forEach(name -> assumptions.add(name + " differs from all numbers, sets and functions"));
-SmallModel model = new SmallModel(proof, obligations, source.spec(), source.overrides(), solving.solver(), solving.seed());
+    SmallModel model =
+        new SmallModel(
+            proof,
+            obligations,
+            source.spec(),
+            source.overrides(),
+            solving.solver(),
+            solving.seed());
     List<Obligation> all = obligations.all();
     total = all.size();
     solving.run(
@@ -111,13 +118,16 @@ SmallModel model = new SmallModel(proof, obligations, source.spec(), source.over
   private boolean hasWitness(SmallModel model) throws InterruptedException {
     listener.at("looking for an initial state", 0, 0);
     try {
-List<Witness> witnesses = model.witnesses();
-List<String> untaken = new ArrayList<>(witnesses.getFirst().untakenActions());
-witnesses.forEach(witness -> untaken.retainAll(witness.untakenActions()));
-if (!untaken.isEmpty()) {
-notes.add("Short random runs never took " + String.join(", ", untaken) + ", which may be rare or never enabled.");
-}
-return true;
+      List<Witness> witnesses = model.witnesses();
+      List<String> untaken = new ArrayList<>(witnesses.getFirst().untakenActions());
+      witnesses.forEach(witness -> untaken.retainAll(witness.untakenActions()));
+      if (!untaken.isEmpty()) {
+        notes.add(
+            "Short random runs never took "
+                + String.join(", ", untaken)
+                + ", which may be rare or never enabled.");
+      }
+      return true;
     } catch (SpecException e) {
       notes.add(
           "Nothing shows that the assumptions and the initial condition can be met: "
