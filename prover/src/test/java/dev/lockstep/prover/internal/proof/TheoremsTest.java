@@ -1,0 +1,145 @@
+package dev.lockstep.prover.internal.proof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.tactic.Portfolio;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.term.ModuleTrees;
+import dev.lockstep.tlc.internal.term.Term.Place;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The table {@code theorems.txt}. A paragraph has a title, lines of a module, and rows that each
+ * fill the module's question mark. Without a spec, it is about a counter; without a question mark,
+ * the rows are invariants. A refused row has a backquote at the place, and ends with a part of the
+ * message.
+ */
+final class TheoremsTest {
+  private static final Solver SOLVER = Solver.bundled();
+
+  record Row(String title, String module, String message) {
+    @Override
+    public String toString() {
+      return title;
+    }
+  }
+
+  @AfterAll
+  static void closeSolver() {
+    SOLVER.close();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("falseRows")
+  void a_false_theorem_is_not_proved(Row row, @TempDir Path directory) throws Exception {
+    assertThat(firstOpen(translate(row.module(), directory))).as(row.title()).isPresent();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("trueRows")
+  void its_true_twin_is_proved(Row row, @TempDir Path directory) throws Exception {
+    assertThat(firstOpen(translate(row.module(), directory))).as(row.title()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("refusedRows")
+  void a_refusal_says_what_and_where(Row row, @TempDir Path directory) {
+    List<String> lines = row.module().substring(0, row.module().indexOf('`') + 1).lines().toList();
+    Place place = new Place("Small", lines.size(), lines.getLast().length());
+
+    assertThatThrownBy(() -> translate(row.module().replace("`", ""), directory), "%s", row)
+        .isInstanceOf(Refusal.class)
+        .hasMessageStartingWith(place + ": ")
+        .hasMessageContaining(row.message());
+  }
+
+  @Test
+  void a_module_without_a_theorem_is_refused(@TempDir Path directory) {
+    assertThatThrownBy(() -> translate("---- MODULE Small ----\n====", directory))
+        .isInstanceOf(Refusal.class)
+        .hasMessageStartingWith(new Place("Small", 1, 1) + ": there is nothing to prove");
+  }
+
+  static List<Row> falseRows() throws IOException {
+    return rows("false: ");
+  }
+
+  static List<Row> trueRows() throws IOException {
+    return rows("true: ");
+  }
+
+  static List<Row> refusedRows() throws IOException {
+    return rows("refused: ");
+  }
+
+  private static List<Row> rows(String prefix) throws IOException {
+    List<Row> rows = new ArrayList<>();
+    try (InputStream table =
+        Objects.requireNonNull(TheoremsTest.class.getResourceAsStream("theorems.txt"))) {
+      for (String paragraph :
+          new String(table.readAllBytes(), StandardCharsets.UTF_8).split("\r?\n\r?\n", -1)) {
+        List<String> lines = paragraph.lines().toList();
+        for (String line : lines) {
+          if (line.startsWith(prefix)) {
+            String[] cells = line.substring(prefix.length()).split(" -- ", 2);
+            rows.add(
+                new Row(
+                    lines.getFirst() + ": " + cells[0],
+                    template(lines).replace("?", cells[0]),
+                    cells.length > 1 ? cells[1] : ""));
+          }
+        }
+      }
+    }
+    return rows;
+  }
+
+  private static String template(List<String> paragraph) {
+    String body =
+        paragraph.stream()
+            .filter(line -> !line.matches("(#|false:|true:|refused:) .*"))
+            .collect(Collectors.joining("\n"));
+    return String.join(
+        "\n",
+        "---- MODULE Small ----",
+        "EXTENDS Integers, Sequences, FiniteSets",
+        body.contains("Spec ==") ? "" : "VARIABLE x Spec == x = 0 /\\ [][x' = x + 1]_x",
+        body,
+        body.contains("?") ? "" : "Inv == ?\nTHEOREM Spec => []Inv",
+        "====");
+  }
+
+  private static Obligations translate(String module, Path directory)
+      throws IOException, SpecException {
+    Files.writeString(directory.resolve("Small.tla"), module);
+    return Obligations.of(Proof.of(ModuleTrees.parse("Small", List.of(directory), Map.of())));
+  }
+
+  private static Optional<String> firstOpen(Obligations obligations) throws InterruptedException {
+    Portfolio portfolio = new Portfolio(SOLVER, 1, 0);
+    for (Obligation obligation : obligations.all()) {
+      if (!portfolio.prove(obligation).proved()) {
+        return Optional.of(obligation.title());
+      }
+    }
+    return Optional.empty();
+  }
+}

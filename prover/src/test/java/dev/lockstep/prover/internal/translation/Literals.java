@@ -1,0 +1,59 @@
+package dev.lockstep.prover.internal.translation;
+
+import static dev.lockstep.prover.internal.smt.Arithmetic.number;
+
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Logic;
+import dev.lockstep.prover.internal.symbolic.Functions;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.symbolic.Sequences;
+import dev.lockstep.prover.internal.symbolic.Sets;
+import dev.lockstep.prover.internal.symbolic.Value;
+import dev.lockstep.prover.internal.symbolic.Values;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.value.TlaValue;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** TLC's values as symbolic ones without unknowns. */
+record Literals(Scope scope) {
+  Map<String, Value> of(SpecState state) {
+    Map<String, Value> values = new TreeMap<>();
+    state.values().forEach((name, value) -> values.put(name, of(value)));
+    return values;
+  }
+
+  Value of(TlaValue value) {
+    return switch (value) {
+      case TlaValue.Bool bool -> Value.of(Logic.truth(bool.value()));
+      case TlaValue.Int integer -> Value.of(number(integer.value()));
+      case TlaValue.Str text -> Value.of(Expr.atom(text.value()));
+      case TlaValue.ModelValue name -> Value.of(Expr.atom(name));
+      case TlaValue.SetOf set -> Sets.of(scope, each(set.elements()));
+      case TlaValue.SequenceOf sequence -> Sequences.of(scope, each(sequence.elements()));
+      case TlaValue.RecordOf record ->
+          Functions.record(List.copyOf(record.fields().keySet()), each(record.fields().values()));
+      case TlaValue.FunctionOf function ->
+          function(each(function.mappings().keySet()), each(function.mappings().values()));
+    };
+  }
+
+  private List<Value> each(Collection<TlaValue> values) {
+    return values.stream().map(this::of).toList();
+  }
+
+  private Value function(List<Value> keys, List<Value> values) {
+    return new Value.Mapping(
+        Sets.of(scope, keys),
+        key -> {
+          Value result = Value.Undefined.UNDEFINED;
+          for (int i = 0; i < keys.size(); i++) {
+            result =
+                Values.select(scope, Values.equal(scope, key, keys.get(i)), values.get(i), result);
+          }
+          return result;
+        });
+  }
+}

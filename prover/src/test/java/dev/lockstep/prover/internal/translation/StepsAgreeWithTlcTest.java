@@ -1,0 +1,349 @@
+package dev.lockstep.prover.internal.translation;
+
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.not;
+import static dev.lockstep.prover.internal.smt.Logic.or;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.proof.Specification;
+import dev.lockstep.prover.internal.proof.TransitionSystem;
+import dev.lockstep.prover.internal.run.ProofSource;
+import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import dev.lockstep.prover.internal.smt.Quantifiers;
+import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.symbolic.Shape;
+import dev.lockstep.prover.internal.symbolic.Value;
+import dev.lockstep.prover.internal.symbolic.Values;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.internal.term.ModuleTree;
+import dev.lockstep.tlc.internal.term.ModuleTrees;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.value.TlaValue;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Along a random run of each proof's small model, the prover and TLC agree on steps and invariants,
+ * also where a variable is set back to an earlier value. Repeat a failure with {@code -Dseed}.
+ */
+final class StepsAgreeWithTlcTest {
+  private static final boolean LONG = "long".equals(System.getProperty("lockstep.level"));
+  private static final long SEED = Long.getLong("seed", 1);
+  private static final int STEPS = 25;
+  private static final Pattern NUMBERS = Pattern.compile("(\\w+) = (\\{[-\\d, ]+})");
+  private static final Catalog CATALOG = Catalog.load();
+  private static final Implications PROVER = new Implications(Solver.bundled());
+
+  @AfterAll
+  static void closeSolver() {
+    PROVER.close();
+  }
+
+  static Stream<String> protocols() {
+    return LONG
+        ? CATALOG.protocols().stream().filter(CATALOG::hasProof).map(Protocol::name)
+        : Stream.of("two-phase-commit", "leader-lease");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("protocols")
+  void steps_invariants_and_shapes_are_those_of_tlc(String protocol, @TempDir Path directory)
+      throws Exception {
+    try (SpecFiles files = CATALOG.extract(CATALOG.protocol(protocol))) {
+      ProofSource source = ProofSource.of(files);
+      Proof proof = source.parse();
+      Map<String, String> overrides = new HashMap<>(source.overrides());
+      Files.writeString(
+          directory.resolve("Run.tla"), module(proof, source.spec().config(), overrides));
+      List<Path> path = List.of(directory, files.directory());
+      try (Spec tlc =
+          Spec.load(
+              new SpecSource(
+                  "Run",
+                  path,
+                  "Run.cfg",
+                  source.spec().config() + "\nINIT RunInit NEXT RunNext"))) {
+        new Run(proof, ModuleTrees.parse("Run", path, overrides), tlc).compare();
+      }
+    }
+  }
+
+  /**
+   * Names what TLC is asked. An infinite set that the configuration bounds gets the same bounds by
+   * an override.
+   */
+  private static String module(Proof proof, String config, Map<String, String> overrides) {
+    List<String> lines =
+        new ArrayList<>(List.of("---- MODULE Run ----", "EXTENDS " + proof.module().name()));
+    lines.add(
+        "RunInit == "
+            + conjunction(proof.specifications().stream().flatMap(part -> part.init().stream())));
+    lines.add(
+        "RunNext == " + conjunction(proof.specifications().stream().map(Specification::next)));
+    proof.module().constants().forEach(name -> lines.add("ValueOf" + name + " == " + name));
+    invariants(proof).forEach((name, invariant) -> lines.add(name + " == " + invariant));
+    NUMBERS
+        .matcher(config)
+        .results()
+        .filter(set -> proof.module().definitions().containsKey(set.group(1)))
+        .forEach(
+            set -> {
+              lines.add("ValueOf" + set.group(1) + " == " + set.group(2));
+              overrides.put(set.group(1), "ValueOf" + set.group(1));
+            });
+    return String.join("\n", lines) + "\n====";
+  }
+
+  private static String conjunction(Stream<Term> names) {
+    return names
+        .map(
+            term ->
+                term instanceof Term.Call call
+                    ? call.definition().name()
+                    : conjunction(Terms.parts(term).stream()))
+        .collect(Collectors.joining(" /\\ "));
+  }
+
+  private static Map<String, String> invariants(Proof proof) {
+    Map<String, String> names = new TreeMap<>();
+    proof.invariants().stream()
+        .map(one -> one.claim().name())
+        .filter(proof.module().definitions()::containsKey)
+        .forEach(name -> names.put("ValueOf" + name.replace('!', '_'), name));
+    return names;
+  }
+
+  private static final class Run {
+    private final Proof proof;
+    private final ModuleTree module;
+    private final Spec tlc;
+    private final Random random = new Random(SEED);
+    private final Scope scope = new Scope();
+    private final Literals literals = new Literals(scope);
+    private final List<SpecState> states = new ArrayList<>();
+    private final Evaluator constants;
+
+    Run(Proof proof, ModuleTree module, Spec tlc) throws SpecException {
+      this.proof = proof;
+      this.module = module;
+      this.tlc = tlc;
+      states.add(any(tlc.initialStates()));
+      Map<String, Value> values = new HashMap<>();
+      for (String name : module.constants()) {
+        values.put(name, literals.of(tlc.evaluate("ValueOf" + name, states.getFirst())));
+      }
+      constants = new Evaluator(scope, name -> Objects.requireNonNull(values.get(name)));
+    }
+
+    void compare() throws SpecException, InterruptedException {
+      SpecState from = states.getFirst();
+      agree(
+          "Init",
+          leadsTo(
+              Transitions.of(constants, List.of(body("RunInit")), true, proof.variables()), from),
+          true,
+          from);
+      int rejected = 0;
+      for (int i = 0; i < STEPS; i++) {
+        List<SpecState> targets = tlc.successors(from).stream().map(SpecStep::target).toList();
+        if (targets.isEmpty()) {
+          from = any(states);
+          continue;
+        }
+        List<SpecState> unseen =
+            targets.stream().filter(target -> !states.contains(target)).toList();
+        SpecState to = any(unseen.isEmpty() ? targets : unseen);
+        states.add(to);
+        List<Transition> cases =
+            Transitions.of(
+                constants.in(literals.of(from)),
+                List.of(body("RunNext")),
+                false,
+                proof.variables());
+        for (SpecState target : List.of(to, altered(to))) {
+          agree(
+              "the step from " + from.values(),
+              leadsTo(cases, target),
+              targets.contains(target),
+              target);
+          rejected += targets.contains(target) ? 0 : 1;
+          if (i % 8 == 7) {
+            compareInvariants(target);
+          }
+        }
+        from = tlc.withinConstraints(to) && isSmall(to) ? to : states.getFirst();
+      }
+      assertThat(rejected).as("seed %d: altered steps that TLC rejects", SEED).isPositive();
+      Constants.translate(
+              proof.module(), unknowns -> TransitionSystem.of(proof, unknowns.evaluator()))
+          .shapes()
+          .forEach(
+              (variable, shape) ->
+                  assertThat(states)
+                      .as("seed %d: %s has the shape %s", SEED, variable, shape)
+                      .allMatch(state -> fits(state.get(variable), shape)));
+    }
+
+    /**
+     * Nested quantifiers over listed sets are written out, which takes minutes for long histories.
+     */
+    private boolean isSmall(SpecState state) {
+      return state.values().values().stream().allMatch(value -> value.toString().length() < 500);
+    }
+
+    private SpecState altered(SpecState state) {
+      SpecState earlier = any(states);
+      List<String> changed =
+          tlc.variables().stream().filter(name -> !state.agreesOn(name, earlier)).toList();
+      String variable = any(changed.isEmpty() ? tlc.variables() : changed);
+      Map<String, TlaValue> values = new HashMap<>(state.values());
+      values.put(variable, earlier.get(variable));
+      return tlc.state(values);
+    }
+
+    private Expr leadsTo(List<Transition> cases, SpecState target) {
+      return or(
+          cases.stream()
+              .map(
+                  one ->
+                      Quantifiers.exists(
+                          one.parameters(),
+                          and(
+                              one.guard(),
+                              and(
+                                  one.state().entrySet().stream()
+                                      .map(
+                                          variable ->
+                                              Values.equal(
+                                                  scope,
+                                                  variable.getValue(),
+                                                  literals.of(target.get(variable.getKey()))))
+                                      .toList()))))
+              .toList());
+    }
+
+    private void compareInvariants(SpecState state) throws InterruptedException {
+      for (String name : invariants(proof).keySet()) {
+        Supplier<Expr> formula = () -> constants.in(literals.of(state)).formula(body(name));
+        try {
+          agree(name, formula.get(), tlc.holds(name, state), state);
+        } catch (SpecException undefined) {
+          List<Scope.Requirement> required = new ArrayList<>();
+          scope.checking(required, formula);
+          agree(
+              name + " is defined, despite " + undefined.getMessage(),
+              and(required.stream().map(Scope.Requirement::formula).toList()),
+              false,
+              state);
+        }
+      }
+    }
+
+    private void agree(String what, Expr formula, boolean expected, SpecState state)
+        throws InterruptedException {
+      assertThat(PROVER.proves(TRUE, expected ? formula : not(formula)))
+          .as(
+              "%s, seed %d: %s for %s, at %s",
+              proof.module().name(), SEED, expected, what, state.values())
+          .isTrue();
+    }
+
+    private Term body(String name) {
+      return Objects.requireNonNull(module.definitions().get(name)).body();
+    }
+
+    private <T> T any(List<T> options) {
+      return options.get(random.nextInt(options.size()));
+    }
+  }
+
+  /** Leaves out what a shape says in terms of unknown constants. */
+  private static boolean fits(TlaValue value, Shape shape) {
+    return switch (shape) {
+      case Shape.OneOf several ->
+          several.cases().values().stream().anyMatch(one -> fits(value, one));
+      case Shape.ScalarOf scalar ->
+          scalar.opaque()
+              || (new Literals(new Scope()).of(value) instanceof Value.Scalar found
+                  && found.term().sort().equals(scalar.sort())
+                  && scalar
+                      .only()
+                      .filter(only -> only.op() == Op.LITERAL)
+                      .map(found.term()::equals)
+                      .orElse(true));
+      case Shape.SetOf set ->
+          value instanceof TlaValue.SetOf found && allFit(found.elements(), set.element());
+      case Shape.SequenceOf sequence ->
+          value instanceof TlaValue.SequenceOf found && allFit(found.elements(), sequence.item());
+      case Shape.TupleOf(List<Shape> items) ->
+          value instanceof TlaValue.SequenceOf found
+              && found.elements().size() == items.size()
+              && IntStream.range(0, items.size())
+                  .allMatch(i -> fits(found.elements().get(i), items.get(i)));
+      case Shape.RecordOf record ->
+          value instanceof TlaValue.RecordOf found
+              && found.fields().keySet().containsAll(record.required())
+              && found.fields().entrySet().stream()
+                  .allMatch(
+                      field ->
+                          fits(
+                              field.getValue(),
+                              record.fields().getOrDefault(field.getKey(), Shape.NONE)));
+      case Shape.FunctionOf function ->
+          switch (value) {
+            case TlaValue.FunctionOf found ->
+                fits(found.mappings().keySet(), found.mappings().values(), function);
+            case TlaValue.RecordOf found ->
+                fits(
+                    found.fields().keySet().stream().map(TlaValue::of).toList(),
+                    found.fields().values(),
+                    function);
+            case TlaValue.SequenceOf found ->
+                fits(
+                    IntStream.rangeClosed(1, found.elements().size())
+                        .mapToObj(TlaValue::of)
+                        .toList(),
+                    found.elements(),
+                    function);
+            default -> false;
+          };
+    };
+  }
+
+  private static boolean fits(
+      Collection<TlaValue> keys, Collection<TlaValue> values, Shape.FunctionOf shape) {
+    return allFit(keys, shape.domain().element()) && allFit(values, shape.value());
+  }
+
+  private static boolean allFit(Collection<TlaValue> values, Shape shape) {
+    return values.stream().allMatch(value -> fits(value, shape));
+  }
+}
