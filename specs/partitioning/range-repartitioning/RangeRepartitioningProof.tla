@@ -1,0 +1,202 @@
+---------------------- MODULE RangeRepartitioningProof ----------------------
+(***************************************************************************)
+(* For any number of servers, keys and changes, each key has one owner,    *)
+(* only the owner serves it, and no write is lost.                         *)
+(*                                                                         *)
+(* Keys change their owner only in a commit.  At that moment, the source   *)
+(* and the target both have the latest table, the source is frozen, and    *)
+(* the target has its data.  Neither serves the keys until it gets a newer *)
+(* table, and each newer table shows the commit.                           *)
+(***************************************************************************)
+EXTENDS RangeRepartitioning
+
+VARIABLES
+  moves,                    \* every change that ever began, with its generation
+  owner                     \* owner[k]: the last server to get k in a commit
+
+\* What a change, and each copy that is made for it, say of generation g.
+Move(g, c) ==
+  [generation |-> g, lo |-> c.lo, hi |-> c.hi, from |-> c.from, to |-> c.to]
+
+MovesOf(t) == {Move(t.generation, c) : c \in t.change}
+
+HistoryInit == moves = {} /\ owner = [k \in Key |-> First]
+
+HistoryNext ==
+  /\ moves' = moves \cup MovesOf(directory')
+  /\ owner' = IF IsChanging /\ directory'.ranges # directory.ranges
+              THEN LET c == CHOOSE d \in directory.change : TRUE
+                   IN  [k \in Key |-> IF k \in Keys(c) THEN c.to ELSE owner[k]]
+              ELSE owner
+
+History == HistoryInit /\ [][HistoryNext]_<<vars, moves, owner>>
+
+HistoryTypeOK ==
+  /\ moves \subseteq [generation : Nat, lo : Boundary, hi : Boundary,
+                      from : Server, to : Server]
+  /\ owner \in [Key -> Server]
+
+Generation(s) == known[s].generation
+Sent(type)    == {m \in msgs : m.type = type}
+
+IsWellFormed(t) ==
+  /\ t.generation \in Nat /\ t.ranges \subseteq Range
+  /\ t.change \subseteq Change /\ \A c, d \in t.change : c = d
+
+\* TypeOK, with more about messages, in a form that is cheaper to assume.
+StateTypeOK ==
+  /\ IsWellFormed(directory) /\ \A s \in Server : IsWellFormed(known[s])
+  /\ frozen \in [Server -> BOOLEAN] /\ up \in [Server -> BOOLEAN]
+  /\ data \in [Server -> [Key -> Nat]]
+  /\ \A m \in msgs :
+       IF m.type # "Update" THEN IsMessage(m)
+       ELSE /\ DOMAIN m = {"type", "to", "table"}
+            /\ m.to \in Server /\ IsWellFormed(m.table)
+  /\ \A m \in Sent("Copy") : Len(m.values) = m.hi - m.lo
+
+-----------------------------------------------------------------------------
+\* Each key has one owner.
+
+\* The ranges stay as they are while a change is under way.
+ChangeFits ==
+  \A c \in directory.change : \E r \in directory.ranges :
+    /\ r.server = c.from /\ r.hi = c.hi
+    /\ IF c.kind = "split" THEN r.lo < c.lo
+       ELSE /\ r.lo = c.lo
+            /\ \E l \in directory.ranges : l.hi = c.lo /\ l.server = c.to
+
+\* So a commit replaces ranges by others that have the same keys.
+NoOverlap ==
+  \A q, r \in directory.ranges : q = r \/ q.hi <= r.lo \/ r.hi <= q.lo
+
+\* Only the keys of the change get another server.
+RangesShowOwner ==
+  \A r \in directory.ranges : \A k \in Keys(r) : owner[k] = r.server
+
+\* And no key is left out.
+NoHole == \A k \in Key : Owns(directory, owner[k], k)
+
+\* The keys of a change lie in one range, that of its source.
+SourceIsOwner ==
+  \A c \in directory.change : \A k \in Keys(c) : owner[k] = c.from
+
+LEMMA ChangeFits /\ RangesShowOwner => SourceIsOwner
+LEMMA NoOverlap /\ NoHole => EveryKeyInOneRange
+
+THEOREM Spec /\ History =>
+  [](/\ StateTypeOK /\ HistoryTypeOK /\ ChangeFits /\ NoOverlap
+     /\ RangesShowOwner /\ NoHole /\ EveryKeyInOneRange)
+
+-----------------------------------------------------------------------------
+\* A generation names one change.
+
+\* A change begins in a new generation.
+OneMove ==
+  /\ \A v \in moves : v.generation <= directory.generation
+  /\ \A v, w \in moves : v.generation = w.generation => v = w
+
+\* The table shows the change of its generation, with the keys at the source.
+IsIssued(t) ==
+  /\ t.generation <= directory.generation
+  /\ t.generation = directory.generation => t.change = directory.change
+  /\ MovesOf(t) \subseteq moves
+  /\ \A v \in moves : v.generation = t.generation =>
+       /\ t.change # {}
+       /\ \A r \in t.ranges : r.server = v.from \/ r.hi <= v.lo \/ v.hi <= r.lo
+
+\* Only the directory makes tables.
+TablesAreIssued ==
+  /\ IsIssued(directory)
+  /\ \A m \in Sent("Update") : IsIssued(m.table)
+  /\ \A s \in Server : IsIssued(known[s])
+
+\* Only the source of a change freezes.
+OnlySourceFreezes ==
+  \A s \in Server : frozen[s] => \A c \in known[s].change : c.from = s
+
+\* The source of v has frozen its keys, or knows that v has ended.
+HasFrozen(v) ==
+  \/ Generation(v.from) = v.generation /\ frozen[v.from]
+  \/ Generation(v.from) > v.generation
+
+\* It freezes with its first copy, and only a newer table thaws it.
+CopiedIsFrozen ==
+  \A m \in Sent("Copy") :
+    Move(m.generation, m) \in moves /\ HasFrozen(m)
+
+-----------------------------------------------------------------------------
+\* Only the owner serves.
+
+\* The target reports a copy of its own generation, and there is no newer one.
+ReadyMeansFrozen ==
+  \A m \in Sent("Ready") :
+    /\ m.generation <= directory.generation
+    /\ IsAwaited(m) => \A c \in directory.change :
+         /\ IsCurrent(c.from, m) /\ IsCurrent(c.to, m)
+         /\ frozen[c.from] /\ c \in known[c.from].change
+
+\* So a server that is behind neither gains nor loses a key.
+NewsIsTrue ==
+  \A m \in Sent("Update"), k \in Key : IsNewer(m.to, m) =>
+    (Owns(m.table, m.to, k) <=> owner[k] = m.to)
+
+NewsIsTrueUses == <<SourceIsOwner, ReadyMeansFrozen, TablesAreIssued,
+                    RangesShowOwner', NoHole'>>
+
+\* A table is right when its server gets it, and only frozen keys leave.
+UnfrozenIsOwned ==
+  \A s \in Server, k \in Key :
+    Owns(known[s], s, k) /\ ~ IsFrozen(s, k) => owner[k] = s
+
+UnfrozenIsOwnedUses == <<SourceIsOwner, ReadyMeansFrozen, NewsIsTrue>>
+
+LEMMA UnfrozenIsOwned /\ NoHole => OnlyOwnerServes
+
+THEOREM Spec /\ History =>
+  [](/\ OneMove /\ TablesAreIssued /\ OnlySourceFreezes /\ CopiedIsFrozen
+     /\ ReadyMeansFrozen /\ NewsIsTrue /\ UnfrozenIsOwned /\ OnlyOwnerServes)
+
+-----------------------------------------------------------------------------
+\* No write is lost.
+
+\* Frozen keys take no writes, so a copy stays equal to its source.
+CopyIsExact ==
+  \A m \in Sent("Copy") : IsCurrent(m.from, m) =>
+    \A k \in Keys(m) : m.values[k - m.lo] = data[m.from][k]
+
+\* The target has stored such a copy, and takes no writes to its keys either.
+ReadyMeansStored ==
+  \A m \in Sent("Ready"), c \in directory.change : IsAwaited(m) =>
+    \A k \in Keys(c) : data[c.to][k] = data[c.from][k]
+
+\* That lasts beyond the commit, until one of the two learns of it.
+NewOwnerHasData ==
+  \A v \in moves : \A k \in Keys(v) :
+    v.from # v.to /\ IsCurrent(v.to, v) /\ owner[k] = v.to =>
+      /\ HasFrozen(v)
+      /\ IsCurrent(v.from, v) => data[v.to][k] = data[v.from][k]
+
+\* So a copy that arrives after the commit changes nothing.
+LateCopyIsHarmless ==
+  \A m \in Sent("Copy") : \A k \in Keys(m) :
+    IsCurrent(m.to, m) /\ owner[k] = m.to =>
+      m.values[k - m.lo] = data[m.to][k]
+
+\* The ranges give a key to its owner, and to nobody else.
+StoredAtOwner == \A k \in Key : Stored(k) = data[owner[k]][k]
+
+LEMMA RangesShowOwner /\ NoHole => StoredAtOwner
+
+\* Why no write, table, copy or commit loses what the owner has stored.
+OwnerKeepsData ==
+  UnfrozenIsOwned /\ NewsIsTrue /\ LateCopyIsHarmless /\ ReadyMeansStored
+
+NothingLostUses ==
+  <<OwnerKeepsData, SourceIsOwner, StoredAtOwner, StoredAtOwner'>>
+OneMapSpecUses == NothingLostUses
+
+THEOREM Spec /\ History =>
+  /\ [](/\ CopyIsExact /\ ReadyMeansStored
+        /\ NewOwnerHasData /\ LateCopyIsHarmless)
+  /\ NothingLost /\ OneMapSpec
+=============================================================================
