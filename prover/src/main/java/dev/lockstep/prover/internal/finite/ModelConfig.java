@@ -61,6 +61,18 @@ record ModelConfig(
         name -> isConstant(name) || definition(name).filter(ModelConfig::isModelValue).isPresent());
   }
 
+  /**
+   * Returns whether two {@code CHOOSE x : x \notin S} get different values, although they may be
+   * equal.
+   */
+  boolean separatesChoices() {
+    return values.keySet().stream()
+            .flatMap(name -> definition(name).stream())
+            .filter(ModelConfig::isModelValue)
+            .count()
+        > 1;
+  }
+
   ModelConfig withoutConstants() {
     return keeping(name -> !isConstant(name));
   }

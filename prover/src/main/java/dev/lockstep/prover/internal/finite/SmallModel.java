@@ -140,6 +140,9 @@ public final class SmallModel {
    * configuration's overrides of definitions have no part in it.
    */
   public Optional<Counterexample> violation() throws InterruptedException {
+    if (given.separatesChoices()) {
+      return Optional.empty();
+    }
     for (TheoremGroup group : TheoremGroup.of(proof)) {
       Set<ModelConfig> tried = new HashSet<>();
       for (int size = 1;

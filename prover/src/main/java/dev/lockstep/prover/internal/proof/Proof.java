@@ -51,6 +51,7 @@ public record Proof(ModuleTree module, List<Theorem> theorems, List<Invariant> i
     }
     Proof proof = new Proof(module, theorems, new ArrayList<>());
     proof.checkSpecifications();
+    theorems.forEach(proof::checkVariables);
     theorems.forEach(theorem -> proof.order(theorem, lemmas));
     for (Lemma unused : lemmas) {
       if (unused.place().module().equals(module.name())) {
@@ -104,13 +105,7 @@ public record Proof(ModuleTree module, List<Theorem> theorems, List<Invariant> i
       for (String variable : module.variables()) {
         boolean used =
             known.contains(variable)
-                || formulas.stream()
-                    .anyMatch(
-                        f ->
-                            Terms.mentions(
-                                f,
-                                term ->
-                                    term instanceof Term.Variable v && v.name().equals(variable)));
+                || formulas.stream().anyMatch(f -> Terms.mentions(f, variable));
         if (used
             && !(known.contains(variable)
                 && Terms.variablesIn(part.subscript()).contains(variable))) {
@@ -121,6 +116,18 @@ public record Proof(ModuleTree module, List<Theorem> theorems, List<Invariant> i
                   + part.name()
                   + ". Give it a value in each step, and add it to this subscript.");
         }
+      }
+    }
+  }
+
+  /** A variable that the spec does not have changes at will, also while the spec stutters. */
+  private void checkVariables(Theorem theorem) {
+    for (String variable : module.variables()) {
+      if (!variables().contains(variable)
+          && Terms.mentions(theorem.statement().formula(), variable)) {
+        throw new Refusal(
+            theorem.statement().place(),
+            variable + " is no variable of the spec, and can change at will. Give it a history.");
       }
     }
   }

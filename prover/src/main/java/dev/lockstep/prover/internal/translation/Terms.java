@@ -47,6 +47,12 @@ public final class Terms {
     return mentions(term, test, new HashSet<>());
   }
 
+  /** Returns whether the term depends on a variable. */
+  public static boolean mentions(Term term, String variable) {
+    return mentions(
+        term, part -> part instanceof Term.Variable found && found.name().equals(variable));
+  }
+
   private static boolean mentions(Term term, Predicate<Term> test, Set<Definition> seen) {
     return test.test(term)
         || parts(term).stream().anyMatch(part -> mentions(part, test, seen))

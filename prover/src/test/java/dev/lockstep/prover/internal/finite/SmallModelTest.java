@@ -99,6 +99,21 @@ final class SmallModelTest {
   }
 
   @Test
+  void two_choices_that_may_be_equal_give_no_violation() throws Exception {
+    SmallModel model =
+        model(
+            COUNTER
+                + """
+                None == CHOOSE v : v \\notin Nat
+                Nil == CHOOSE v : v \\notin Nat
+                THEOREM Spec => [](x = 0 => None = Nil)
+                """,
+            "");
+
+    assertThat(model.violation()).isEmpty();
+  }
+
+  @Test
   void a_number_is_no_witness_for_what_the_proof_takes_as_a_model_value() throws Exception {
     SmallModel model =
         model(
