@@ -7,8 +7,6 @@
 (***************************************************************************)
 EXTENDS HybridLogicalClock
 
-ASSUME MaxOffset \in Nat /\ Ahead \in Nat /\ MaxCount \in Nat
-
 \* A message carries a stamp that its sender had, and a full count carries
 \* over into the time.
 SentCountFits == \A m \in msgs : m.stamp.c <= MaxCount
