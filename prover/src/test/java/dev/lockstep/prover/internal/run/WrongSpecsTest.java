@@ -9,11 +9,12 @@ import dev.lockstep.mutation.MutationModel;
 import dev.lockstep.mutation.MutationPlan;
 import dev.lockstep.mutation.MutationReport;
 import dev.lockstep.mutation.MutationRun;
+import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Obligations;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.solver.Solver;
 import dev.lockstep.prover.internal.symbolic.Refusal;
-import dev.lockstep.prover.internal.tactic.Outcome;
+import dev.lockstep.prover.internal.tactic.Portfolio;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.SpecException;
@@ -220,14 +221,22 @@ final class WrongSpecsTest {
   }
 
   private static Ending attempt(Callable<Proof> proof) throws Exception {
-    List<Outcome> outcomes = new ArrayList<>();
     try (Workers worker = new Workers(1)) {
-      CatalogProofs.solving(SOLVER)
-          .run(
-              Workers.await(worker.start(() -> Obligations.of(proof.call()))).all(), outcomes::add);
+      return Workers.await(worker.start(() -> solve(proof.call())));
     } catch (Refusal refusal) {
       return Ending.REFUSED;
     }
-    return outcomes.stream().allMatch(Outcome::proved) ? Ending.PROVED : Ending.OPEN;
+  }
+
+  /** One obligation at a time: to break off a second one would cost a new process of Z3. */
+  private static Ending solve(Proof proof) throws InterruptedException {
+    Solving usual = CatalogProofs.solving(SOLVER);
+    Portfolio portfolio = new Portfolio(SOLVER, usual.effort(), usual.seed());
+    for (Obligation obligation : Obligations.of(proof).all()) {
+      if (!portfolio.prove(obligation).proved()) {
+        return Ending.OPEN;
+      }
+    }
+    return Ending.PROVED;
   }
 }
