@@ -5,6 +5,7 @@ import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.Specification;
 import dev.lockstep.prover.internal.proof.Theorem;
 import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Place;
@@ -52,7 +53,7 @@ record TheoremGroup(
     for (Term conjunct : temporalConjuncts(Terms.operand(first.statement().formula(), 0))) {
       Term inner = Terms.is(conjunct, Operator.ALWAYS) ? Terms.operand(conjunct, 0) : conjunct;
       if (Terms.isTemporal(inner)) {
-        complete &= isFairness(conjunct);
+        complete &= isFairness(conjunct, relations.getFirst());
       } else if (!Terms.is(inner, Operator.STEP_OR_STUTTER)
           || !relations.contains(Terms.operand(inner, 0))) {
         restrictions.add(inner);
@@ -88,11 +89,47 @@ record TheoremGroup(
         : List.of(formula);
   }
 
-  private static boolean isFairness(Term formula) {
-    return !Terms.mentions(
-        formula,
-        part ->
-            Stream.of(Operator.ALWAYS, Operator.EVENTUALLY, Operator.LEADS_TO)
-                .anyMatch(operator -> Terms.is(part, operator)));
+  /** Fairness excludes no finite run if it is of actions of the next-state relation. */
+  private static boolean isFairness(Term formula, Term next) {
+    return switch (formula) {
+      case Term.Call call -> isFairness(call.definition().body(), next);
+      case Term.Binder binder ->
+          binder.kind() == Term.Binder.Kind.FORALL && isFairness(binder.body(), next);
+      case Term.Operation operation ->
+          switch (operation.operator()) {
+            case AND -> operation.operands().stream().allMatch(part -> isFairness(part, next));
+            case WEAK_FAIRNESS, STRONG_FAIRNESS -> isActionOf(operation.operands().get(1), next);
+            default -> false;
+          };
+      default -> false;
+    };
+  }
+
+  private static boolean isActionOf(Term action, Term next) {
+    return switch (action) {
+      case Term.Call call ->
+          hasAlternative(next, call.definition()) || isActionOf(call.definition().body(), next);
+      case Term.Binder binder ->
+          binder.kind() == Term.Binder.Kind.EXISTS && isActionOf(binder.body(), next);
+      case Term.Operation operation ->
+          switch (operation.operator()) {
+            case AND -> operation.operands().stream().anyMatch(part -> isActionOf(part, next));
+            case OR -> operation.operands().stream().allMatch(part -> isActionOf(part, next));
+            default -> false;
+          };
+      default -> false;
+    };
+  }
+
+  private static boolean hasAlternative(Term next, Definition action) {
+    return switch (next) {
+      case Term.Call call ->
+          call.definition().equals(action) || hasAlternative(call.definition().body(), action);
+      case Term.Binder binder ->
+          binder.kind() == Term.Binder.Kind.EXISTS && hasAlternative(binder.body(), action);
+      default ->
+          Terms.is(next, Operator.OR)
+              && Terms.parts(next).stream().anyMatch(part -> hasAlternative(part, action));
+    };
   }
 }

@@ -13,6 +13,7 @@ import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Place;
@@ -73,7 +74,7 @@ final class TlcModel implements AutoCloseable {
         config.text(
             defineInit(text, narrowing, parts), defineNext(text, narrowing, parts), constraints);
     group.claims().forEach(claim -> define(text, claim.formula(), narrowing::weaker));
-    Stream.of(group.premises(), group.restrictions())
+    Stream.of(assumptions(), group.premises(), group.restrictions())
         .flatMap(List::stream)
         .forEach(premise -> define(text, premise, same -> same));
     proof
@@ -175,7 +176,12 @@ final class TlcModel implements AutoCloseable {
 
   boolean meetsPremises() throws SpecException {
     SpecState any = state(Map.of());
-    return allHold(group.premises(), any, any);
+    return allHold(assumptions(), any, any) && allHold(group.premises(), any, any);
+  }
+
+  /** TLC itself checks an ASSUME, but no AXIOM. */
+  private List<Term> assumptions() {
+    return proof.module().assumptions().stream().map(ModuleTree.Statement::formula).toList();
   }
 
   /** Returns those that the theorems' premises allow. */

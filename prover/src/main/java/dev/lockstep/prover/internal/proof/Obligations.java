@@ -102,30 +102,29 @@ public final class Obligations {
 
   private void translate(Invariant invariant) {
     Claim claim = invariant.claim();
-    Expr assumed = assumed(invariant.theorem());
-    List<Invariant> earlier = before(invariant);
+    boolean isLemma = invariant.premises().isPresent();
+    Predicate<Claim> isPremise =
+        one -> invariant.premises().orElse(List.of()).stream().anyMatch(one::is);
+    // A lemma is stated without the premises of any theorem.
+    Expr assumed = isLemma ? assumptions : assumed(invariant.theorem());
+    List<Invariant> earlier =
+        before(invariant).stream()
+            .filter(
+                one ->
+                    !isLemma || one.theorem().conditions().isEmpty() || isPremise.test(one.claim()))
+            .toList();
     Expr formula =
         defined(
             claim.name(),
             hypotheses(assumed, claim.name(), earlier),
             () -> system.now().formula(claim.formula()));
-    invariant
-        .premises()
-        .ifPresent(
-            premises ->
-                all.add(
-                    new Obligation(
-                        Kind.LEMMA,
-                        claim.name(),
-                        "",
-                        claim.formula().place(),
-                        new Hypotheses(
-                            assumptions,
-                            TRUE,
-                            select(unconditional(earlier), Claim::isType),
-                            select(earlier, one -> premises.stream().anyMatch(one::is)),
-                            List.of()),
-                        formula)));
+    if (isLemma) {
+      Hypotheses given =
+          new Hypotheses(
+              assumed, TRUE, select(earlier, Claim::isType), select(earlier, isPremise), List.of());
+      all.add(
+          new Obligation(Kind.LEMMA, claim.name(), "", claim.formula().place(), given, formula));
+    }
     formulas.put(invariant, formula);
   }
 

@@ -139,7 +139,7 @@ public final class Constants {
       if (all.isFalse()) {
         throw new Refusal(
             conjunct.term().place(),
-            "this assumption is false, or contradicts the others"
+            "this assumption is false, or contradicts another ASSUME of the proof or the spec"
                 + (modelValues.isEmpty()
                     ? "."
                     : ", if "

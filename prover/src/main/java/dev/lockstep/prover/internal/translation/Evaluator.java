@@ -23,10 +23,12 @@ import dev.lockstep.prover.internal.symbolic.Values;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.tlc.internal.term.Term.Parameter;
 import dev.lockstep.tlc.internal.term.Term.Place;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,9 @@ public final class Evaluator {
   private final Map<String, Value> state;
   private final @Nullable Evaluator next;
   private final IdentityHashMap<Closure, Value> arguments = new IdentityHashMap<>();
+
+  /** The {@code @} of each EXCEPT that was evaluated in this state, and not in the one before. */
+  private final Set<Parameter> updates = new HashSet<>();
 
   /** Makes an evaluator of constant terms. */
   public Evaluator(Scope scope, Function<String, Value> constants) {
@@ -124,6 +129,10 @@ public final class Evaluator {
                           name
                               + " is used where it has no value yet. Give it one first, with = or"
                               + " \\in."));
+      case Term.Local local
+          when local.parameter().name().equals("@") && !updates.contains(local.parameter()) ->
+          throw new Refusal(
+              local.place(), "a primed @ is not supported. Write out what it stands for.");
       case Term.Local local ->
           closure
               .expand()
@@ -193,6 +202,7 @@ public final class Evaluator {
   }
 
   private Value except(Value base, Term.Except except, int depth, Closure where) {
+    updates.add(except.old());
     return depth == except.path().size()
         ? value(new Closure(except.value(), where.bindings().withValue(except.old(), base)))
         : Functions.except(

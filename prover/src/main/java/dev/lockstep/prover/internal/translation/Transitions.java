@@ -64,7 +64,9 @@ public final class Transitions {
     Scope scope = before.scope();
     Partial start =
         new Partial(
-            initial ? "Init" : "a step that changes nothing",
+            initial
+                ? "Init"
+                : Terms.is(conjuncts.getFirst(), Operator.UNCHANGED) ? "stuttering" : "Next",
             conjuncts.getFirst().place(),
             !initial,
             Map.of());

@@ -114,6 +114,25 @@ final class SmallModelTest {
   }
 
   @Test
+  void constants_that_break_an_axiom_are_no_witness_and_give_no_violation() throws Exception {
+    SmallModel model =
+        model(
+            COUNTER + "CONSTANT N AXIOM N \\in Nat /\\ N > 3 /\\ N < 2 THEOREM Spec => [](x = 0)",
+            "CONSTANT N = 0");
+
+    assertThatThrownBy(model::witnesses).hasMessageContaining("no small constants");
+    assertThat(model.violation()).isEmpty();
+  }
+
+  @Test
+  void a_run_that_fairness_may_exclude_is_no_violation() throws Exception {
+    String module = COUNTER + "Fair == Spec /\\ WF_x(%s) THEOREM Fair => [](x = 0)";
+
+    assertThat(model(module.formatted("x > 0 /\\ x' = 0"), "").violation()).isEmpty();
+    assertThat(model(module.formatted("Up"), "").violation()).isPresent();
+  }
+
+  @Test
   void a_number_is_no_witness_for_what_the_proof_takes_as_a_model_value() throws Exception {
     SmallModel model =
         model(
