@@ -86,11 +86,7 @@ final class StepsAgreeWithTlcTest {
       List<Path> path = List.of(directory, files.directory());
       try (Spec tlc =
           Spec.load(
-              new SpecSource(
-                  "Run",
-                  path,
-                  "Run.cfg",
-                  source.spec().config() + "\nINIT RunInit NEXT RunNext"))) {
+              new SpecSource("Run", path, "Run.cfg", config(proof, source.spec().config())))) {
         new Run(proof, ModuleTrees.parse("Run", path, overrides), tlc).compare();
       }
     }
@@ -106,8 +102,15 @@ final class StepsAgreeWithTlcTest {
     lines.add(
         "RunInit == "
             + conjunction(proof.specifications().stream().flatMap(part -> part.init().stream())));
+    List<String> unused =
+        proof.module().variables().stream()
+            .filter(name -> !proof.variables().contains(name))
+            .toList();
+    unused.forEach(name -> lines.add("  /\\ " + name + " = 0"));
     lines.add(
         "RunNext == " + conjunction(proof.specifications().stream().map(Specification::next)));
+    unused.forEach(name -> lines.add("  /\\ " + name + "' = 0"));
+    lines.add("RunRank == [s1 |-> 1, s2 |-> 2, s3 |-> 3]");
     proof.module().constants().forEach(name -> lines.add("ValueOf" + name + " == " + name));
     invariants(proof).forEach((name, invariant) -> lines.add(name + " == " + invariant));
     NUMBERS
@@ -120,6 +123,12 @@ final class StepsAgreeWithTlcTest {
               overrides.put(set.group(1), "ValueOf" + set.group(1));
             });
     return String.join("\n", lines) + "\n====";
+  }
+
+  /** A configuration cannot write a function, so that of a proof may leave out the ranks. */
+  private static String config(Proof proof, String given) {
+    boolean lacksRank = proof.module().constants().contains("Rank") && !given.contains("Rank <-");
+    return given + "\nINIT RunInit NEXT RunNext" + (lacksRank ? " CONSTANT Rank <- RunRank" : "");
   }
 
   private static String conjunction(Stream<Term> names) {
@@ -165,12 +174,12 @@ final class StepsAgreeWithTlcTest {
 
     void compare() throws SpecException, InterruptedException {
       SpecState from = states.getFirst();
-      agree(
-          "Init",
-          leadsTo(
-              Transitions.of(constants, List.of(body("RunInit")), true, proof.variables()), from),
-          true,
-          from);
+      List<Transition> starts =
+          Transitions.of(constants, List.of(body("RunInit")), true, proof.variables());
+      // Init may CHOOSE any element, and then TLC's is only a possible one.
+      assertThat(PROVER.proves(TRUE, not(leadsTo(starts, from))))
+          .as("seed %d: Init excludes %s", SEED, from.values())
+          .isFalse();
       int rejected = 0;
       for (int i = 0; i < STEPS; i++) {
         List<SpecState> targets = tlc.successors(from).stream().map(SpecStep::target).toList();
