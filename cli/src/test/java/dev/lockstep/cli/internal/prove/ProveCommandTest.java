@@ -68,8 +68,8 @@ final class ProveCommandTest {
     CommandRun run =
         prove(
             """
-            CONSTANTS Admin, root
-            ASSUME root \\in Admin /\\ Admin \\subseteq Client /\\ Client = {}
+            CONSTANTS Admin, Guest, root
+            ASSUME root \\in Admin /\\ Admin \\subseteq Guest /\\ root \\notin Guest
             THEOREM Spec => [](TypeOK /\\ Mutex)
             """);
 
