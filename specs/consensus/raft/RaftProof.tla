@@ -187,7 +187,7 @@ TermDecidesEntry ==
 
 LEMMA LogsAreCopied => TermDecidesEntry
 
-\* What a step does to the logs; the hints below name it.
+\* What says how a step changes the logs; the hints below name it.
 Replication ==
   /\ WinnerIsFirst /\ LeaderHasTermLog /\ AppendsAreOfTermLog
   /\ CheckCoversPrefix /\ TermDecidesEntry

@@ -16,10 +16,8 @@ import java.util.Set;
  *
  * <p>Who takes a world has it alone. It is given back only after a run that came to its end by
  * itself, or a spec that was refused; any other is left to the garbage collector.
- *
- * <p>It is public only for the internal packages of the engine, and is no API.
  */
-public final class TlcWorld {
+final class TlcWorld {
 
   /** The classes with static state that can change, by name; a test keeps it complete. */
   static final String LIST = "static-state.txt";
@@ -72,7 +70,7 @@ public final class TlcWorld {
   }
 
   /** Calls {@code load} of a class of the bridge whose result needs nothing of TLC afterwards. */
-  public static Object read(String bridge, List<Class<?>> types, Object... arguments)
+  static Object read(String bridge, List<Class<?>> types, Object... arguments)
       throws SpecException {
     TlcWorld world = take();
     try {

@@ -2,7 +2,7 @@ package dev.lockstep.tlc.internal.term;
 
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.TlcWorld;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,25 @@ public final class ModuleTrees {
   public static ModuleTree parse(
       String module, List<Path> directories, Map<String, String> overrides) throws SpecException {
     SpecSource source = new SpecSource(module, directories, "the overrides", "");
-    return (ModuleTree)
-        TlcWorld.read("ModuleReader", List.of(SpecSource.class, Map.class), source, overrides);
+    try {
+      // By name, like the bridge behind it: a public class in that package would have to be kept.
+      Method read =
+          Class.forName("dev.lockstep.tlc.TlcWorld")
+              .getDeclaredMethod("read", String.class, List.class, Object[].class);
+      read.setAccessible(true);
+      return (ModuleTree)
+          read.invoke(
+              null,
+              "ModuleReader",
+              List.of(SpecSource.class, Map.class),
+              new Object[] {source, overrides});
+    } catch (ReflectiveOperationException e) {
+      switch (e.getCause()) {
+        case SpecException refused -> throw refused;
+        case RuntimeException failure -> throw failure;
+        case Error failure -> throw failure;
+        case null, default -> throw new LinkageError("the engine cannot be reached", e);
+      }
+    }
   }
 }
