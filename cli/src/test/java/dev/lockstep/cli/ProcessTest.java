@@ -211,13 +211,15 @@ class ProcessTest {
   @Test
   @Timeout(180)
   void a_budget_ends_a_pattern_that_backtracks() throws Exception {
+    // It reads no letter meanwhile. Otherwise a fast machine reaches the limit of steps first.
     Path mapping =
         Files.writeString(
             folder.resolve("mapping.json"),
             """
             {"lockstep-mapping": 1,
-             "layout": {"format": {"pattern": "^(?<op>(.*a){25})$"}, "name": "op"}}
-            """);
+             "layout": {"format": {"pattern": "^(?<op>%s)(?!)"}, "name": "op"}}
+            """
+                .formatted("(|)".repeat(60)));
     Path log = Files.writeString(folder.resolve("run.log"), "a".repeat(60) + "b\n");
     Process validating =
         start(
