@@ -693,6 +693,9 @@
           <failOnWarnings>true</failOnWarnings>
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>
+          <!-- On the class path: beside a library that is a module, ours would not see java.sql. -->
+          <legacyMode>true</legacyMode>
+          <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
           <!-- What remains are the packages for users: docs/api.md. -->
           <sourceFileExcludes>
             <exclude>**/internal/**</exclude>
