@@ -1,0 +1,105 @@
+package dev.lockstep.evaluator.internal.value;
+
+/** The operations on functions, and so on records. */
+public final class Functions {
+
+  private Functions() {}
+
+  /** Returns the function with distinct keys in any order, and the value for each. */
+  public static Value of(Value[] keys, Value[] values) {
+    Value domain = Sets.of(Sets.copy(keys, keys.length));
+    Value[] sorted = new Value[keys.length];
+    for (int i = 0; i < keys.length; i++) {
+      sorted[Sets.indexOf(domain.items, keys[i])] = values[i];
+    }
+    return Value.function(domain, sorted);
+  }
+
+  /** Returns a function with the domain of another. It keeps the array. */
+  public static Value withValues(Value function, Value[] values) {
+    return function.keys == null ? Value.sequence(values) : Value.function(function.keys, values);
+  }
+
+  /** Returns the index of a key's value in the function's items, or a negative number. */
+  public static int indexOf(Value function, Value key) {
+    Value keys = function.keys;
+    if (keys != null) {
+      return Sets.indexOf(keys.items, key);
+    }
+    int length = function.values().length;
+    if (key.kind == Value.INTEGER) {
+      return key.number >= 1 && key.number <= length ? key.number - 1 : -1;
+    }
+    if (length > 0 && key.kind != Value.MODEL_VALUE) {
+      throw Order.incomparable();
+    }
+    return -1;
+  }
+
+  /** Says whether a value is a function that has a key at an index; quick, and never an error. */
+  public static boolean hasKeyAt(Value function, Value key, int index) {
+    Value keys = function.keys;
+    return keys != null
+        ? index < keys.items.length && keys.items[index] == key
+        : function.kind == Value.FUNCTION
+            && index < function.items.length
+            && key.kind == Value.INTEGER
+            && key.number == index + 1;
+  }
+
+  /** Returns the index of a key that has to be in the domain. */
+  public static int requireIndex(Value function, Value key) {
+    int index = indexOf(function, key);
+    if (index < 0) {
+      throw EvaluationException.error("a function is applied outside of its domain");
+    }
+    return index;
+  }
+
+  public static Value apply(Value function, Value key) {
+    return function.items[requireIndex(function, key)];
+  }
+
+  /** Returns the function with another value at an index. */
+  public static Value with(Value function, int index, Value value) {
+    Value old = function.items[index];
+    if (old.is(value)) {
+      return function;
+    }
+    Value[] values = Sets.copy(function.items, function.items.length);
+    values[index] = value;
+    long hash = function.hash - old.hashAt(index) + value.hashAt(index);
+    int weight = Value.capped((long) function.number - old.weight() + value.weight());
+    return new Value(Value.FUNCTION, hash, weight, values, function.keys);
+  }
+
+  /** Returns the function with a value for a key, which may be a new one. */
+  public static Value put(Value function, Value key, Value value) {
+    Value domain = function.domain();
+    int index = Sets.search(domain.items, key);
+    return index >= 0
+        ? with(function, index, value)
+        : Value.function(
+            Sets.inserted(domain, ~index, key), Sets.inserted(function.items, ~index, value));
+  }
+
+  /** Returns {@code first @@ second}. */
+  public static Value merge(Value first, Value second) {
+    Value[] firsts = first.domain().items;
+    Value[] seconds = second.domain().items;
+    if (firsts.length == 1) {
+      return put(second, firsts[0], first.items[0]);
+    }
+    Value domain = Sets.union(first.domain(), second.domain());
+    Value[] values = new Value[domain.items.length];
+    for (int k = 0, i = 0, j = 0; k < values.length; k++) {
+      if (j < seconds.length && seconds[j].is(domain.items[k])) {
+        values[k] = second.items[j++];
+      }
+      if (i < firsts.length && firsts[i].is(domain.items[k])) {
+        values[k] = first.items[i++];
+      }
+    }
+    return Value.function(domain, values);
+  }
+}

@@ -1,0 +1,36 @@
+package dev.lockstep.evaluator.internal.value;
+
+/** Arithmetic as TLC has it: on 32 bits, and with an error for what does not fit. */
+public final class Integers {
+
+  private Integers() {}
+
+  public static Value exact(long number) {
+    if (number != (int) number) {
+      throw EvaluationException.error("an integer overflows");
+    }
+    return Value.of((int) number);
+  }
+
+  public static Value quotient(int dividend, int divisor) {
+    if (divisor == 0) {
+      throw EvaluationException.error("a division by zero");
+    }
+    return exact(Math.floorDiv((long) dividend, divisor));
+  }
+
+  public static Value remainder(int dividend, int divisor) {
+    if (divisor <= 0) {
+      throw EvaluationException.error("a modulus is not positive");
+    }
+    return Value.of(Math.floorMod(dividend, divisor));
+  }
+
+  public static Value power(int base, int exponent) {
+    if (exponent < 0 || (exponent == 0 && base == 0)) {
+      throw EvaluationException.error("a power is undefined");
+    }
+    // Math.pow is exact where the result is an integer that a double can hold.
+    return exact((long) Math.pow(base, exponent));
+  }
+}

@@ -1,0 +1,75 @@
+package dev.lockstep.evaluator.internal.value;
+
+/** The operations on sequences. */
+public final class Sequences {
+
+  private Sequences() {}
+
+  public static Value append(Value sequence, Value value) {
+    int length = sequence.asSequence().length;
+    Value[] values = Sets.copy(sequence.items, length + 1);
+    values[length] = value;
+    int weight = Value.capped((long) sequence.number + value.weight());
+    return new Value(Value.FUNCTION, sequence.hash + value.hashAt(length), weight, values, null);
+  }
+
+  public static Value concat(Value first, Value second) {
+    int length = first.asSequence().length;
+    Value[] values = Sets.copy(first.items, length + second.asSequence().length);
+    long hash = first.hash;
+    long weight = first.number;
+    for (int i = length; i < values.length; i++) {
+      values[i] = second.items[i - length];
+      hash += values[i].hashAt(i);
+      weight += values[i].weight();
+    }
+    return new Value(Value.FUNCTION, hash, Value.capped(weight), values, null);
+  }
+
+  /** Returns the items of some sets or sequences, one after the other. */
+  public static Value flatten(Value[] parts) {
+    long size = 0;
+    for (Value part : parts) {
+      size += part.items.length;
+    }
+    Value[] values = new Value[Sets.checkedSize(size)];
+    int end = 0;
+    for (Value part : parts) {
+      System.arraycopy(part.items, 0, values, end, part.items.length);
+      end += part.items.length;
+    }
+    return Value.sequence(values);
+  }
+
+  public static Value head(Value sequence) {
+    return nonEmpty(sequence)[0];
+  }
+
+  public static Value tail(Value sequence) {
+    return subSequence(sequence, 2, nonEmpty(sequence).length);
+  }
+
+  private static Value[] nonEmpty(Value sequence) {
+    if (sequence.asSequence().length == 0) {
+      throw EvaluationException.error("Head or Tail of an empty sequence");
+    }
+    return sequence.items;
+  }
+
+  /** Returns the part from one index to another, both included and counted from 1. */
+  public static Value subSequence(Value sequence, int from, int to) {
+    int length = sequence.asSequence().length;
+    if (from > to) {
+      return Value.EMPTY_SEQUENCE;
+    }
+    if (from < 1 || to > length) {
+      throw EvaluationException.error("SubSeq outside of the sequence");
+    }
+    if (from == 1 && to == length) {
+      return sequence;
+    }
+    Value[] values = new Value[to - from + 1];
+    System.arraycopy(sequence.items, from - 1, values, 0, values.length);
+    return Value.sequence(values);
+  }
+}

@@ -1,0 +1,272 @@
+package dev.lockstep.evaluator.internal.value;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+/** The operations on sets whose elements are listed. */
+public final class Sets {
+
+  /** The most elements that a set is listed with, which is also TLC's limit. */
+  public static final int MAX_SIZE = 1_000_000;
+
+  /** Up to this size, looking at each element is faster than bisecting or merging. */
+  private static final int SMALL = 16;
+
+  private static final Value[] ONE_TO = new Value[256];
+
+  private Sets() {}
+
+  /** Returns the set of the first values of an array, in any order. It takes the array over. */
+  public static Value of(Value[] values, int count) {
+    if (count > SMALL) {
+      Arrays.sort(values, 0, count, Order::compare);
+    }
+    int size = 0;
+    for (int i = 0; i < count; i++) {
+      Value value = values[i];
+      int place = size;
+      int order = -1;
+      while (place > 0 && (order = Order.compare(values[place - 1], value)) > 0) {
+        place--;
+      }
+      if (order != 0) {
+        System.arraycopy(values, place, values, place + 1, size - place);
+        values[place] = value;
+        size++;
+      }
+    }
+    return ofSorted(values, size);
+  }
+
+  /** Returns the set of values in any order. It takes the array over. */
+  public static Value of(Value... values) {
+    return of(values, values.length);
+  }
+
+  /** Returns the set of the first values of an array, which are distinct and in order. */
+  public static Value ofSorted(Value[] values, int count) {
+    return count == 0
+        ? Value.EMPTY_SET
+        : Value.sortedSet(count == values.length ? values : copy(values, count));
+  }
+
+  /** Does what {@link Arrays#copyOf} does, which is reflective until the last tier of the JIT. */
+  public static Value[] copy(Value[] values, int length) {
+    Value[] copy = new Value[length];
+    System.arraycopy(values, 0, copy, 0, Math.min(length, values.length));
+    return copy;
+  }
+
+  public static Value range(int low, int high) {
+    if (high < low) {
+      return Value.EMPTY_SET;
+    }
+    boolean isCached = low == 1 && high < ONE_TO.length;
+    Value range = isCached ? ONE_TO[high] : null;
+    if (range == null) {
+      Value[] elements = new Value[checkedSize((long) high - low + 1)];
+      for (int i = 0; i < elements.length; i++) {
+        elements[i] = Value.of(low + i);
+      }
+      range = Value.sortedSet(elements);
+      if (isCached) {
+        ONE_TO[high] = range.pinned();
+      }
+    }
+    return range;
+  }
+
+  static int checkedSize(long size) {
+    if (size > MAX_SIZE) {
+      throw EvaluationException.unsupported("a set of more than a million elements");
+    }
+    return (int) size;
+  }
+
+  public static boolean contains(Value set, Value value) {
+    return indexOf(set.elements(), value) >= 0;
+  }
+
+  /** Returns the index of a value among the elements of a set, or a negative number. */
+  public static int indexOf(Value[] elements, Value value) {
+    int size = elements.length;
+    if (size <= SMALL) {
+      long hash = value.hash;
+      for (int i = 0; i < size; i++) {
+        if (elements[i].hash == hash) {
+          return i;
+        }
+      }
+      if (size == 0 || (value.isAtom() && value.kind == elements[size - 1].kind)) {
+        return -1;
+      }
+    }
+    // Also for a value that is absent: it is comparable with all if it is with its neighbours.
+    return search(elements, value);
+  }
+
+  /** Returns the index of a value, or the complement of the index at which it belongs. */
+  static int search(Value[] elements, Value value) {
+    int low = 0;
+    int high = elements.length;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      int order = Order.compare(elements[middle], value);
+      if (order == 0) {
+        return middle;
+      } else if (order < 0) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return ~low;
+  }
+
+  public static Value with(Value set, Value element) {
+    int index = search(set.elements(), element);
+    return index >= 0 ? set : inserted(set, ~index, element);
+  }
+
+  static Value inserted(Value set, int index, Value element) {
+    long hash = set.hash + element.hashAsElement();
+    int weight = Value.capped((long) set.number + element.weight());
+    return new Value(Value.SET, hash, weight, inserted(set.items, index, element), null);
+  }
+
+  static Value[] inserted(Value[] values, int index, Value value) {
+    Value[] more = new Value[values.length + 1];
+    System.arraycopy(values, 0, more, 0, index);
+    more[index] = value;
+    System.arraycopy(values, index, more, index + 1, values.length - index);
+    return more;
+  }
+
+  public static Value without(Value set, Value element) {
+    int index = indexOf(set.elements(), element);
+    return index < 0 ? set : removed(set, index);
+  }
+
+  static Value removed(Value set, int index) {
+    Value element = set.items[index];
+    long hash = set.hash - element.hashAsElement();
+    int weight = Value.capped((long) set.number - element.weight());
+    return new Value(Value.SET, hash, weight, removed(set.items, index), null);
+  }
+
+  static Value[] removed(Value[] values, int index) {
+    Value[] fewer = new Value[values.length - 1];
+    System.arraycopy(values, 0, fewer, 0, index);
+    System.arraycopy(values, index + 1, fewer, index, fewer.length - index);
+    return fewer;
+  }
+
+  public static Value union(Value left, Value right) {
+    Value[] lefts = left.elements();
+    Value[] rights = right.elements();
+    if (lefts.length == 0 || rights.length == 0) {
+      return lefts.length == 0 ? right : left;
+    }
+    if (rights.length == 1) {
+      return with(left, rights[0]);
+    }
+    Value[] both = new Value[lefts.length + rights.length];
+    int size = 0;
+    for (int i = 0, j = 0; i < lefts.length || j < rights.length; ) {
+      int order =
+          i == lefts.length ? 1 : j == rights.length ? -1 : Order.compare(lefts[i], rights[j]);
+      both[size++] = order <= 0 ? lefts[i] : rights[j];
+      i += order <= 0 ? 1 : 0;
+      j += order >= 0 ? 1 : 0;
+    }
+    return size == lefts.length ? left : size == rights.length ? right : ofSorted(both, size);
+  }
+
+  /** Returns the union of the sets from one index up to another. */
+  public static Value union(Value[] sets, int from, int to) {
+    if (to - from <= 1) {
+      return from == to ? Value.EMPTY_SET : union(sets[from], Value.EMPTY_SET);
+    }
+    int middle = (from + to) >>> 1;
+    return union(union(sets, from, middle), union(sets, middle, to));
+  }
+
+  public static Value intersection(Value left, Value right) {
+    return retained(left, right, true);
+  }
+
+  public static Value difference(Value left, Value right) {
+    return right.elements().length == 1
+        ? without(left, right.items[0])
+        : retained(left, right, false);
+  }
+
+  private static Value retained(Value set, Value other, boolean ifContained) {
+    Value[] kept = new Value[set.elements().length];
+    int size = 0;
+    for (Value element : set.items) {
+      if (contains(other, element) == ifContained) {
+        kept[size++] = element;
+      }
+    }
+    return size == kept.length ? set : ofSorted(kept, size);
+  }
+
+  public static boolean isSubset(Value left, Value right) {
+    for (Value element : left.elements()) {
+      if (!contains(right, element)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  public static Value powerSet(Value set) {
+    Value[] elements = set.elements();
+    List<Value> subsets = new ArrayList<>(checkedSize(1L << Math.min(elements.length, 62)));
+    for (int size = 0; size <= elements.length; size++) {
+      addSubsets(elements, 0, new Value[size], 0, subsets);
+    }
+    return Value.sortedSet(subsets.toArray(new Value[0]));
+  }
+
+  private static void addSubsets(
+      Value[] elements, int from, Value[] chosen, int count, List<Value> subsets) {
+    if (count == chosen.length) {
+      subsets.add(Value.sortedSet(copy(chosen, count)));
+      return;
+    }
+    for (int i = from; i <= elements.length - (chosen.length - count); i++) {
+      chosen[count] = elements[i];
+      addSubsets(elements, i + 1, chosen, count + 1, subsets);
+    }
+  }
+
+  /**
+   * Returns all functions that have, at each key, an item of the factor at that key. The last key
+   * changes fastest, so they are in order if the factors are sets.
+   */
+  public static Value[] product(Value factors) {
+    long size = 1;
+    for (Value factor : factors.values()) {
+      size = Math.min(size * factor.items.length, MAX_SIZE + 1L);
+    }
+    Value[] functions = new Value[checkedSize(size)];
+    for (int i = 0; i < functions.length; i++) {
+      functions[i] = productAt(factors, i);
+    }
+    return functions;
+  }
+
+  /** Returns the function that the {@link #product} has at an index. */
+  public static Value productAt(Value factors, long index) {
+    Value[] values = new Value[factors.items.length];
+    long rest = index;
+    for (int i = values.length - 1; i >= 0; i--) {
+      Value[] choices = factors.items[i].items;
+      values[i] = choices[(int) (rest % choices.length)];
+      rest /= choices.length;
+    }
+    return Functions.withValues(factors, values);
+  }
+}
