@@ -38,6 +38,7 @@
     the most others come first.
   -->
   <modules>
+    <module>evaluator</module>
     <module>specs</module>
     <module>spec-engine</module>
     <module>core</module>
@@ -180,6 +181,11 @@
       <dependency>
         <groupId>dev.lockstep</groupId>
         <artifactId>lockstep-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>lockstep-evaluator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -25,6 +25,10 @@
       <artifactId>lockstep-specs</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-evaluator</artifactId>
+    </dependency>
+    <dependency>
       <groupId>de.hhu.stups</groupId>
       <artifactId>tlatools</artifactId>
     </dependency>

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * The arrows between rooms and packages. The protocols: {@code conformance -> {impl -> core, kit}}.
  * The tools: {@code cli -> kit -> {core, histories, trace-validation -> spec-engine}} and {@code
- * cli -> prover -> spec-engine}. By themselves: {@code recorder}, which users copy into their own
+ * cli -> prover -> spec-engine -> evaluator}. By themselves: {@code recorder}, which users copy into their own
  * code, and {@code durable -> {impl, recorder}}. Here, because only the tests of the command line
  * see all rooms.
  */
@@ -61,6 +61,7 @@ class ArrowsTest {
         "core",
         "impl",
         "recorder",
+        "evaluator",
         "spec-engine",
         "trace-validation",
         "histories",
@@ -86,6 +87,8 @@ class ArrowsTest {
         .definedBy(in("impl"))
         .layer("recorder")
         .definedBy(in("recorder"))
+        .layer("evaluator")
+        .definedBy(in("evaluator"))
         .layer("spec-engine")
         .definedBy(in("spec-engine"))
         .layer("trace-validation")
@@ -113,6 +116,8 @@ class ArrowsTest {
         .whereLayer("recorder")
         .mayNotAccessAnyLayer()
         .whereLayer("spec-engine")
+        .mayOnlyAccessLayers("evaluator")
+        .whereLayer("evaluator")
         .mayNotAccessAnyLayer()
         .whereLayer("histories")
         .mayNotAccessAnyLayer()

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc;
 
+import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.tlc.internal.Background;
 import dev.lockstep.value.TlaValue;
@@ -357,6 +358,16 @@ public final class ModelChecker {
       return false;
     }
 
+    /** Returns the engine that is at work, or has answered; may be called by any thread. */
+    default Engine engine() {
+      return Engine.TLC;
+    }
+
+    /** Says why it has fallen back to TLC, if it has; may be called by any thread. */
+    default Optional<String> fallback() {
+      return Optional.empty();
+    }
+
     /** Returns the result with what else it has counted; called once, at the end. */
     default SearchResult with(Result result) {
       return new SearchResult(result, List.of(), Optional.empty());
@@ -390,11 +401,24 @@ public final class ModelChecker {
    */
   public static SearchResult search(SpecSource source, Options options, Search search)
       throws SpecException, InterruptedException {
+    return search(source, options, search, Engine.byDefault()).search();
+  }
+
+  /**
+   * Checks a model with an engine of the caller's choice, and tells which one has answered.
+   *
+   * @throws SpecException as {@link #search(SpecSource, Options, Search)} does, and with {@link
+   *     Engine#LOCKSTEP} for what only TLC can decide
+   * @throws InterruptedException if the calling thread was interrupted; the run has been ended
+   */
+  public static EngineResult search(
+      SpecSource source, Options options, Search search, Engine engine)
+      throws SpecException, InterruptedException {
     // Before a world is made, which takes a while: many checks may be waiting for their turn.
     if (options.stop().getAsBoolean()) {
-      return notBegun(INTERRUPTED, Duration.ZERO);
+      return notBegun(INTERRUPTED, Duration.ZERO, engine);
     }
-    return search(source, options, search, TlcWorld.take(), TlcWorld::giveBack);
+    return search(source, options, search, engine, TlcWorld.take(), TlcWorld::giveBack);
   }
 
   /**
@@ -405,17 +429,19 @@ public final class ModelChecker {
   static Result check(
       SpecSource source, Options options, TlcWorld world, Consumer<TlcWorld> reusable)
       throws SpecException, InterruptedException {
-    return search(source, options, Search.PLAIN, world, reusable).result();
+    return search(source, options, Search.PLAIN, Engine.byDefault(), world, reusable).result();
   }
 
-  static SearchResult search(
-      SpecSource source,
-      Options options,
-      Search search,
-      TlcWorld world,
+  static EngineResult search(SpecSource source, Options options, Search search, Engine wanted, TlcWorld world,
       Consumer<TlcWorld> reusable)
       throws SpecException, InterruptedException {
     long start = System.nanoTime();
+    Optional<String> needsTlc = wanted == Engine.TLC ? Optional.empty() : needsTlc(search, world);
+    if (needsTlc.isPresent() && wanted == Engine.LOCKSTEP) {
+      reusable.accept(world);
+      throw EngineErrors.refusal(source.module(), needsTlc.get());
+    }
+    Engine engine = needsTlc.isPresent() ? Engine.TLC : wanted;
     try (TemporaryDirectory states = TemporaryDirectory.create("lockstep-check-")) {
       Optional<Run> loaded;
       try {
@@ -426,25 +452,24 @@ public final class ModelChecker {
                         world.load(
                             bridge(search),
                             List.of(
-                                SpecSource.class, Path.class, int.class, long.class, Search.class),
+                                SpecSource.class, Path.class, int.class, long.class, Search.class, Engine.class),
                             source,
                             states.path(),
                             options.workers(),
-                            options.fingerprintBytes(),
-                            search),
+                            options.fingerprintBytes(), search, engine),
                 () -> spent(options, since(start).minus(LOADING_GRACE)).isPresent());
       } catch (SpecException e) {
         throw TlcWorld.refused(e, () -> reusable.accept(world));
       }
       if (loaded.isEmpty()) {
         String cause = spent(options, since(start)).orElse(INTERRUPTED);
-        return notBegun(cause + " while " + Activity.LOADING, since(start));
+        return notBegun(cause + " while " + Activity.LOADING, since(start), engine);
       }
       Run run = loaded.get();
       Attempt attempt = new Attempt(run, options, start);
       Result result = attempt.complete(attempt.await());
       Activity.note(activity -> activity.keep(result));
-      SearchResult found = run.with(result);
+      EngineResult found = new EngineResult(run.with(result), run.engine(), needsTlc.isPresent() ? needsTlc : run.fallback());
       if ((result.verdict() != Verdict.INCONCLUSIVE || run.cameToItsEnd())
           && attempt.leavesNoThread()) {
         reusable.accept(world);
@@ -453,9 +478,26 @@ public final class ModelChecker {
     }
   }
 
-  private static SearchResult notBegun(String reason, Duration elapsed) {
+  /** Says why only TLC can make a search, whatever the model is. */
+  private static Optional<String> needsTlc(Search search, TlcWorld world) {
+    if (!world.isBundled()) {
+      return Optional.of("another TLC than the bundled one is in use");
+    }
+    if (search instanceof Search.Distributed) {
+      return Optional.of("only TLC distributes a search");
+    }
+    if (search instanceof Search.Exhaustive plan && plan.checkpoints().isPresent()) {
+      return Optional.of("only TLC makes checkpoints");
+    }
+    if (search instanceof Search.Exhaustive plan && plan.coverage()) {
+      return Optional.of("only TLC counts the steps of each action");
+    }
+    return Optional.empty();
+  }
+
+  private static EngineResult notBegun(String reason, Duration elapsed, Engine engine) {
     Result none = unfinished(reason, new Progress(0, 0, 0, 0, false, elapsed));
-    return new SearchResult(none, List.of(), Optional.empty());
+    return new EngineResult(new SearchResult(none, List.of(), Optional.empty()), engine == Engine.TLC ? Engine.TLC : Engine.LOCKSTEP, Optional.empty());
   }
 
   /** Says why a run has to end after so much time, if it has to. */

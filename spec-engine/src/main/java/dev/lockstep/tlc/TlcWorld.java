@@ -82,6 +82,10 @@ final class TlcWorld {
     }
   }
 
+  boolean isBundled() {
+    return tlc.isBundled();
+  }
+
   ClassLoader loader() {
     return loader;
   }

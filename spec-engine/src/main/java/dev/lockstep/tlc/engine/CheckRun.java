@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
@@ -29,6 +30,18 @@ public final class CheckRun extends ExhaustiveCheck {
       SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
       throws SpecException {
     return new CheckRun(source, directory, workers, fingerprintBytes, (Search.Exhaustive) search);
+  }
+
+  /** Loads the model for an engine. */
+  public static ModelChecker.Run load(
+      SpecSource source,
+      Path directory,
+      int workers,
+      long fingerprintBytes,
+      Search search,
+      Engine engine)
+      throws SpecException {
+    return load(source, directory, workers, fingerprintBytes, search);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
@@ -21,6 +22,18 @@ public final class SimulationRun extends RandomSimulation {
       SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
       throws SpecException {
     return new SimulationRun(source, (Search.Simulation) search, workers);
+  }
+
+  /** Loads the model for an engine. */
+  public static ModelChecker.Run load(
+      SpecSource source,
+      Path directory,
+      int workers,
+      long fingerprintBytes,
+      Search search,
+      Engine engine)
+      throws SpecException {
+    return load(source, directory, workers, fingerprintBytes, search);
   }
 
   @Override
