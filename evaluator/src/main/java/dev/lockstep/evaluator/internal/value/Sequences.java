@@ -41,7 +41,23 @@ public final class Sequences {
     return Value.sequence(values);
   }
 
-  public static Value head(Value sequence) {
+  public static Value reverse(Value sequence) {
+    Value[] values = new Value[sequence.asSequence().length];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = sequence.items[values.length - 1 - i];
+    }
+    return Value.sequence(values);
+  }
+
+  public static boolean isPrefix(Value prefix, Value whole) {
+    boolean agrees = prefix.asSequence().length <= whole.asSequence().length;
+    for (int i = 0; agrees && i < prefix.items.length; i++) {
+      agrees = Order.equal(prefix.items[i], whole.items[i]);
+    }
+    return agrees;
+  }
+
+public static Value head(Value sequence) {
     return nonEmpty(sequence)[0];
   }
 

@@ -76,7 +76,8 @@ public final class Sets {
     return range;
   }
 
-  static int checkedSize(long size) {
+  /** Returns the size of a set that is to be listed, unless it is too large. */
+  public static int checkedSize(long size) {
     if (size > MAX_SIZE) {
       throw EvaluationException.unsupported("a set of more than a million elements");
     }
@@ -247,18 +248,23 @@ public final class Sets {
    * changes fastest, so they are in order if the factors are sets.
    */
   public static Value[] product(Value factors) {
-    long size = 1;
-    for (Value factor : factors.values()) {
-      size = Math.min(size * factor.items.length, MAX_SIZE + 1L);
-    }
-    Value[] functions = new Value[checkedSize(size)];
+    Value[] functions = new Value[checkedSize(productSize(factors))];
     for (int i = 0; i < functions.length; i++) {
       functions[i] = productAt(factors, i);
     }
     return functions;
   }
 
-  /** Returns the function that the {@link #product} has at an index. */
+  /** Returns the size of the {@link #product}, or one that nobody could go through. */
+  public static long productSize(Value factors) {
+    double size = 1;
+    for (Value factor : factors.values()) {
+      size = Math.min(size * factor.items.length, 0x1p62);
+    }
+    return (long) size;
+  }
+
+/** Returns the function that the {@link #product} has at an index. */
   public static Value productAt(Value factors, long index) {
     Value[] values = new Value[factors.items.length];
     long rest = index;

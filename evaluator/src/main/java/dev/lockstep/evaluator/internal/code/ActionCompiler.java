@@ -1,0 +1,91 @@
+package dev.lockstep.evaluator.internal.code;
+
+import java.util.Arrays;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import java.util.List;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Value;
+/** Makes the steps of an action, from its end to its beginning. */
+final class ActionCompiler {
+
+  private final Compiler compiler;
+
+  /** Whether only the existence of a step matters, so that no way is gone twice. */
+  private final boolean isEnabled;
+
+  ActionCompiler(Compiler compiler, boolean isEnabled) {
+    this.compiler = compiler;
+    this.isEnabled = isEnabled;
+  }
+
+  Step compile(Term action, Step next) {
+    return switch (action.op()) {
+      case ACTION_AND -> conjunction(Arrays.asList(action.operands()), next);
+      case ACTION_OR -> disjunction(action, next);
+      case ACTION_IF -> conditional(action, next);
+      case ACTION_EXISTS -> new Choice(action, compile(action.body(), next), next, compiler);
+      case ACTION_FOR_ALL -> new UniversalStep(action, next, compiler, this);
+      case PICK -> new Choice(action, next, next, compiler);
+      case GUARD -> guard(action, next);
+      default -> new Conjunction(List.of(action), next, compiler);
+    };
+  }
+
+  private Step conjunction(List<Term> conjuncts, Step next) {
+    Step rest = next;
+    for (int end = conjuncts.size(); end > 0; ) {
+      int start = end;
+      while (start > 0
+          && end - start < Conjunction.MAX_LENGTH
+          && Conjunction.takes(conjuncts.get(start - 1))) {
+        start--;
+      }
+      rest =
+          start < end
+              ? new Conjunction(conjuncts.subList(start, end), rest, compiler)
+              : compile(conjuncts.get(--start), rest);
+      end = start;
+    }
+    return rest;
+  }
+
+  private Step disjunction(Term action, Step next) {
+    Step[] branches = new Step[action.operands().length];
+    for (int i = 0; i < branches.length; i++) {
+      branches[i] = compile(action.operand(i), next);
+    }
+    return new Disjunction(action, branches, next, compiler);
+  }
+
+  private Step conditional(Term action, Step next) {
+    Node condition = compiler.compile(action.operand(0));
+    Step then = compile(action.operand(1), next);
+    Step otherwise = compile(action.operand(2), next);
+    return new Step() {
+      @Override
+      boolean run(Value[] frame, int unassigned) {
+        return (condition.test(frame) ? then : otherwise).run(frame, unassigned);
+      }
+    };
+  }
+
+  private Step guard(Term guard, Step rest) {
+    Node ways = compiler.compile(guard.operand(1));
+    int most = isEnabled ? 1 : Integer.MAX_VALUE;
+    return new Step.Branching(compiler.deferred(guard), rest) {
+      @Override
+      boolean run(Value[] frame, int unassigned) {
+        if (unassigned == 0) {
+          return check(frame, unassigned);
+        }
+        for (int left = Math.min(ways.value(frame).asInteger(), most); left > 0; left--) {
+          if (next.run(frame, unassigned)) {
+            return true;
+          }
+          EvaluationException.throwIfInterrupted();
+        }
+        return false;
+      }
+    };
+  }
+}

@@ -1,0 +1,93 @@
+package dev.lockstep.evaluator.internal.code;
+
+import java.util.Arrays;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Functions;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.evaluator.internal.value.Order;
+import dev.lockstep.evaluator.internal.term.Recursion;
+import dev.lockstep.evaluator.internal.value.Value;
+/** The nodes that bind slots once. Each puts the old values back, for it may run inside itself. */
+final class Binders {
+
+  private Binders() {}
+
+  static void exchange(Value[] frame, int[] slots, Value[] values) {
+    for (int i = 0; i < slots.length; i++) {
+      Value old = frame[slots[i]];
+      frame[slots[i]] = values[i];
+      values[i] = old;
+    }
+  }
+
+  private static Value with(Value[] frame, int slot, Value bound, Node body) {
+    Value outer = frame[slot];
+    frame[slot] = bound;
+    Value result = body.value(frame);
+    frame[slot] = outer;
+    return result;
+  }
+
+  static Node let(int slot, Node bound, Node body) {
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        return with(frame, slot, bound.value(frame), body);
+      }
+    };
+  }
+
+  static Node call(Compiler compiler, Recursion recursion, Node[] arguments) {
+    int[] parameters = recursion.parameters();
+    return new Node() {
+      private @Nullable Node body;
+
+      @Override
+      Value evaluate(Value[] frame) {
+        if (body == null) {
+          body = compiler.compile(recursion.body());
+        }
+        EvaluationException.throwIfInterrupted();
+        Value[] values = values(arguments, frame);
+        exchange(frame, parameters, values);
+        Value result = body.value(frame);
+        exchange(frame, parameters, values);
+        return result;
+      }
+    };
+  }
+
+  /** Returns {@link Op#EXCEPT}. */
+  static Node except(int slot, Node[] operands, Warnings warnings) {
+    int last = operands.length - 1;
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        return changed(operands[0].value(frame), 1, frame);
+      }
+
+      private Value changed(Value function, int depth, Value[] frame) {
+        Value key = operands[depth].value(frame);
+        int index = Functions.indexOf(function, key);
+        if (index < 0) {
+          return unchanged(function, key, frame);
+        }
+        Value old = function.items()[index];
+        Value value =
+            depth + 1 == last ? with(frame, slot, old, operands[last]) : changed(old, depth + 1, frame);
+        return Functions.with(function, index, value);
+      }
+
+      private Value unchanged(Value function, Value key, Value[] frame) {
+        if ((function.isSequence() && key.kind() != Value.INTEGER)
+            || (Order.isRecord(function) && key.kind() != Value.STRING)) {
+          throw EvaluationException.error("a key of EXCEPT is of the wrong kind");
+        }
+        // TLC evaluates the whole path first, which may fail.
+        values(Arrays.copyOfRange(operands, 1, last), frame);
+        warnings.raise(this);
+        return function;
+      }
+    };
+  }
+}

@@ -1,0 +1,71 @@
+package dev.lockstep.evaluator.internal.code;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Value;
+/** Runs a step for each item of a collection in a slot: {@code \E}, or {@code x' \in S}. */
+final class Choice extends Step.Branching {
+
+  /** Larger sets of functions or records are gone through without being listed. */
+  private static final int MAX_LISTED = 1 << 14;
+
+  private final int slot;
+  private final boolean isAssignment;
+  private final Node collection;
+  private final boolean isSet;
+  private final @Nullable Node factors;
+  private final Step body;
+
+  /** Creates an {@link Op#ACTION_EXISTS} or a {@link Op#PICK}, whose body is the next step. */
+  Choice(Term term, Step body, Step next, Compiler compiler) {
+    super(compiler.deferred(term), next);
+    this.isAssignment = term.op() == Op.PICK;
+    this.slot = isAssignment ? term.operand(0).slot() : term.slot();
+    Term items = term.operand(isAssignment ? 1 : 0);
+    this.isSet = items.op() == Op.AS_SET;
+    this.collection = compiler.compile(isSet ? items.operand(0) : items);
+    this.factors = items.op() == Op.COMBINATIONS ? compiler.compile(items.operand(0)) : null;
+    this.body = body;
+  }
+
+  @Override
+  boolean run(Value[] frame, int unassigned) {
+    Value outer = frame[slot];
+    if (unassigned == 0 || (isAssignment && outer != null)) {
+      return check(frame, unassigned);
+    }
+    EvaluationException.throwIfInterrupted();
+    int left = isAssignment ? unassigned - 1 : unassigned;
+    boolean stops =
+        factors != null && Sets.productSize(factors.value(frame)) > MAX_LISTED
+            ? runUnlisted(factors.value(frame), frame, left)
+            : runListed(frame, left);
+    frame[slot] = outer;
+    return stops;
+  }
+
+  private boolean runListed(Value[] frame, int unassigned) {
+    Value all = collection.value(frame);
+    for (Value item : isSet ? all.elements() : all.items()) {
+      frame[slot] = item;
+      if (body.run(frame, unassigned)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean runUnlisted(Value product, Value[] frame, int unassigned) {
+    for (long i = 0, size = Sets.productSize(product); i < size; i++) {
+      EvaluationException.throwIfInterrupted();
+      frame[slot] = Sets.productAt(product, i);
+      if (body.run(frame, unassigned)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

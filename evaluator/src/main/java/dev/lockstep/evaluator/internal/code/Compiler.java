@@ -1,0 +1,151 @@
+package dev.lockstep.evaluator.internal.code;
+
+import java.util.Arrays;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.term.ForeignOperator;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Primitives;
+import dev.lockstep.evaluator.internal.term.Recursion;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.evaluator.internal.value.Value;
+/** Makes the nodes of expressions, and decides which of them get a {@link Memo}. */
+final class Compiler {
+
+  /** What is cheaper than this, beside one for each slot of the key, is computed each time. */
+  private static final int MEMO_COST = Integer.getInteger("mc", 3);
+
+  final Warnings warnings = new Warnings();
+  final FreeSlots free = new FreeSlots();
+  private final Primitives primitives;
+  private final MemoBudget budget;
+  private final Map<Term, Node> plainNodes = new IdentityHashMap<>();
+  private final Map<Term, Node> memos = new IdentityHashMap<>();
+
+  Compiler(Terms terms, MemoBudget budget) {
+    this.primitives = terms.primitives();
+    this.budget = budget;
+  }
+
+  /** Returns the node of a term, with a memo if that may pay. */
+  Node compile(Term term) {
+    int[] slots = free.of(term);
+    if (term.op() == Op.GUARD || term.cost() < MEMO_COST + slots.length) {
+      return plain(term);
+    }
+    Node memo = memos.get(term);
+    if (memo == null) {
+      memo = memo(plain(term), slots, term.cost(), term.isBoolean());
+      memos.put(term, memo);
+    }
+    return memo;
+  }
+
+  Node memo(Node node, int[] slots, int cost, boolean isBoolean) {
+    return new Memo(node, slots, cost, isBoolean, budget);
+  }
+
+  /** Returns a node that is compiled when it first runs, which it may never do. */
+  Node deferred(Term term) {
+    return new Node() {
+      private @Nullable Node node;
+
+      @Override
+      Value evaluate(Value[] frame) {
+        if (node == null) {
+          node = compile(term);
+        }
+        return node.value(frame);
+      }
+    };
+  }
+
+  /** Returns the node of a term, without a memo around the whole. */
+  Node plain(Term term) {
+    Node node = plainNodes.get(term);
+    if (node == null) {
+      node = create(term);
+      plainNodes.put(term, node);
+    }
+    return node;
+  }
+
+  /** An operand that reads all that its only user does would miss whenever that misses. */
+  private Node operand(Term operand, Term user) {
+    return !operand.isShared()
+            && user.op().boundSlots() == 0
+            && Arrays.equals(free.of(operand), free.of(user))
+        ? plain(operand)
+        : compile(operand);
+  }
+
+  private Node create(Term term) {
+    Op op = term.op();
+    if (term.constant() != null || op == Op.SLOT || op == Op.PRIMED) {
+      return new Node.Leaf(term.slot(), term.constant());
+    }
+    return switch (op) {
+      case FAIL -> Operations.fail((EvaluationException) term.detail());
+      case INFINITE_SET -> Operations.fail(Primitives.infiniteSet());
+      case GUARD -> compile(term.operand(0));
+      case PICK -> compile(term.body());
+      case ENABLED -> {
+        Step action = new ActionCompiler(this, true).compile(term.body(), Step.STOP);
+        yield Conditions.enabled(action, (int[]) term.detail());
+      }
+      default -> op.form() == Op.Form.LOOP ? loop(term) : operation(term);
+    };
+  }
+
+  private Node operation(Term term) {
+    Node[] of = new Node[term.operands().length];
+    for (int i = 0; i < of.length; i++) {
+      of[i] = operand(term.operand(i), term);
+    }
+    return switch (term.op()) {
+      case AND, ACTION_AND -> Conditions.junction(of, false);
+      case OR, ACTION_OR -> Conditions.junction(of, true);
+      case NOT -> Conditions.not(of[0]);
+      case IF, ACTION_IF -> Conditions.ifThenElse(of[0], of[1], of[2]);
+      case EQUAL, ASSIGN, KEEP -> Conditions.equal(of[0], of[1]);
+      case PAIRS_EQUAL -> Conditions.pairsEqual(of);
+      case LESS -> Conditions.atMost(of[0], 1, of[1]);
+      case AT_MOST -> Conditions.atMost(of[0], 0, of[1]);
+      case IN -> Conditions.member(of[0], of[1]);
+      case APPLY -> {
+        Value key = term.operand(1).constant();
+        yield key == null ? Operations.apply(of[0], of[1]) : Operations.field(of[0], key);
+      }
+      case SET_OF -> Operations.setOf(of);
+      case FUNCTION_OF -> Operations.functionOf((Value) term.detail(), of);
+      case FOREIGN -> Operations.foreign((ForeignOperator) term.detail(), of);
+      case CALL -> Binders.call(this, (Recursion) term.detail(), of);
+      case LET -> Binders.let(term.slot(), of[0], of[1]);
+      case EXCEPT -> Binders.except(term.slot(), of, warnings);
+      default -> Operations.strict(primitives, term.op(), of);
+    };
+  }
+
+  private Node loop(Term term) {
+    Op op = term.op();
+    Term items = term.operand(0);
+    boolean isChecked = items.op() == Op.AS_SET;
+    Node collection = compile(isChecked ? items.operand(0) : items);
+    boolean isSet = isChecked || items.isLazy() || op == Op.FUNCTION;
+    Loops loop = new Loops(term.slot(), collection, isSet, compile(term.body()));
+    return switch (op) {
+      case FOR_ALL, ACTION_FOR_ALL -> loop.quantifier(false);
+      case EXISTS, ACTION_EXISTS -> loop.quantifier(true);
+      case CHOOSE -> loop.choose();
+      case FILTER -> loop.filter();
+      case SUM -> loop.sum();
+      case MULTIPLY -> loop.multiply();
+      case FOLD -> loop.fold(compile(term.operand(1)));
+      case SORT -> loop.sort();
+      default -> loop.map(op);
+    };
+  }
+}

@@ -1,0 +1,106 @@
+package dev.lockstep.evaluator.internal.code;
+
+import dev.lockstep.evaluator.internal.value.Order;
+import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.value.Value;
+/** The nodes of logic and of comparisons. */
+final class Conditions {
+
+  private Conditions() {}
+
+  /** Returns a conjunction, which a false operand decides, or a disjunction. */
+  static Node junction(Node[] operands, boolean deciding) {
+    return new Node.Condition() {
+      @Override
+      boolean test(Value[] frame) {
+        for (Node operand : operands) {
+          if (operand.test(frame) == deciding) {
+            return deciding;
+          }
+        }
+        return !deciding;
+      }
+    };
+  }
+
+  static Node not(Node operand) {
+    return new Node.Condition() {
+      @Override
+      boolean test(Value[] frame) {
+        return !operand.test(frame);
+      }
+    };
+  }
+
+  static Node ifThenElse(Node condition, Node then, Node otherwise) {
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        return (condition.test(frame) ? then : otherwise).value(frame);
+      }
+
+      @Override
+      boolean test(Value[] frame) {
+        return (condition.test(frame) ? then : otherwise).test(frame);
+      }
+    };
+  }
+
+  static Node equal(Node left, Node right) {
+    return new Node.Condition() {
+      @Override
+      boolean test(Value[] frame) {
+        return Order.equal(left.value(frame), right.value(frame));
+      }
+    };
+  }
+
+  static Node pairsEqual(Node[] operands) {
+    return new Node.Condition() {
+      @Override
+      boolean test(Value[] frame) {
+        boolean areEqual = true;
+        for (int i = 0; i < operands.length; i += 2) {
+          // All are evaluated, as for TLC's two tuples.
+          Value left = operands[i].value(frame);
+          Value right = operands[i + 1].value(frame);
+          areEqual = areEqual && (left == right || Order.equal(left, right));
+        }
+        return areEqual;
+      }
+    };
+  }
+
+  /** Returns {@code left + gap <= right}. */
+  static Node atMost(Node left, long gap, Node right) {
+    return new Node.Condition() {
+      @Override
+      boolean test(Value[] frame) {
+        return left.value(frame).asInteger() + gap <= right.value(frame).asInteger();
+      }
+    };
+  }
+
+  static Node member(Node element, Node set) {
+    return new Node.Condition() {
+      @Override
+      boolean test(Value[] frame) {
+        Value value = element.value(frame);
+        return Sets.contains(set.value(frame), value);
+      }
+    };
+  }
+
+  static Node enabled(Step action, int[] primedSlots) {
+    return new Node.Condition() {
+      @Override
+      boolean test(Value[] frame) {
+        Value[] outer = new Value[primedSlots.length];
+        Binders.exchange(frame, primedSlots, outer);
+        boolean hasStep = action.run(frame, Integer.MAX_VALUE);
+        Binders.exchange(frame, primedSlots, outer);
+        return hasStep;
+      }
+    };
+  }
+}

@@ -1,0 +1,196 @@
+package dev.lockstep.evaluator.internal.code;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Integers;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.value.Value;
+/** The nodes that bind a slot to the items of a value, and then put its old value back. */
+final class Loops {
+
+  private final int slot;
+  private final Node collection;
+  private final boolean isSet;
+  private final Node body;
+
+  /** Prepares a loop, over a collection that may have to be a set. */
+  Loops(int slot, Node collection, boolean isSet, Node body) {
+    this.slot = slot;
+    this.collection = collection;
+    this.isSet = isSet;
+    this.body = body;
+  }
+
+  private Value[] items(Value value) {
+    EvaluationException.throwIfInterrupted();
+    return isSet ? value.elements() : value.items();
+  }
+
+  private Value[] items(Value[] frame) {
+    return items(collection.value(frame));
+  }
+
+  /** Returns the first item for which the body has a truth value. */
+  private @Nullable Value first(Value[] frame, boolean truth) {
+    Value outer = frame[slot];
+    for (Value item : items(frame)) {
+      frame[slot] = item;
+      if (body.test(frame) == truth) {
+        frame[slot] = outer;
+        return item;
+      }
+    }
+    frame[slot] = outer;
+    return null;
+  }
+
+  /** Returns {@code \E}, which a true body decides, or {@code \A}. */
+  Node quantifier(boolean deciding) {
+    return new Node.Condition() {
+      @Override
+      boolean test(Value[] frame) {
+        return (first(frame, deciding) != null) == deciding;
+      }
+    };
+  }
+
+  Node choose() {
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        Value chosen = first(frame, true);
+        if (chosen == null) {
+          throw EvaluationException.error("CHOOSE finds nothing");
+        }
+        return chosen;
+      }
+    };
+  }
+
+  Node filter() {
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        Value all = collection.value(frame);
+        Value[] items = items(all);
+        Value[] kept = new Value[items.length];
+        int size = 0;
+        Value outer = frame[slot];
+        for (Value item : items) {
+          frame[slot] = item;
+          if (body.test(frame)) {
+            kept[size++] = item;
+          }
+        }
+        frame[slot] = outer;
+        if (size == items.length) {
+          return all;
+        }
+        return all.isSequence() ? Value.sequence(Sets.copy(kept, size)) : Sets.ofSorted(kept, size);
+      }
+    };
+  }
+
+  /** Returns {@link Op#MAP}, {@link Op#SET_MAP} or {@link Op#FUNCTION}. */
+  Node map(Op op) {
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        Value all = collection.value(frame);
+        Value[] items = items(all);
+        Value[] results = new Value[items.length];
+        Value outer = frame[slot];
+        for (int i = 0; i < items.length; i++) {
+          frame[slot] = items[i];
+          results[i] = body.value(frame);
+        }
+        frame[slot] = outer;
+        return op == Op.FUNCTION
+            ? Value.function(all, results)
+            : op == Op.SET_MAP ? Sets.of(results) : Value.sequence(results);
+      }
+    };
+  }
+
+  Node sum() {
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        long sum = 0;
+        Value outer = frame[slot];
+        for (Value item : items(frame)) {
+          frame[slot] = item;
+          sum += body.value(frame).asInteger();
+        }
+        frame[slot] = outer;
+        return Integers.exact(sum);
+      }
+    };
+  }
+
+  /** Returns the item of a round of an action's \A: TLC takes the first, then all from the end. */
+  static Value conjunct(Value[] items, int round) {
+    return items[round == 0 ? 0 : items.length - round];
+  }
+
+  Node multiply() {
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        Value[] items = items(frame);
+        long product = 1;
+        Value outer = frame[slot];
+        for (int i = 0; i < items.length && product != 0 && product == (int) product; i++) {
+          frame[slot] = conjunct(items, i);
+          product *= body.value(frame).asInteger();
+        }
+        frame[slot] = outer;
+        return Integers.exact(product);
+      }
+    };
+  }
+
+  private Value bodyFor(Value first, Value second, Value[] frame) {
+    Value outerFirst = frame[slot];
+    Value outerSecond = frame[slot + 1];
+    frame[slot] = first;
+    frame[slot + 1] = second;
+    Value result = body.value(frame);
+    frame[slot] = outerFirst;
+    frame[slot + 1] = outerSecond;
+    return result;
+  }
+
+  Node fold(Node base) {
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        Value result = base.value(frame);
+        for (Value item : items(frame)) {
+          result = bodyFor(item, result, frame);
+        }
+        return result;
+      }
+    };
+  }
+
+  /** The comparison need not be an order, so the result depends on sorting as TLC does. */
+  Node sort() {
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        Value[] items = items(frame);
+        Value[] sorted = new Value[items.length];
+        for (int i = 0; i < items.length; i++) {
+          int place = i;
+          for (; place > 0 && bodyFor(items[i], sorted[place - 1], frame).asBoolean(); place--) {
+            sorted[place] = sorted[place - 1];
+          }
+          sorted[place] = items[i];
+        }
+        return Value.sequence(sorted);
+      }
+    };
+  }
+}

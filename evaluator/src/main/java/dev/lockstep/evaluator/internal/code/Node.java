@@ -1,0 +1,63 @@
+package dev.lockstep.evaluator.internal.code;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.evaluator.internal.value.Value;
+/** A compiled expression. It leaves the frame as it found it. */
+abstract class Node {
+
+  // Most operands are slots or constants. With these fields, reading them is no virtual call.
+  private final int slot;
+  private final @Nullable Value constant;
+
+  Node() {
+    this(-1, null);
+  }
+
+  private Node(int slot, @Nullable Value constant) {
+    this.slot = slot;
+    this.constant = constant;
+  }
+
+  final Value value(Value[] frame) {
+    Value known = slot >= 0 ? frame[slot] : constant;
+    return known != null ? known : evaluate(frame);
+  }
+
+  abstract Value evaluate(Value[] frame);
+
+  boolean test(Value[] frame) {
+    return value(frame).asBoolean();
+  }
+
+  static Value[] values(Node[] nodes, Value[] frame) {
+    Value[] values = new Value[nodes.length];
+    for (int i = 0; i < nodes.length; i++) {
+      values[i] = nodes[i].value(frame);
+    }
+    return values;
+  }
+
+  /** A slot or a constant. */
+  static final class Leaf extends Node {
+    Leaf(int slot, @Nullable Value constant) {
+      super(slot, constant);
+    }
+
+    @Override
+    Value evaluate(Value[] frame) {
+      throw EvaluationException.error("a variable is read before it has a value");
+    }
+  }
+
+  /** A node whose value is a boolean. */
+  abstract static class Condition extends Node {
+    @Override
+    final Value evaluate(Value[] frame) {
+      return Value.of(test(frame));
+    }
+
+    @Override
+    abstract boolean test(Value[] frame);
+  }
+}

@@ -1,0 +1,46 @@
+package dev.lockstep.evaluator.internal.code;
+
+import java.util.Arrays;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Value;
+/** An action or an initial predicate, compiled for one {@link Evaluator}. */
+public final class Relation {
+
+  private final Evaluator evaluator;
+  private final int variables;
+  private final Step first;
+  private @Nullable StateSink sink;
+
+  Relation(Evaluator evaluator, Compiler compiler, Term action, int variables) {
+    this.evaluator = evaluator;
+    this.variables = variables;
+    this.first = new ActionCompiler(compiler, false).compile(action, new Emit());
+  }
+
+  /**
+   * Generates the successors of the evaluator's state, in TLC's order and as often as TLC does.
+   * That overwrites the evaluator's next state, and the sink must not use the evaluator.
+   */
+  public void forEach(StateSink receiver) {
+    if (sink != receiver) {
+      sink = receiver;
+    }
+    Value[] frame = evaluator.frame;
+    Arrays.fill(frame, variables, 2 * variables, null);
+    first.run(frame, variables);
+  }
+
+  private final class Emit extends Step {
+    @Override
+    boolean run(Value[] frame, int unassigned) {
+      if (unassigned > 0) {
+        throw EvaluationException.error("a step leaves a variable without a value");
+      }
+      Objects.requireNonNull(sink).accept(frame, variables);
+      return false;
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package dev.lockstep.evaluator.internal.code;
+
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Value;
+/** An {@code \A} whose body assigns: a conjunction whose length is known only when it runs. */
+final class UniversalStep extends Step.Branching {
+
+  private final int slot;
+  private final Node collection;
+  private final Step body;
+  private Value[] items = {};
+  private int round;
+
+  UniversalStep(Term term, Step next, Compiler compiler, ActionCompiler actions) {
+    super(compiler.deferred(term), next);
+    this.slot = term.slot();
+    this.collection = compiler.compile(term.operand(0));
+    Step again =
+        new Step() {
+          @Override
+          boolean run(Value[] frame, int unassigned) {
+            return runFrom(items, round + 1, frame, unassigned);
+          }
+        };
+    this.body = actions.compile(term.body(), again);
+  }
+
+  @Override
+  boolean run(Value[] frame, int unassigned) {
+    return unassigned == 0
+        ? check(frame, unassigned)
+        : runFrom(collection.value(frame).items(), 0, frame, unassigned);
+  }
+
+  private boolean runFrom(Value[] all, int from, Value[] frame, int unassigned) {
+    if (from == all.length) {
+      return next.run(frame, unassigned);
+    }
+    // The rest of the action may come here again, and the body goes on after that.
+    Value[] outerItems = items;
+    int outerRound = round;
+    Value outer = frame[slot];
+    items = all;
+    round = from;
+    frame[slot] = Loops.conjunct(all, from);
+    boolean stops = body.run(frame, unassigned);
+    items = outerItems;
+    round = outerRound;
+    frame[slot] = outer;
+    return stops;
+  }
+}

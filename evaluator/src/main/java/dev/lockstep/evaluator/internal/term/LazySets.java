@@ -1,0 +1,286 @@
+package dev.lockstep.evaluator.internal.term;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import dev.lockstep.evaluator.internal.value.Value;
+/**
+ * The operations that TLC does on a set or a function without listing it, as terms that do not list
+ * it either. TLC decides that when it has the value; here the shape of the term decides.
+ */
+public final class LazySets {
+
+  private final Terms terms;
+
+  /** For each set, the slot of an element, so that all tests for that set share a term. */
+  private final Map<Term, Integer> elementSlots = new HashMap<>();
+
+  private final Map<Term, Term> tests = new HashMap<>();
+
+  public LazySets(Terms terms) {
+    this.terms = terms;
+  }
+
+  static boolean isLazy(Op op, Term[] operands) {
+    return switch (op) {
+      case PRODUCT, POWER_SET, FUNCTION_SET, SEQUENCE_SET, INFINITE_SET -> true;
+      case UNION -> operands[0].isLazy || operands[1].isLazy;
+      case INTERSECTION, DIFFERENCE, FILTER -> operands[0].isLazy;
+      case IF -> operands[1].isLazy || operands[2].isLazy;
+      case UNION_OF_ALL ->
+          operands[0].op == Op.SET_MAP
+              ? hasUnlisted(operands[0].body())
+              : operands[0].op == Op.SET_OF ? hasUnlisted(operands[0].operands) : operands[0].isLazy;
+      default -> false;
+    };
+  }
+
+  static boolean hasUnlisted(Term... sets) {
+    for (Term set : sets) {
+      if (set.isLazy || set.op == Op.RANGE) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private int elementSlot(Term set) {
+    Integer slot = elementSlots.get(set);
+    if (slot == null) {
+      slot = terms.newSlot();
+      elementSlots.put(set, slot);
+    }
+    return slot;
+  }
+
+  /** Returns {@code element \in set}. */
+  public Term member(Term element, Term set) {
+    return set.isLazy ? terms.and(isDefined(set), contains(set, element)) : contains(set, element);
+  }
+
+  /** Returns a true term that evaluates what TLC does to have a set, and fails where that fails. */
+  public Term isDefined(Term set) {
+    if (set.op == Op.SLOT || set.constant() != null) {
+      return terms.constant(true);
+    }
+    if (set.op == Op.RANGE) {
+      return terms.apply(Op.IS_DEFINED, terms.apply(Op.LESS, set.operands));
+    }
+    if (!set.isLazy) {
+      return terms.apply(Op.IS_DEFINED, set);
+    }
+    Term[] of = set.operands;
+    return switch (set.op) {
+      case IF -> terms.ifThenElse(of[0], isDefined(of[1]), isDefined(of[2]));
+      case FILTER -> isDefined(of[0]);
+      case PRODUCT -> areDefined(factors(set));
+      case UNION_OF_ALL ->
+          of[0].op == Op.SET_MAP
+              ? terms.bind(Op.FOR_ALL, of[0].slot, of[0].operand(0), isDefined(of[0].body()))
+              : areDefined(of[0].op == Op.SET_OF ? of[0].operands : of);
+      default -> areDefined(of);
+    };
+  }
+
+  private Term areDefined(Term[] sets) {
+    List<Term> all = new ArrayList<>();
+    for (Term set : sets) {
+      all.add(isDefined(set));
+    }
+    return terms.and(all);
+  }
+
+  private Term contains(Term set, Term element) {
+    return switch (set.op) {
+      case RANGE -> terms.apply(Op.IN_RANGE, element, set.operand(0), set.operand(1));
+      case DOMAIN -> terms.apply(Op.IN_DOMAIN, element, set.operand(0));
+      case INFINITE_SET -> terms.apply((Op) set.detail(), element);
+      default ->
+          set.isLazy
+              ? terms.bind(Op.LET, elementSlot(set), element, test(set))
+              : terms.apply(Op.IN, element, set);
+    };
+  }
+
+  /** Returns whether a set has what is in its {@link #elementSlot}. */
+  private Term test(Term set) {
+    Term test = tests.get(set);
+    if (test == null) {
+      Term element = terms.slot(elementSlot(set));
+      test = set.isLazy ? lazyTest(set, element) : contains(set, element);
+      tests.put(set, test);
+    }
+    return test;
+  }
+
+  private Term lazyTest(Term set, Term element) {
+    Term[] of = set.operands;
+    return switch (set.op) {
+      case UNION -> terms.or(contains(of[0], element), contains(of[1], element));
+      case INTERSECTION -> terms.and(contains(of[0], element), contains(of[1], element));
+      case DIFFERENCE -> terms.and(contains(of[0], element), terms.not(contains(of[1], element)));
+      case IF -> terms.ifThenElse(of[0], contains(of[1], element), contains(of[2], element));
+      case FILTER ->
+          terms.and(contains(of[0], element), terms.bind(Op.LET, set.slot, element, of[1]));
+      case POWER_SET -> containsItems(of[0], enumeration(element));
+      case SEQUENCE_SET ->
+          terms.and(terms.apply(Op.IS_SEQUENCE, element), containsItems(of[0], element));
+      case FUNCTION_SET ->
+          terms.and(terms.apply(Op.HAS_DOMAIN, element, of[0]), containsItems(of[1], element));
+      case PRODUCT -> productTest(set, element);
+      case UNION_OF_ALL -> unionTest(set, element);
+      default -> contains(set, element);
+    };
+  }
+
+  private Term containsItems(Term set, Term collection) {
+    return terms.bind(Op.FOR_ALL, elementSlot(set), collection, test(set));
+  }
+
+  private Term productTest(Term product, Term element) {
+    Value keys = keys(product);
+    Term[] factors = factors(product);
+    List<Term> all = new ArrayList<>();
+    all.add(terms.apply(Op.HAS_SIZE, element, terms.constant(keys)));
+    for (int i = 0; i < factors.length; i++) {
+      Term key = terms.constant(keys.items()[i]);
+      all.add(terms.apply(Op.HAS_KEY_AT, element, terms.constant(i), key));
+      all.add(contains(factors[i], terms.apply(Op.APPLY, element, key)));
+    }
+    return terms.and(all);
+  }
+
+  private static Value keys(Term product) {
+    Value detail = (Value) product.operand(0).detail();
+    return product.operand(0).op == Op.CONSTANT ? detail.domain() : detail;
+  }
+
+  private Term[] factors(Term product) {
+    Value constant = product.operand(0).constant();
+    if (constant == null) {
+      return product.operand(0).operands;
+    }
+    Term[] factors = new Term[constant.items().length];
+    for (int i = 0; i < factors.length; i++) {
+      factors[i] = terms.constant(constant.items()[i]);
+    }
+    return factors;
+  }
+
+  /** TLC sorts the sets before it looks into them, and has to list them if there are several. */
+  private Term unionTest(Term union, Term element) {
+    Term sets = union.operand(0);
+    if (sets.op == Op.SET_OF && sets.operands.length == 1) {
+      return contains(sets.operand(0), element);
+    }
+    int slot = elementSlot(sets);
+    return terms.bind(Op.EXISTS, slot, sets, terms.apply(Op.IN, element, terms.slot(slot)));
+  }
+
+  /** Returns the set of the tuples or records whose fields are in those of one of sets. */
+  public Term product(Term sets) {
+    return sets.op == Op.FAIL ? sets : terms.apply(Op.PRODUCT, sets);
+  }
+
+  public Term isSubset(Term left, Term right) {
+    return hasUnlisted(right)
+        ? terms.and(isDefined(right), containsItems(right, enumeration(left)))
+        : terms.apply(Op.SUBSET_OF, left, right);
+  }
+
+  /** Returns the union, in which TLC puts a listed set first. */
+  public Term union(Term left, Term right) {
+    return left.isLazy && !right.isLazy
+        ? terms.apply(Op.UNION, right, left)
+        : terms.apply(Op.UNION, left, right);
+  }
+
+  public Term intersection(Term left, Term right) {
+    if (left.isLazy) {
+      return right.isLazy ? terms.apply(Op.INTERSECTION, left, right) : intersection(right, left);
+    }
+    return isTested(right)
+        ? retained(enumeration(left), right, true)
+        : terms.apply(Op.INTERSECTION, left, right);
+  }
+
+  public Term difference(Term left, Term right) {
+    return !left.isLazy && isTested(right)
+        ? retained(enumeration(left), right, false)
+        : terms.apply(Op.DIFFERENCE, left, right);
+  }
+
+  private static boolean isTested(Term set) {
+    return hasUnlisted(set) && set.constant() == null;
+  }
+
+  private Term retained(Term items, Term other, boolean ifContained) {
+    Term test = ifContained ? test(other) : terms.not(test(other));
+    return after(isDefined(other), terms.bind(Op.FILTER, elementSlot(other), items, test));
+  }
+
+  /** Returns the subset whose elements, bound to a slot, pass a test. */
+  public Term filter(int slot, Term set, Term test) {
+    return terms.bind(Op.FILTER, slot, set.isLazy ? set : enumeration(set), test);
+  }
+
+  /** Returns a term that has a value only if a condition is true. */
+  public Term after(Term condition, Term term) {
+    return terms.ifThenElse(condition, term, terms.error("a value is outside of its domain"));
+  }
+
+  /** Returns {@code function[key]}. A function that is written out is evaluated at that key only. */
+  public Term application(Term function, Term key) {
+    if (function.op != Op.FUNCTION) {
+      return terms.apply(Op.APPLY, function, key);
+    }
+    Term value = terms.bind(Op.LET, function.slot, key, function.body());
+    return after(member(key, function.operand(0)), value);
+  }
+
+  public Term domain(Term function) {
+    return function.op == Op.FUNCTION && function.operand(0).isLazy && function.operand(0).op != Op.IF
+        ? function.operand(0)
+        : terms.apply(Op.DOMAIN, function);
+  }
+
+  /**
+   * Returns a set or a sequence whose items are what TLC enumerates for a set. It goes through a
+   * lazy union part by part, so that elements can be out of order and come twice.
+   */
+  public Term enumeration(Term set) {
+    if (!set.isLazy) {
+      return terms.apply(Op.AS_SET, set);
+    }
+    Term[] of = set.operands;
+    return switch (set.op) {
+      case UNION -> terms.apply(Op.FLATTEN, terms.tuple(enumerations(of)));
+      case INTERSECTION -> retained(enumeration(of[0]), of[1], true);
+      case DIFFERENCE -> retained(enumeration(of[0]), of[1], false);
+      case FILTER -> terms.bind(Op.FILTER, set.slot, enumeration(of[0]), of[1]);
+      case IF -> terms.ifThenElse(of[0], enumeration(of[1]), enumeration(of[2]));
+      case PRODUCT ->
+          terms.apply(Op.COMBINATIONS, terms.functionOf(keys(set), enumerations(factors(set))));
+      case FUNCTION_SET -> {
+        Term range = enumeration(of[1]);
+        Term factors = terms.bind(Op.FUNCTION, elementSlot(set), of[0], range);
+        yield terms.apply(Op.COMBINATIONS, after(isDefined(range), factors));
+      }
+      case UNION_OF_ALL -> {
+        int slot = elementSlot(of[0]);
+        Term parts = terms.bind(Op.MAP, slot, enumeration(of[0]), enumeration(terms.slot(slot)));
+        yield terms.apply(Op.FLATTEN, parts);
+      }
+      default -> terms.apply(Op.AS_SET, set);
+    };
+  }
+
+  private Term[] enumerations(Term[] sets) {
+    Term[] all = new Term[sets.length];
+    for (int i = 0; i < sets.length; i++) {
+      all[i] = enumeration(sets[i]);
+    }
+    return all;
+  }
+}

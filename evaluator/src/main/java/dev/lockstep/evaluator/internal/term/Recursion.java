@@ -1,0 +1,32 @@
+package dev.lockstep.evaluator.internal.term;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import org.jspecify.annotations.Nullable;
+/** A recursive operator or function, which cannot be inlined. Arguments are passed by value. */
+public final class Recursion {
+
+  private final int[] parameters;
+  private volatile @Nullable Term body;
+
+  /** Creates one whose body, which calls it, is still to be defined. */
+  public Recursion(int[] parameters) {
+    this.parameters = parameters;
+  }
+
+  public void define(Term definition) {
+    body = definition;
+  }
+
+  /** Returns the slots of the parameters. The array must not be changed. */
+  public int[] parameters() {
+    return parameters;
+  }
+
+  public Term body() {
+    Term defined = body;
+    if (defined == null) {
+      throw EvaluationException.unsupported("a recursive definition that cannot be translated");
+    }
+    return defined;
+  }
+}

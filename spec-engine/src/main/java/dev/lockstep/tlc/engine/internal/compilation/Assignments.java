@@ -1,0 +1,88 @@
+package dev.lockstep.tlc.engine.internal.compilation;
+
+import java.util.ArrayList;
+import tlc2.tool.BuiltInOPs;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDeclNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
+import dev.lockstep.evaluator.internal.term.Term;
+import tlc2.tool.ToolGlobals;
+
+/** Translates the conjuncts that can give a variable its value. As in TLC, their syntax decides. */
+final class Assignments {
+
+  /**
+   * An expression after all names without arguments were replaced.
+   *
+   * @param isWrapped whether a {@code LET}, a label or an instance stood around it
+   */
+  private record Resolved(SemanticNode node, Scope scope, boolean isWrapped) {
+    boolean applies(int opcode) {
+      return node instanceof OpApplNode application
+          && BuiltInOPs.getOpCode(application.getOperator().getName()) == opcode;
+    }
+
+    SemanticNode[] operands() {
+      return ((OpApplNode) node).getArgs();
+    }
+  }
+
+  private final Translator translator;
+
+  Assignments(Translator translator) {
+    this.translator = translator;
+  }
+
+  private Resolved resolve(SemanticNode node, Scope scope, Mode mode, boolean isWrapped) {
+    SemanticNode body = Translator.body(node);
+    if (body != null) {
+      return resolve(body, Translator.inside(node, scope, true), mode, true);
+    } else if (node instanceof OpApplNode name && name.getOperator().getArity() == 0) {
+      Object meaning = translator.names.meaning(name.getOperator(), scope, mode);
+      if (meaning instanceof Closure closure) {
+        return resolve(closure.node, closure.scope(scope, mode), mode, isWrapped);
+      } else if (meaning instanceof OpDefNode definition && definition.getBody() != null) {
+        return resolve(definition.getBody(), scope, mode, isWrapped);
+      } else if (Names.isVariable(meaning)) {
+        return new Resolved((SymbolNode) meaning, scope, isWrapped);
+      }
+    }
+    return new Resolved(node, scope, isWrapped);
+  }
+
+  /** Returns the slot that {@code left = …} assigns, or null if it only compares. */
+  @Nullable Term target(SemanticNode left, Scope scope, Mode mode) {
+    boolean isInitial = mode == Mode.PRIMED;
+    Mode next = isInitial ? mode : mode.primed();
+    Resolved resolved = resolve(left, scope, next, false);
+    if (!isInitial) {
+      if (!resolved.applies(ToolGlobals.OPCODE_prime)) {
+        return null;
+      }
+      resolved = resolve(resolved.operands()[0], resolved.scope(), next, false);
+    }
+    return resolved.node() instanceof OpDeclNode variable ? translator.slots.variable(variable, next) : null;
+  }
+
+  /** Returns {@code UNCHANGED node} as an action. */
+  Term unchanged(SemanticNode node, Scope scope, Mode mode) {
+    Resolved resolved = resolve(node, scope, mode.primed(), false);
+    if (resolved.node() instanceof OpDeclNode variable) {
+      Term current = translator.translate(node, scope, mode, false);
+      return translator.actions.keep(translator.slots.variable(variable, mode.primed()), current);
+    } else if (resolved.isWrapped() || !resolved.applies(ToolGlobals.OPCODE_tup)) {
+      return translator.unchanged(node, scope, mode);
+    }
+    List<Term> parts = new ArrayList<>();
+    for (SemanticNode part : resolved.operands()) {
+      // Inside of ENABLED, TLC takes the first and then all from the end.
+      int place = mode.isInEnabled() ? Math.min(1, parts.size()) : parts.size();
+      parts.add(place, unchanged(part, resolved.scope(), mode));
+    }
+    return translator.actions.and(parts);
+  }
+}

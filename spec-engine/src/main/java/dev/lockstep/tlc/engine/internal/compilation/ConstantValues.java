@@ -1,0 +1,130 @@
+package dev.lockstep.tlc.engine.internal.compilation;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import tlc2.value.impl.FcnLambdaValue;
+import tla2sany.semantic.FormalParamNode;
+import tlc2.value.IValue;
+import java.util.IdentityHashMap;
+import tlc2.value.impl.IntervalValue;
+import dev.lockstep.evaluator.internal.term.LazySets;
+import java.util.Map;
+import dev.lockstep.evaluator.internal.term.Op;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import java.util.Set;
+import tlc2.value.impl.SetCapValue;
+import tlc2.value.impl.SetCupValue;
+import tlc2.value.impl.SetDiffValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SetOfFcnsValue;
+import tlc2.value.impl.SetOfRcdsValue;
+import tlc2.value.impl.SetOfTuplesValue;
+import tlc2.value.impl.SetPredValue;
+import tlc2.value.impl.SubsetValue;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import tlc2.value.impl.UnionValue;
+import tlc2.value.impl.UserValue;
+import tlc2.module.Strings;
+
+/** The terms of values that TLC has computed while loading. What it keeps unlisted stays so. */
+final class ConstantValues {
+
+  private final Translator translator;
+  private final Terms terms;
+  private final LazySets sets;
+  private final Set<OpDefNode> definitions;
+  private final Map<IValue, Term> known = new IdentityHashMap<>();
+
+  ConstantValues(Translator translator, Set<OpDefNode> definitions) {
+    this.translator = translator;
+    this.terms = translator.terms;
+    this.sets = translator.sets;
+    this.definitions = definitions;
+  }
+
+  Term of(IValue value) {
+    Term term = known.get(value);
+    if (term == null) {
+      try {
+        term = translate(value);
+      } catch (EvaluationException e) {
+        term = terms.fail(e);
+      }
+      known.put(value, term);
+    }
+    return term;
+  }
+
+  private Term[] all(IValue... values) {
+    Term[] all = new Term[values.length];
+    for (int i = 0; i < all.length; i++) {
+      all[i] = of(values[i]);
+    }
+    return all;
+  }
+
+  private Term translate(IValue value) {
+    if (value instanceof IntervalValue range) {
+      return terms.apply(Op.RANGE, terms.constant(range.low), terms.constant(range.high));
+    } else if (value instanceof SetOfFcnsValue functions) {
+      return terms.apply(Op.FUNCTION_SET, all(functions.domain, functions.range));
+    } else if (value instanceof SetOfRcdsValue records) {
+      return sets.product(terms.record(translator.values().strings(records.names), all(records.values)));
+    } else if (value instanceof SetOfTuplesValue tuples) {
+      return sets.product(terms.tuple(all(tuples.sets)));
+    } else if (value instanceof SubsetValue subsets && value.getClass() == SubsetValue.class) {
+      return terms.apply(Op.POWER_SET, of(subsets.set));
+    } else if (value instanceof SetCupValue union && !isListed(union, "cupSet")) {
+      return terms.apply(Op.UNION, all(union.set1, union.set2));
+    } else if (value instanceof SetCapValue intersection) {
+      return sets.intersection(of(intersection.set1), of(intersection.set2));
+    } else if (value instanceof SetDiffValue difference) {
+      return sets.difference(of(difference.set1), of(difference.set2));
+    } else if (value instanceof UnionValue union && union.set instanceof SetEnumValue parts && !isListed(union, "realSet")) {
+      return terms.apply(Op.UNION_OF_ALL, terms.setOf(all(parts.elems.toArray())));
+    } else if (value instanceof UserValue set) {
+      return infinite(set.userObj);
+    } else if (value instanceof SetPredValue set && set.vars instanceof FormalParamNode name && set.tool != null) {
+      int slot = terms.newSlot();
+      Scope scope = translator.scope(set.con).with(name, terms.slot(slot));
+      return sets.filter(slot, of(set.inVal), translator.translate(set.pred, scope, Mode.PLAIN, false));
+    } else if (value instanceof FcnLambdaValue function && function.fcnRcd == null) {
+      return unlisted(function);
+    }
+    return terms.constant(translator.values().fromTlc(value));
+  }
+
+  /** Says whether TLC has listed a union, after which it goes through it in order. */
+  @SuppressWarnings("ReferenceEquality") // TLC marks an unlisted set with this object
+  private static boolean isListed(IValue union, String field) {
+    Object listed = TlcInternals.get(union.getClass(), field, union);
+    return listed != null && listed != SetEnumValue.DummyEnum;
+  }
+
+  private Term infinite(Object set) {
+    if (set instanceof tlc2.module.Sequences) {
+      return terms.apply(Op.SEQUENCE_SET, of((IValue) TlcInternals.get(set.getClass(), "range", set)));
+    } else if (set instanceof tlc2.module.Naturals) {
+      return terms.infiniteSet(Op.IS_NATURAL);
+    } else if (set instanceof tlc2.module.Integers) {
+      return terms.infiniteSet(Op.IS_INTEGER);
+    }
+    return set instanceof Strings ? terms.infiniteSet(Op.IS_STRING) : terms.unsupported("the set " + set);
+  }
+
+  /** Returns a function as the definition that writes it out has it, if there is one. */
+  @SuppressWarnings("ReferenceEquality") // the very value and node
+  private Term unlisted(FcnLambdaValue function) {
+    for (OpDefNode definition : definitions) {
+      if (definition.getToolObject(translator.tool.getId()) == function
+          && definition.getBody() instanceof OpApplNode body
+          && body.getArgs().length == 1
+          && body.getArgs()[0] == function.body) {
+        return translator.translate(body, Scope.EMPTY, Mode.PLAIN, false);
+      }
+    }
+    return terms.constant(translator.values().fromTlc(function));
+  }
+}

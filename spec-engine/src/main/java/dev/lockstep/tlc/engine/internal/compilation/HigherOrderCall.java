@@ -1,0 +1,89 @@
+package dev.lockstep.tlc.engine.internal.compilation;
+
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+/** Translates one call of an operator of the {@link Library} that takes an operator. */
+final class HigherOrderCall {
+
+  /** Up to this length, our module sorts as TLC's does. */
+  private static final int MAX_SORTED = 100;
+
+  private final Translator translator;
+  private final Terms terms;
+  private final Object[] arguments;
+  private final Scope scope;
+  private final Mode mode;
+
+  HigherOrderCall(Translator translator, Object[] arguments, Scope scope, Mode mode) {
+    this.translator = translator;
+    this.terms = translator.terms;
+    this.arguments = arguments;
+    this.scope = scope;
+    this.mode = mode;
+  }
+
+  /** Returns the term for the name of a method. */
+  Term translate(String name) {
+    int slot = translator.slots.acquire(name);
+    Term item = terms.slot(slot);
+    Term other = terms.slot(slot + 1);
+    Term term =
+        switch (name) {
+          case "SelectSeq" -> terms.bind(Op.FILTER, slot, sequence(0), call(1, item));
+          case "SortSeq" -> terms.bind(Op.SORT, slot, sequence(0), call(1, item, other));
+          case "sorted" -> terms.bind(Op.SORT, slot, shortSequence(1), call(0, item, other));
+          case "fold" -> terms.bind(Op.FOLD, slot, sequence(2), value(1), call(0, other, item));
+          case "firstIndex" -> index(item, other, true);
+          case "lastIndex" -> index(item, other, false);
+          case "picked" -> picked(item, other);
+          case "BagOfAll" -> bagOfAll(item, other);
+          default -> terms.unsupported("the operator " + name);
+        };
+    translator.slots.release(name, slot);
+    return term;
+  }
+
+  private Term value(int argument) {
+    return translator.names.value(arguments[argument], scope, mode);
+  }
+
+  private Term sequence(int argument) {
+    return terms.apply(Op.AS_SEQUENCE, value(argument));
+  }
+
+  private Term shortSequence(int argument) {
+    Term sequence = sequence(argument);
+    Term isShort = terms.apply(Op.AT_MOST, terms.apply(Op.LENGTH, sequence), terms.constant(MAX_SORTED));
+    return terms.ifThenElse(isShort, sequence, terms.unsupported("sorting more than 100 values"));
+  }
+
+  private Term call(int argument, Object... operands) {
+    return translator.names.apply(arguments[argument], operands, scope, mode, false);
+  }
+
+  private Term index(Term index, Term found, boolean isFirst) {
+    Term sequence = sequence(1);
+    Term zero = terms.constant(0);
+    Term indices = terms.apply(Op.FLATTEN, terms.tuple(terms.apply(Op.RANGE, value(2), value(3))));
+    Term passes = call(0, terms.apply(Op.APPLY, sequence, index));
+    Term step = terms.ifThenElse(terms.and(terms.equal(found, zero), passes), index, found);
+    Term isInside = translator.sets.isDefined(terms.apply(Op.SUB_SEQUENCE, sequence, value(2), value(3)));
+    Term order = isFirst ? indices : terms.apply(Op.REVERSE, indices);
+    return translator.sets.after(isInside, terms.bind(Op.FOLD, index.slot(), order, zero, step));
+  }
+
+  private Term picked(Term item, Term taken) {
+    Term set = terms.apply(Op.AS_SET, value(1));
+    Term left = terms.apply(Op.DIFFERENCE, set, terms.apply(Op.IMAGE, taken));
+    Term chosen = call(0, left);
+    Term step = translator.sets.after(terms.apply(Op.IN, chosen, left), terms.apply(Op.APPEND, taken, chosen));
+    return terms.apply(Op.REVERSE, terms.bind(Op.FOLD, item.slot(), set, terms.tuple(), step));
+  }
+
+  private Term bagOfAll(Term element, Term result) {
+    Term copies = terms.apply(Op.SINGLETON, call(0, element), terms.apply(Op.APPLY, value(1), element));
+    Term step = terms.apply(Op.BAG_SUM, result, copies);
+    return terms.bind(Op.FOLD, element.slot(), terms.apply(Op.DOMAIN, value(1)), terms.tuple(), step);
+  }
+}

@@ -1,0 +1,173 @@
+package dev.lockstep.tlc.engine.internal.compilation;
+
+import tlc2.tool.EvalControl;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.term.ForeignOperator;
+import tlc2.value.IValue;
+import java.util.IdentityHashMap;
+import dev.lockstep.evaluator.internal.term.LazySets;
+import java.util.Map;
+import tlc2.value.impl.MethodValue;
+import dev.lockstep.evaluator.internal.term.Op;
+import tlc2.value.impl.OpValue;
+import java.util.Set;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.lang.reflect.Method;
+import tlc2.value.impl.EvaluatingValue;
+import tlc2.value.impl.OpRcdValue;
+
+/**
+ * Translates the operators that TLC's modules and ours implement in Java. The frequent ones are ops
+ * of the evaluator; for the others it calls that Java code, and remembers the results.
+ */
+final class Library {
+
+  private static final String OURS = "dev.lockstep.tlc.engine.internal.operators.";
+
+  private static final Set<String> CLASSES =
+      Set.of(
+          "tlc2.module.Naturals",
+          "tlc2.module.Integers",
+          "tlc2.module.Sequences",
+          "tlc2.module.FiniteSets",
+          "tlc2.module.Bags",
+          "tlc2.module.Strings",
+          "tlc2.module.TLC",
+          OURS + "SetOperators",
+          OURS + "SequenceOperators");
+
+  private final Translator translator;
+  private final Terms terms;
+  private final Map<OpValue, JavaOperator> operators = new IdentityHashMap<>();
+
+  Library(Translator translator) {
+    this.translator = translator;
+    this.terms = translator.terms;
+  }
+
+  Term apply(OpValue value, Object[] arguments, Scope scope, Mode mode) {
+    JavaOperator operator = operators.get(value);
+    if (operator == null) {
+      operator = new JavaOperator(name(value), value, translator.values());
+      operators.put(value, operator);
+    }
+    for (Object argument : arguments) {
+      if (argument instanceof OpValue || (argument instanceof Closure closure && closure.isOperator())) {
+        return new HigherOrderCall(translator, arguments, scope, mode).translate(operator.name);
+      }
+    }
+    return firstOrder(operator, translator.names.values(arguments, scope, mode));
+  }
+
+  /** Returns the name of an operator's method. */
+  private static String name(OpValue operator) {
+    if (operator instanceof OpRcdValue) {
+      return "table";
+    } else if (!(operator instanceof MethodValue || operator instanceof EvaluatingValue)) {
+      throw EvaluationException.unsupported("an operator as a value");
+    }
+    Class<?> type = operator instanceof MethodValue ? MethodValue.class : EvaluatingValue.class;
+    Method method = (Method) TlcInternals.get(type, "md", operator);
+    if (!CLASSES.contains(method.getDeclaringClass().getName())) {
+      throw EvaluationException.unsupported("the operator " + method.getName() + ", which is written in Java");
+    }
+    return method.getName();
+  }
+
+  private Term firstOrder(JavaOperator operator, Term[] of) {
+    LazySets sets = translator.sets;
+    return switch (operator.name) {
+      case "Nat" -> terms.infiniteSet(Op.IS_NATURAL);
+      case "Int" -> terms.infiniteSet(Op.IS_INTEGER);
+      case "STRING" -> terms.infiniteSet(Op.IS_STRING);
+      case "Neg" -> terms.apply(Op.MINUS, terms.constant(0), of[0]);
+      case "GT" -> terms.apply(Op.LESS, of[1], of[0]);
+      case "GEQ" -> terms.apply(Op.AT_MOST, of[1], of[0]);
+      case "IsFiniteSet" -> terms.apply(Op.IS_DEFINED, terms.apply(Op.AS_SET, of[0]));
+      case "Assert" ->
+          terms.and(sets.isDefined(of[1]), terms.or(of[0], terms.error("an Assert is false")));
+      case "EmptyBag" -> terms.constant(Value.EMPTY_SEQUENCE);
+      case "BagIn" -> terms.apply(Op.LESS, terms.constant(0), terms.apply(Op.BAG_COPIES, of));
+      case "listed", "unordered" -> terms.apply(Op.FLATTEN, terms.tuple(terms.apply(Op.AS_SET, of[0])));
+      case "valuesAt" -> {
+        int slot = translator.slots.acquire(operator);
+        translator.slots.release(operator, slot);
+        Term keys = terms.apply(Op.AS_SEQUENCE, of[1]);
+        Term values = terms.bind(Op.MAP, slot, keys, terms.apply(Op.APPLY, of[0], terms.slot(slot)));
+        yield sets.after(sets.isDefined(terms.apply(Op.DOMAIN, of[0])), values);
+      }
+      case "table", "ToString", "Permutations", "BagUnion", "SqSubseteq", "copies", "isInjective", "firstKeys",
+          "tally", "subsets", "orderings", "indexOf", "commonPrefix", "flattened", "split" ->
+          terms.foreign(operator, of);
+      default -> terms.apply(op(operator.name), of);
+    };
+  }
+
+  private static Op op(String name) {
+    return switch (name) {
+      case "Plus" -> Op.PLUS;
+      case "Minus" -> Op.MINUS;
+      case "Times" -> Op.TIMES;
+      case "Divide" -> Op.QUOTIENT;
+      case "Mod" -> Op.REMAINDER;
+      case "Expt" -> Op.POWER;
+      case "LT" -> Op.LESS;
+      case "LE" -> Op.AT_MOST;
+      case "DotDot" -> Op.RANGE;
+      case "Seq" -> Op.SEQUENCE_SET;
+      case "Len" -> Op.LENGTH;
+      case "Head" -> Op.HEAD;
+      case "Tail" -> Op.TAIL;
+      case "Append" -> Op.APPEND;
+      case "Concat" -> Op.CONCAT;
+      case "SubSeq" -> Op.SUB_SEQUENCE;
+      case "Cardinality", "size" -> Op.CARDINALITY;
+      case "MakeFcn" -> Op.SINGLETON;
+      case "CombineFcn" -> Op.MERGE;
+      case "TLCEval" -> Op.IDENTITY;
+      case "IsABag" -> Op.IS_BAG;
+      case "BagToSet" -> Op.DOMAIN;
+      case "SetToBag" -> Op.SET_TO_BAG;
+      case "CopiesIn" -> Op.BAG_COPIES;
+      case "BagCardinality" -> Op.BAG_CARDINALITY;
+      case "BagCup" -> Op.BAG_SUM;
+      case "BagDiff" -> Op.BAG_DIFFERENCE;
+      case "image" -> Op.IMAGE;
+      case "greatest" -> Op.MAXIMUM;
+      case "least" -> Op.MINIMUM;
+      case "reversed" -> Op.REVERSE;
+      case "isPrefix" -> Op.IS_PREFIX;
+      default -> throw EvaluationException.unsupported("the operator " + name);
+    };
+  }
+
+  private static final class JavaOperator implements ForeignOperator {
+    private final String name;
+    private final OpValue code;
+    private final ValueConverter values;
+
+    JavaOperator(String name, OpValue code, ValueConverter values) {
+      this.name = name;
+      this.code = code;
+      this.values = values;
+    }
+
+    @Override
+    public Value apply(Value[] arguments) {
+      if (name.equals("ToString") && !arguments[0].isAtom()) {
+        // TLC's text depends on how the value was made: 1..2 is not written as {1, 2} is.
+        throw EvaluationException.unsupported("ToString of a set or a function");
+      }
+      IValue result;
+      try {
+        result = code.apply(values.allToTlc(arguments), EvalControl.Clear);
+      } catch (RuntimeException e) {
+        throw EvaluationException.error("an operator of a module fails");
+      }
+      return values.fromTlc(result);
+    }
+  }
+}

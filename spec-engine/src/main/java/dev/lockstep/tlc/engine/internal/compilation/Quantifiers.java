@@ -1,0 +1,206 @@
+package dev.lockstep.tlc.engine.internal.compilation;
+
+import dev.lockstep.evaluator.internal.term.Actions;
+import java.util.ArrayList;
+import tla2sany.semantic.FormalParamNode;
+import dev.lockstep.evaluator.internal.term.LazySets;
+import java.util.List;
+import dev.lockstep.evaluator.internal.term.Op;
+import tla2sany.semantic.OpApplNode;
+import dev.lockstep.evaluator.internal.term.Recursion;
+import tla2sany.semantic.SemanticNode;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.evaluator.internal.value.Value;
+/** Translates what binds names to the elements of sets. */
+final class Quantifiers {
+
+  /** How many copies of a body are made at most, in which the bound names are constants. */
+  private static final int MAX_ACTION_COPIES = Integer.getInteger("ua", 32);
+
+  private static final int MAX_COPIES = Integer.getInteger("ue", 9);
+
+  /** One name, or a tuple of names, with its set. */
+  private record Bound(List<FormalParamNode> names, boolean isTuple, Term set) {}
+
+  private final Translator translator;
+  private final Terms terms;
+  private final LazySets sets;
+  private final Actions actions;
+  private final Slots slots;
+
+  /** How many copies of the current place are being made. */
+  private int copies = 1;
+
+  Quantifiers(Translator translator) {
+    this.translator = translator;
+    this.terms = translator.terms;
+    this.sets = translator.sets;
+    this.actions = translator.actions;
+    this.slots = translator.slots;
+  }
+
+  private List<Bound> bounds(OpApplNode binder, Scope scope, Mode mode) {
+    List<Bound> bounds = new ArrayList<>();
+    FormalParamNode[][] names = binder.getBdedQuantSymbolLists();
+    for (int i = 0; i < names.length; i++) {
+      Term set = translator.translate(binder.getBdedQuantBounds()[i], scope, mode, false);
+      if (binder.isBdedQuantATuple()[i]) {
+        bounds.add(new Bound(List.of(names[i]), true, set));
+      } else {
+        for (FormalParamNode name : names[i]) {
+          bounds.add(new Bound(List.of(name), false, set));
+        }
+      }
+    }
+    return bounds;
+  }
+
+  private Scope bind(Bound bound, Term element, Scope scope) {
+    Scope inner = scope;
+    for (int i = 0; i < bound.names().size(); i++) {
+      inner = inner.with(bound.names().get(i), bound.isTuple() ? component(element, i) : element);
+    }
+    return inner;
+  }
+
+  private Term component(Term tuple, int index) {
+    return terms.apply(Op.APPLY, tuple, terms.constant(index + 1));
+  }
+
+  /** Returns a body that fails unless the element fits a tuple of names. */
+  private Term fitted(Bound bound, Term element, Term body) {
+    if (!bound.isTuple()) {
+      return body;
+    }
+    Term length = terms.apply(Op.LENGTH, terms.apply(Op.AS_SEQUENCE, element));
+    return after(terms.equal(length, terms.constant(bound.names().size())), body);
+  }
+
+  private Term after(Term condition, Term term) {
+    return actions.ifThenElse(condition, term, terms.error("a tuple of names does not fit its value"));
+  }
+
+  /** Returns {@link Op#EXISTS}, {@link Op#FOR_ALL} or {@link Op#SET_MAP}. */
+  Term quantifier(Op op, OpApplNode binder, Scope scope, Mode mode, boolean isAction) {
+    List<Bound> bounds = bounds(binder, scope, mode);
+    if (op == Op.FOR_ALL && isAction && bounds.size() > 1) {
+      return universalAction(bounds, binder, scope, mode);
+    }
+    Term term = new Nest(op, bounds, binder.getArgs()[0], mode, isAction).from(bounds.size() - 1, scope);
+    // TLC evaluates all sets, also where the outer loops have nothing to do.
+    for (int i = 0; i < bounds.size() - 1; i++) {
+      if (bounds.get(i).set() != bounds.get(i + 1).set()) {
+        term = after(sets.isDefined(sets.enumeration(bounds.get(i).set())), term);
+      }
+    }
+    return term;
+  }
+
+  /** TLC reverses the conjuncts of all bindings together, which nested loops would not do. */
+  private Term universalAction(List<Bound> bounds, OpApplNode binder, Scope scope, Mode mode) {
+    int slot = slots.acquire(binder);
+    Term body = body(bounds.reversed(), terms.slot(slot), binder, scope, mode, true);
+    slots.release(binder, slot);
+    return actions.forAll(slot, sets.enumeration(domain(bounds.reversed())), body);
+  }
+
+  /** Nested loops. As in TLC, the first name changes fastest. */
+  private final class Nest {
+    private final Op op;
+    private final List<Bound> bounds;
+    private final SemanticNode body;
+    private final Mode mode;
+    private final boolean isAction;
+
+    Nest(Op op, List<Bound> bounds, SemanticNode body, Mode mode, boolean isAction) {
+      this.op = op;
+      this.bounds = bounds;
+      this.body = body;
+      this.mode = mode;
+      this.isAction = isAction;
+    }
+
+    Term from(int index, Scope scope) {
+      Term items = sets.enumeration(bounds.get(index).set());
+      Value known = items.constant();
+      if (known != null
+          && (op == Op.EXISTS || (op == Op.FOR_ALL && !isAction))
+          && known.items().length * copies <= (isAction ? MAX_ACTION_COPIES : MAX_COPIES)) {
+        return unrolled(index, known.items(), scope);
+      }
+      Object binder = bounds.get(index).names().get(0);
+      int slot = slots.acquire(binder);
+      Term inner = inner(index, terms.slot(slot), scope);
+      slots.release(binder, slot);
+      if (isAction) {
+        return op == Op.EXISTS ? actions.exists(slot, items, inner) : actions.forAll(slot, items, inner);
+      } else if (op == Op.SET_MAP && index > 0) {
+        return terms.apply(Op.IMAGE, terms.apply(Op.FLATTEN, terms.bind(Op.MAP, slot, items, inner)));
+      }
+      return terms.bind(op, slot, items, inner);
+    }
+
+    private Term unrolled(int index, Value[] elements, Scope scope) {
+      List<Term> parts = new ArrayList<>();
+      int before = copies;
+      copies *= elements.length;
+      for (Value element : elements) {
+        parts.add(inner(index, terms.constant(element), scope));
+      }
+      copies = before;
+      return isAction ? actions.or(parts) : op == Op.EXISTS ? terms.or(parts) : terms.and(parts);
+    }
+
+    private Term inner(int index, Term element, Scope scope) {
+      Scope bound = bind(bounds.get(index), element, scope);
+      Term inner = index == 0 ? translator.translate(body, bound, mode, isAction) : from(index - 1, bound);
+      return fitted(bounds.get(index), element, inner);
+    }
+  }
+
+  /** Returns {@link Op#CHOOSE}, {@link Op#FILTER} or {@link Op#FUNCTION}. */
+  Term binder(Op op, OpApplNode binder, Scope scope, Mode mode) {
+    List<Bound> bounds = bounds(binder, scope, mode);
+    Term domain = domain(bounds);
+    int slot = slots.acquire(binder);
+    Term body = body(bounds, terms.slot(slot), binder, scope, mode, false);
+    slots.release(binder, slot);
+    return op == Op.FILTER
+        ? sets.filter(slot, domain, body)
+        : terms.bind(op, slot, op == Op.CHOOSE ? terms.apply(Op.AS_SET, domain) : domain, body);
+  }
+
+  Term recursiveFunction(OpApplNode binder, Scope scope, Mode mode) {
+    List<Bound> bounds = bounds(binder, scope, mode);
+    Term key = terms.slot(terms.newSlot());
+    Recursion recursion = new Recursion(new int[] {key.slot()});
+    Term function = terms.bind(Op.FUNCTION, key.slot(), domain(bounds), terms.call(recursion, key));
+    Scope inner = scope.bind(binder.getUnbdedQuantSymbols()[0], new Names.Evaluated(function, mode));
+    recursion.define(body(bounds, key, binder, inner, mode, false));
+    return function;
+  }
+
+  private Term domain(List<Bound> bounds) {
+    Term[] factors = new Term[bounds.size()];
+    for (int i = 0; i < factors.length; i++) {
+      factors[i] = bounds.get(i).set();
+    }
+    return factors.length == 1 ? factors[0] : sets.product(terms.tuple(factors));
+  }
+
+  /** Returns the body for an element of the {@link #domain}. */
+  private Term body(List<Bound> bounds, Term element, OpApplNode binder, Scope scope, Mode mode, boolean isAction) {
+    Term[] parts = new Term[bounds.size()];
+    Scope inner = scope;
+    for (int i = 0; i < parts.length; i++) {
+      parts[i] = parts.length == 1 ? element : component(element, i);
+      inner = bind(bounds.get(i), parts[i], inner);
+    }
+    Term body = translator.translate(binder.getArgs()[0], inner, mode, isAction);
+    for (int i = 0; i < parts.length; i++) {
+      body = fitted(bounds.get(i), parts[i], body);
+    }
+    return body;
+  }
+}

@@ -1,0 +1,71 @@
+package dev.lockstep.tlc.engine.internal.compilation;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import tla2sany.semantic.SymbolNode;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+import util.UniqueString;
+/** Gives slots to variables and to bound names. */
+final class Slots {
+
+  private final Terms terms;
+  private final Map<Object, Deque<Integer>> unused = new IdentityHashMap<>();
+
+  /** The variables that an ENABLED looks for. As in TLC, those of instances go by their names. */
+  private final Map<UniqueString, Integer> witnesses = new LinkedHashMap<>();
+
+  Slots(Terms terms) {
+    this.terms = terms;
+  }
+
+  Term variable(SymbolNode variable, Mode mode) {
+    UniqueString name = variable.getName();
+    if (mode == Mode.WITNESS) {
+      if (!witnesses.containsKey(name)) {
+        witnesses.put(name, terms.newSlot());
+      }
+      return terms.primed(witnesses.get(name));
+    } else if (name.getVarLoc() < 0) {
+      throw EvaluationException.error("the variable " + name + " is not one of the state");
+    }
+    boolean isNext = mode == Mode.PRIMED || mode == Mode.ENABLED_NEXT;
+    return terms.slot(name.getVarLoc() + (isNext ? terms.variables() : 0));
+  }
+
+  int[] witnesses() {
+    int[] slots = new int[witnesses.size()];
+    int count = 0;
+    for (int slot : witnesses.values()) {
+      slots[count++] = slot;
+    }
+    return slots;
+  }
+
+  /**
+   * Returns the first of two slots for a binder. It gets the same each time unless it is inside
+   * itself, so that a definition gives the same term, and has one memo, wherever it is inlined.
+   */
+  int acquire(Object binder) {
+    Deque<Integer> known = unused.get(binder);
+    if (known != null && !known.isEmpty()) {
+      return known.pop();
+    }
+    int slot = terms.newSlot();
+    terms.newSlot();
+    return slot;
+  }
+
+  void release(Object binder, int slot) {
+    Deque<Integer> known = unused.get(binder);
+    if (known == null) {
+      known = new ArrayDeque<>();
+      unused.put(binder, known);
+    }
+    known.push(slot);
+  }
+}

@@ -1,0 +1,208 @@
+package dev.lockstep.tlc.engine.internal.compilation;
+
+import tla2sany.semantic.APSubstInNode;
+import dev.lockstep.evaluator.internal.term.Actions;
+import java.util.ArrayList;
+import tla2sany.semantic.AtNode;
+import tlc2.tool.BuiltInOPs;
+import tlc2.util.Context;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import tlc2.tool.impl.FastTool;
+import tla2sany.semantic.LabelNode;
+import dev.lockstep.evaluator.internal.term.LazySets;
+import tla2sany.semantic.LetInNode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.NumeralNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.StringNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+/**
+ * Translates the formulas of a loaded spec into terms that mean what TLC's evaluator makes of them.
+ * What is not supported becomes a term that fails if it is reached. Not thread-safe.
+ */
+public final class Translator {
+
+  /** Inlining may take exponential time although it makes few distinct terms. */
+  private static final int MAX_NODES = 20_000_000;
+
+  final FastTool tool;
+  final Terms terms;
+  final LazySets sets;
+  final Actions actions;
+  final Slots slots;
+  private final ValueConverter values;
+  final Names names;
+  private final BuiltIns builtIns;
+  private int nodes;
+
+  public Translator(FastTool tool) {
+    this(tool, new ValueConverter());
+  }
+
+  public Translator(FastTool tool, ValueConverter values) {
+    this.tool = tool;
+    this.values = values;
+    this.terms = new Terms(tool.getSpecProcessor().getRootModule().getVariableDecls().length, values);
+    this.sets = new LazySets(terms);
+    this.actions = new Actions(terms, sets);
+    this.slots = new Slots(terms);
+    this.names = new Names(this);
+    this.builtIns = new BuiltIns(this);
+  }
+
+  public Terms terms() {
+    return terms;
+  }
+
+  public ValueConverter values() {
+    return values;
+  }
+
+  /** Returns the scope with the bindings of one of TLC's contexts. */
+  public Scope scope(Context context) {
+    return names.scope(context);
+  }
+
+  /** Binds a parameter, or what an instance substitutes, to an expression of an outer scope. */
+  public Scope withArgument(Scope inner, SymbolNode formal, SemanticNode argument, Scope outer) {
+    return inner.bind(formal, Names.argument(argument, outer));
+  }
+
+  /** Returns a state function, or an action as a predicate on a step. */
+  public Term expression(SemanticNode node, Scope scope) {
+    return whole(node, scope, Mode.PLAIN, false);
+  }
+
+  /** Returns an action that generates successors. */
+  public Term action(SemanticNode node, Scope scope) {
+    return whole(node, scope, Mode.PLAIN, true);
+  }
+
+  /** Returns the action that generates the initial states. */
+  public Term init() {
+    var conjuncts = tool.getInitStateSpec();
+    List<Term> all = new ArrayList<>();
+    for (int i = 0; i < conjuncts.size(); i++) {
+      all.add(whole(conjuncts.elementAt(i).pred, scope(conjuncts.elementAt(i).con), Mode.PRIMED, true));
+    }
+    return all.isEmpty() ? terms.constant(false) : actions.and(all);
+  }
+
+  /** Returns the next-state relation. */
+  public Term next() {
+    var next = tool.getNextStateSpec();
+    return next == null ? terms.constant(false) : action(next.pred, scope(next.con));
+  }
+
+  /** Returns {@code ENABLED <<action>>_subscript}, or without a subscript {@code ENABLED action}. */
+  public Term enabled(SemanticNode action, @Nullable SemanticNode subscript, Scope scope) {
+    Scope inside = scope.insideEnabled();
+    Term step = whole(action, inside, Mode.ENABLED, true);
+    if (subscript != null) {
+      step = actions.and(List.of(step, terms.not(unchanged(subscript, inside, Mode.ENABLED))));
+    }
+    return terms.enabled(step, slots.witnesses());
+  }
+
+  /** Returns {@code UNCHANGED node} as a predicate on a step. */
+  public Term unchanged(SemanticNode node, Scope scope) {
+    return unchanged(node, scope, Mode.PLAIN);
+  }
+
+  Term unchanged(SemanticNode node, Scope scope, Mode mode) {
+    return terms.equal(translate(node, scope, mode, false), translate(node, scope, mode.primed(), false));
+  }
+
+  /** Returns {@link LazySets#member}. */
+  public Term member(Term element, Term set) {
+    return sets.member(element, set);
+  }
+
+  /** Returns {@link LazySets#enumeration}. */
+  public Term enumeration(Term set) {
+    return sets.enumeration(set);
+  }
+
+  private Term whole(SemanticNode node, Scope scope, Mode mode, boolean isAction) {
+    nodes = 0;
+    try {
+      return translate(node, scope, mode, isAction);
+    } catch (StackOverflowError e) {
+      throw EvaluationException.unsupported("definitions that are nested too deeply");
+    }
+  }
+
+  Term translate(SemanticNode node, Scope scope, Mode mode, boolean isAction) {
+    if (++nodes > MAX_NODES) {
+      throw EvaluationException.unsupported("a formula that is too large to be inlined");
+    }
+    try {
+      if (node instanceof OpApplNode application) {
+        int opcode = BuiltInOPs.getOpCode(application.getOperator().getName());
+        return opcode == 0
+            ? names.apply(application, scope, mode, isAction)
+            : builtIns.translate(opcode, application, scope, mode, isAction);
+      }
+      SemanticNode body = body(node);
+      return body == null
+          ? literal(node, scope)
+          : translate(body, inside(node, scope, isAction && !mode.isInEnabled()), mode, isAction);
+    } catch (EvaluationException e) {
+      return terms.fail(e);
+    }
+  }
+
+  /** Applies a built-in operator that was passed as an argument. */
+  Term builtIn(SymbolNode operator, Term[] operands) {
+    return builtIns.operation(BuiltInOPs.getOpCode(operator.getName()), operator, operands);
+  }
+
+  private Term literal(SemanticNode node, Scope scope) {
+    if (node instanceof NumeralNode numeral && numeral.useVal()) {
+      return terms.constant(numeral.val());
+    } else if (node instanceof StringNode string) {
+      return terms.constant(values.string(string.getRep()));
+    } else if (node instanceof AtNode && scope.find(AtNode.class) instanceof Term old) {
+      return old;
+    }
+    return terms.unsupported("the expression at " + node.getLocation());
+  }
+
+  /** Returns what a {@code LET}, a label or an instance stands around; null for other nodes. */
+  static @Nullable SemanticNode body(SemanticNode node) {
+    if (node instanceof LetInNode let) {
+      return let.getBody();
+    } else if (node instanceof SubstInNode instance) {
+      return instance.getBody();
+    } else if (node instanceof APSubstInNode instance) {
+      return instance.getBody();
+    }
+    return node instanceof LabelNode label ? label.getBody() : null;
+  }
+
+  /** Returns the scope of the {@link #body}. */
+  static Scope inside(SemanticNode node, Scope scope, boolean isDynamic) {
+    Scope inner = scope;
+    if (node instanceof LetInNode let) {
+      for (OpDefNode definition : let.getLets()) {
+        if (definition.getArity() == 0) {
+          inner = inner.bind(definition, new Closure(definition.getBody(), inner, isDynamic));
+        }
+      }
+    } else if (!(node instanceof LabelNode)) {
+      Subst[] substitutions =
+          node instanceof SubstInNode instance ? instance.getSubsts() : ((APSubstInNode) node).getSubsts();
+      for (Subst substitution : substitutions) {
+        inner = inner.bind(substitution.getOp(), Names.argument(substitution.getExpr(), scope));
+      }
+    }
+    return inner;
+  }
+}

@@ -1,0 +1,171 @@
+package dev.lockstep.tlc.engine.internal.compilation;
+
+import java.util.ArrayList;
+import tlc2.value.impl.BoolValue;
+import java.util.concurrent.ConcurrentHashMap;
+import tlc2.value.impl.Enumerable;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import tlc2.value.impl.FcnRcdValue;
+import java.util.function.Function;
+import dev.lockstep.evaluator.internal.value.Functions;
+import tlc2.value.IValue;
+import tlc2.value.impl.IntValue;
+import java.util.List;
+import java.util.Map;
+import tlc2.value.impl.ModelValue;
+import tla2sany.semantic.OpDeclNode;
+import dev.lockstep.evaluator.internal.value.Order;
+import dev.lockstep.evaluator.internal.term.Primitives;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.SetEnumValue;
+import dev.lockstep.evaluator.internal.value.Sets;
+import tlc2.value.impl.StringValue;
+import tlc2.tool.TLCState;
+import tlc2.value.impl.TupleValue;
+import util.UniqueString;
+import dev.lockstep.evaluator.internal.value.Value;
+import tlc2.value.impl.ValueEnumeration;
+/** Turns the values and states of TLC into the evaluator's, and back. Thread-safe. */
+public final class ValueConverter implements Function<String, Value> {
+
+  /** Beyond these, equal strings are equal but not one object, so that a long log frees them. */
+  private static final int MAX_SHARED_ATOMS = 20_000;
+
+  private final Map<UniqueString, Value> strings = new ConcurrentHashMap<>();
+  private final Map<UniqueString, Value> modelValues = new ConcurrentHashMap<>();
+
+  public Value string(String text) {
+    return string(UniqueString.uniqueStringOf(text));
+  }
+
+  Value string(UniqueString text) {
+    Value known = strings.get(text);
+    return known != null ? known : shared(strings, text, Value.string(text.toString(), text.getTok()));
+  }
+
+  /** Returns {@link #string}. */
+  @Override
+  public Value apply(String text) {
+    return string(text);
+  }
+
+  private Value modelValue(ModelValue value) {
+    if (value.type != 0) {
+      throw EvaluationException.unsupported("the typed model value " + value.val);
+    }
+    Value known = modelValues.get(value.val);
+    return known != null
+        ? known
+        : shared(modelValues, value.val, Value.modelValue(value.val.toString(), value.val.getTok()));
+  }
+
+  private static Value shared(Map<UniqueString, Value> atoms, UniqueString text, Value atom) {
+    Value first = atoms.size() < MAX_SHARED_ATOMS ? atoms.putIfAbsent(text, atom) : null;
+    return first != null ? first : atom;
+  }
+
+  /** Returns a value with all its parts listed, or throws an {@link EvaluationException}. */
+  public Value fromTlc(IValue value) {
+    try {
+      return convert((tlc2.value.impl.Value) value);
+    } catch (EvaluationException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw EvaluationException.unsupported("a value that cannot be listed");
+    }
+  }
+
+  public Value[] fromTlc(TLCState state) {
+    OpDeclNode[] variables = state.getVars();
+    Value[] values = new Value[variables.length];
+    for (OpDeclNode variable : variables) {
+      values[variable.getName().getVarLoc()] = fromTlc(state.lookup(variable.getName()));
+    }
+    return values;
+  }
+
+  private Value convert(tlc2.value.impl.Value value) {
+    if (value instanceof IntValue integer) {
+      return Value.of(integer.val);
+    } else if (value instanceof StringValue string) {
+      return string(string.val);
+    } else if (value instanceof ModelValue modelValue) {
+      return modelValue(modelValue);
+    } else if (value instanceof BoolValue truth) {
+      return Value.of(truth.val);
+    } else if (value instanceof TupleValue tuple) {
+      return Value.sequence(convert(tuple.elems));
+    } else if (value instanceof RecordValue record) {
+      return Functions.of(strings(record.names), convert(record.values));
+    } else if (value instanceof SetEnumValue set) {
+      return Sets.of(convert(set.elems.toArray()));
+    } else if (value instanceof Enumerable set) {
+      return listed(set.elements());
+    } else if (value.toFcnRcd() instanceof FcnRcdValue function) {
+      return Functions.of(convert(function.getDomainAsValues()), convert(function.values));
+    }
+    throw Primitives.infiniteSet();
+  }
+
+  private Value[] convert(tlc2.value.impl.Value[] values) {
+    Value[] converted = new Value[values.length];
+    for (int i = 0; i < values.length; i++) {
+      converted[i] = convert(values[i]);
+    }
+    return converted;
+  }
+
+  Value[] strings(UniqueString[] texts) {
+    Value[] converted = new Value[texts.length];
+    for (int i = 0; i < texts.length; i++) {
+      converted[i] = string(texts[i]);
+    }
+    return converted;
+  }
+
+  private Value listed(ValueEnumeration elements) {
+    List<Value> all = new ArrayList<>();
+    for (var element = elements.nextElement(); element != null; element = elements.nextElement()) {
+      all.add(convert(element));
+      Sets.checkedSize(all.size());
+    }
+    return Sets.of(all.toArray(new Value[0]));
+  }
+
+  /** Returns a value that is listed and in order, as a tuple or a record if it can be one. */
+  public tlc2.value.impl.Value toTlc(Value value) {
+    return switch (value.kind()) {
+      case Value.BOOLEAN -> value.asBoolean() ? BoolValue.ValTrue : BoolValue.ValFalse;
+      case Value.INTEGER -> IntValue.gen(value.asInteger());
+      case Value.STRING -> new StringValue(value.text());
+      case Value.MODEL_VALUE -> ModelValue.make(value.text());
+      case Value.SET -> new SetEnumValue(allToTlc(value.items()), true);
+      default -> function(value);
+    };
+  }
+
+  public TLCState toTlc(Value[] values) {
+    TLCState state = TLCState.Empty.createEmpty();
+    for (OpDeclNode variable : state.getVars()) {
+      state.bind(variable.getName(), toTlc(values[variable.getName().getVarLoc()]));
+    }
+    return state;
+  }
+
+  private tlc2.value.impl.Value function(Value function) {
+    tlc2.value.impl.Value[] values = allToTlc(function.items());
+    if (function.isSequence()) {
+      return new TupleValue(values);
+    }
+    FcnRcdValue table = new FcnRcdValue(allToTlc(function.domain().items()), values, true);
+    return Order.isRecord(function) ? table.toRcd() : table;
+  }
+
+  tlc2.value.impl.Value[] allToTlc(Value[] values) {
+    var converted = new tlc2.value.impl.Value[values.length];
+    for (int i = 0; i < values.length; i++) {
+      converted[i] = toTlc(values[i]);
+    }
+    return converted;
+  }
+}
