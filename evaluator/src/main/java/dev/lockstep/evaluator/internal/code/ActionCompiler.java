@@ -1,10 +1,11 @@
 package dev.lockstep.evaluator.internal.code;
 
-import java.util.Arrays;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import java.util.List;
 import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Arrays;
+import java.util.List;
+
 /** Makes the steps of an action, from its end to its beginning. */
 final class ActionCompiler {
 

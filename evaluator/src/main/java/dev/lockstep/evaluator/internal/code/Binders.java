@@ -1,12 +1,13 @@
 package dev.lockstep.evaluator.internal.code;
 
-import java.util.Arrays;
+import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Functions;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.evaluator.internal.value.Order;
-import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
 /** The nodes that bind slots once. Each puts the old values back, for it may run inside itself. */
 final class Binders {
 
@@ -74,7 +75,9 @@ final class Binders {
         }
         Value old = function.items()[index];
         Value value =
-            depth + 1 == last ? with(frame, slot, old, operands[last]) : changed(old, depth + 1, frame);
+            depth + 1 == last
+                ? with(frame, slot, old, operands[last])
+                : changed(old, depth + 1, frame);
         return Functions.with(function, index, value);
       }
 

@@ -1,11 +1,12 @@
 package dev.lockstep.evaluator.internal.code;
 
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.evaluator.internal.term.Op;
-import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+import org.jspecify.annotations.Nullable;
+
 /** Runs a step for each item of a collection in a slot: {@code \E}, or {@code x' \in S}. */
 final class Choice extends Step.Branching {
 

@@ -1,17 +1,18 @@
 package dev.lockstep.evaluator.internal.code;
 
-import java.util.Arrays;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.term.ForeignOperator;
-import java.util.IdentityHashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Primitives;
 import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /** Makes the nodes of expressions, and decides which of them get a {@link Memo}. */
 final class Compiler {
 

@@ -3,6 +3,7 @@ package dev.lockstep.evaluator.internal.code;
 import dev.lockstep.evaluator.internal.value.Order;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+
 /** The nodes of logic and of comparisons. */
 final class Conditions {
 

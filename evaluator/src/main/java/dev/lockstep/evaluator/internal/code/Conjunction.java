@@ -1,10 +1,11 @@
 package dev.lockstep.evaluator.internal.code;
 
-import java.util.List;
 import dev.lockstep.evaluator.internal.term.Op;
-import dev.lockstep.evaluator.internal.value.Order;
 import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Order;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.List;
+
 /** Up to 64 conjuncts that are true in one way at most: predicates and assignments. */
 final class Conjunction extends Step {
 

@@ -1,14 +1,15 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.evaluator.internal.term.Op;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.evaluator.internal.value.Value;
+
 /**
  * The disjuncts of an action, with an index that rules most of them out. Disjuncts usually begin
  * with guards on one slot, such as a node's role or a message's type. For each such slot, a memo
@@ -53,7 +54,8 @@ final class Disjunction extends Step.Branching {
    * Adds the guards with which a term begins, and says whether that was all of it. No conjunct is
    * skipped, for it might fail before a later one is false.
    */
-  private static boolean addGuards(Term term, int bit, Map<Integer, Mask> bySlot, Compiler compiler) {
+  private static boolean addGuards(
+      Term term, int bit, Map<Integer, Mask> bySlot, Compiler compiler) {
     if (term.op() == Op.ACTION_AND || term.op() == Op.AND) {
       for (Term conjunct : term.operands()) {
         if (!addGuards(conjunct, bit, bySlot, compiler)) {
@@ -74,7 +76,8 @@ final class Disjunction extends Step.Branching {
       mask = new Mask();
       bySlot.put(slots[0], mask);
     }
-    mask.add(bit, compiler.plain(term.op() == Op.GUARD ? term.body() : term), term.op() == Op.GUARD);
+    mask.add(
+        bit, compiler.plain(term.op() == Op.GUARD ? term.body() : term), term.op() == Op.GUARD);
     return true;
   }
 

@@ -1,9 +1,10 @@
 package dev.lockstep.evaluator.internal.code;
 
-import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+
 /**
  * Evaluates terms for one thread. It shares only terms and values with others, which are immutable.
  *

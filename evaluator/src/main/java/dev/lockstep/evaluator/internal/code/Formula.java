@@ -1,6 +1,7 @@
 package dev.lockstep.evaluator.internal.code;
 
 import dev.lockstep.evaluator.internal.value.Value;
+
 /** An expression, compiled for one {@link Evaluator} and evaluated in the state that that has. */
 public final class Formula {
 

@@ -1,12 +1,13 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Recursion;
+import dev.lockstep.evaluator.internal.term.Term;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
-import dev.lockstep.evaluator.internal.term.Op;
-import dev.lockstep.evaluator.internal.term.Recursion;
-import dev.lockstep.evaluator.internal.term.Term;
+
 /** The slots on which the value of a term depends. */
 final class FreeSlots {
 

@@ -1,11 +1,12 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Integers;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+import org.jspecify.annotations.Nullable;
+
 /** The nodes that bind a slot to the items of a value, and then put its old value back. */
 final class Loops {
 

@@ -1,6 +1,7 @@
 package dev.lockstep.evaluator.internal.code;
 
 import dev.lockstep.evaluator.internal.value.Value;
+
 /**
  * Remembers the values of a node by a hash of the slots that it reads. Most expressions read few
  * variables, and these have few values however many states there are.

@@ -1,8 +1,9 @@
 package dev.lockstep.evaluator.internal.code;
 
 import dev.lockstep.evaluator.internal.value.EvaluationException;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.evaluator.internal.value.Value;
+import org.jspecify.annotations.Nullable;
+
 /** A compiled expression. It leaves the frame as it found it. */
 abstract class Node {
 

@@ -1,12 +1,13 @@
 package dev.lockstep.evaluator.internal.code;
 
-import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.term.ForeignOperator;
-import dev.lockstep.evaluator.internal.value.Functions;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Primitives;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Functions;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+
 /** The nodes that evaluate all their operands and compute a value from them. */
 final class Operations {
 

@@ -1,11 +1,12 @@
 package dev.lockstep.evaluator.internal.code;
 
-import java.util.Arrays;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** An action or an initial predicate, compiled for one {@link Evaluator}. */
 public final class Relation {
 

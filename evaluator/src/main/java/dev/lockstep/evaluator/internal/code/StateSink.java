@@ -1,6 +1,7 @@
 package dev.lockstep.evaluator.internal.code;
 
 import dev.lockstep.evaluator.internal.value.Value;
+
 /** Takes the states that a {@link Relation} generates. */
 public interface StateSink {
 

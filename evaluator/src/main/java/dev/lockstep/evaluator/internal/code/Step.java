@@ -1,9 +1,10 @@
 package dev.lockstep.evaluator.internal.code;
 
 import dev.lockstep.evaluator.internal.value.Value;
+
 /**
- * A compiled part of an action, with all that comes after it. It assigns primed slots, runs the rest
- * once for each way in which it is true, and leaves the frame as it found it.
+ * A compiled part of an action, with all that comes after it. It assigns primed slots, runs the
+ * rest once for each way in which it is true, and leaves the frame as it found it.
  */
 abstract class Step {
 

@@ -2,6 +2,7 @@ package dev.lockstep.evaluator.internal.code;
 
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
+
 /** An {@code \A} whose body assigns: a conjunction whose length is known only when it runs. */
 final class UniversalStep extends Step.Branching {
 

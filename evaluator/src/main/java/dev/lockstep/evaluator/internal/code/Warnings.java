@@ -2,6 +2,7 @@ package dev.lockstep.evaluator.internal.code;
 
 import java.util.HashMap;
 import java.util.Map;
+
 /** Notes that something was evaluated that TLC warns of. The words are left to TLC. */
 final class Warnings {
 

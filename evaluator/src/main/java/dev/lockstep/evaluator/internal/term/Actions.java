@@ -3,6 +3,7 @@ package dev.lockstep.evaluator.internal.term;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+
 /**
  * Makes the terms of actions. TLC follows each true disjunct and each witness of an action, and
  * counts a successor as often as it gets there. A part that assigns nothing therefore becomes a

@@ -1,6 +1,7 @@
 package dev.lockstep.evaluator.internal.term;
 
 import dev.lockstep.evaluator.internal.value.Value;
+
 /** An operator that somebody else implements. It is thread-safe, and has no side effects. */
 public interface ForeignOperator {
 

@@ -1,10 +1,11 @@
 package dev.lockstep.evaluator.internal.term;
 
+import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.evaluator.internal.value.Value;
+
 /**
  * The operations that TLC does on a set or a function without listing it, as terms that do not list
  * it either. TLC decides that when it has the value; here the shape of the term decides.
@@ -31,7 +32,9 @@ public final class LazySets {
       case UNION_OF_ALL ->
           operands[0].op == Op.SET_MAP
               ? hasUnlisted(operands[0].body())
-              : operands[0].op == Op.SET_OF ? hasUnlisted(operands[0].operands) : operands[0].isLazy;
+              : operands[0].op == Op.SET_OF
+                  ? hasUnlisted(operands[0].operands)
+                  : operands[0].isLazy;
       default -> false;
     };
   }
@@ -230,7 +233,9 @@ public final class LazySets {
     return terms.ifThenElse(condition, term, terms.error("a value is outside of its domain"));
   }
 
-  /** Returns {@code function[key]}. A function that is written out is evaluated at that key only. */
+  /**
+   * Returns {@code function[key]}. A function that is written out is evaluated at that key only.
+   */
   public Term application(Term function, Term key) {
     if (function.op != Op.FUNCTION) {
       return terms.apply(Op.APPLY, function, key);
@@ -240,7 +245,9 @@ public final class LazySets {
   }
 
   public Term domain(Term function) {
-    return function.op == Op.FUNCTION && function.operand(0).isLazy && function.operand(0).op != Op.IF
+    return function.op == Op.FUNCTION
+            && function.operand(0).isLazy
+            && function.operand(0).op != Op.IF
         ? function.operand(0)
         : terms.apply(Op.DOMAIN, function);
   }

@@ -1,15 +1,16 @@
 package dev.lockstep.evaluator.internal.term;
 
-import java.util.Arrays;
 import dev.lockstep.evaluator.internal.value.Bags;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
-import java.util.function.Function;
 import dev.lockstep.evaluator.internal.value.Functions;
 import dev.lockstep.evaluator.internal.value.Integers;
 import dev.lockstep.evaluator.internal.value.Order;
 import dev.lockstep.evaluator.internal.value.Sequences;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Arrays;
+import java.util.function.Function;
+
 /** The results of the strict ops, for folding and for evaluation alike. Thread-safe. */
 public final class Primitives {
 
@@ -22,7 +23,11 @@ public final class Primitives {
   /** TLC's operators on sequences take strings, too. */
   static boolean makesString(Op op, Value first) {
     return isString(first)
-        && (op == Op.HEAD || op == Op.TAIL || op == Op.APPEND || op == Op.CONCAT || op == Op.SUB_SEQUENCE);
+        && (op == Op.HEAD
+            || op == Op.TAIL
+            || op == Op.APPEND
+            || op == Op.CONCAT
+            || op == Op.SUB_SEQUENCE);
   }
 
   private static boolean isString(Value value) {
@@ -151,7 +156,8 @@ public final class Primitives {
 
   private static Value[] integers(Value set) {
     // Only model values can stand beside integers, and they come first.
-    return required(set, set.elements().length > 0 && set.items()[0].kind() == Value.INTEGER).items();
+    return required(set, set.elements().length > 0 && set.items()[0].kind() == Value.INTEGER)
+        .items();
   }
 
   private static Value product(Value factors) {

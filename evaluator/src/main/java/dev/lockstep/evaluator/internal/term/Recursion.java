@@ -2,6 +2,7 @@ package dev.lockstep.evaluator.internal.term;
 
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import org.jspecify.annotations.Nullable;
+
 /** A recursive operator or function, which cannot be inlined. Arguments are passed by value. */
 public final class Recursion {
 

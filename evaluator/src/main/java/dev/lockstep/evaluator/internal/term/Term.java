@@ -1,9 +1,10 @@
 package dev.lockstep.evaluator.internal.term;
 
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** An expression or an action. {@link Terms} makes one object of each; threads may share it. */
 public final class Term {
 
@@ -86,9 +87,11 @@ public final class Term {
     return cost;
   }
 
-  public boolean isLazy() { return isLazy; }
+  public boolean isLazy() {
+    return isLazy;
+  }
 
-public boolean isShared() {
+  public boolean isShared() {
     return parents > 1;
   }
 
@@ -112,6 +115,8 @@ public boolean isShared() {
   public String toString() {
     return constant() != null
         ? String.valueOf(detail)
-        : op + (slot < 0 ? "" : "#" + slot) + (operands.length == 0 ? "" : Arrays.toString(operands));
+        : op
+            + (slot < 0 ? "" : "#" + slot)
+            + (operands.length == 0 ? "" : Arrays.toString(operands));
   }
 }

@@ -1,16 +1,17 @@
 package dev.lockstep.evaluator.internal.term;
 
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import java.util.function.Function;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.lockstep.evaluator.internal.value.Sets;
-import dev.lockstep.evaluator.internal.value.Value;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /** Makes the terms of one spec, and folds constants. One thread at a time may make terms. */
 public final class Terms {
 
@@ -261,7 +262,9 @@ public final class Terms {
   }
 
   private static void addPairs(Term left, Term right, List<Term> pairs) {
-    if (left.op == Op.FUNCTION_OF && right.op == left.op && isSameDetail(left.detail, right.detail)) {
+    if (left.op == Op.FUNCTION_OF
+        && right.op == left.op
+        && isSameDetail(left.detail, right.detail)) {
       for (int i = 0; i < left.operands.length; i++) {
         addPairs(left.operands[i], right.operands[i], pairs);
       }

@@ -1,6 +1,7 @@
 package dev.lockstep.evaluator.internal.value;
 
 import java.util.Arrays;
+
 /** The operations of the module Bags that build or read a bag in one pass. */
 public final class Bags {
 

@@ -57,7 +57,7 @@ public final class Sequences {
     return agrees;
   }
 
-public static Value head(Value sequence) {
+  public static Value head(Value sequence) {
     return nonEmpty(sequence)[0];
   }
 

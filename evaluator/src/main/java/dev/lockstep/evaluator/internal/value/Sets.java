@@ -3,6 +3,7 @@ package dev.lockstep.evaluator.internal.value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+
 /** The operations on sets whose elements are listed. */
 public final class Sets {
 
@@ -264,7 +265,7 @@ public final class Sets {
     return (long) size;
   }
 
-/** Returns the function that the {@link #product} has at an index. */
+  /** Returns the function that the {@link #product} has at an index. */
   public static Value productAt(Value factors, long index) {
     Value[] values = new Value[factors.items.length];
     long rest = index;

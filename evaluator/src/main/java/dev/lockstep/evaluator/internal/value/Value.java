@@ -3,6 +3,7 @@ package dev.lockstep.evaluator.internal.value;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /**
  * An immutable value of TLA+, which threads may share. Tuples, sequences and records are functions.
  * The elements of a set, and so the keys of a function, are in {@link Order}.

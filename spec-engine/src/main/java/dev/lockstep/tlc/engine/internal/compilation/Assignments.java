@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
+import dev.lockstep.evaluator.internal.term.Term;
 import java.util.ArrayList;
-import tlc2.tool.BuiltInOPs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.OpApplNode;
@@ -9,7 +9,7 @@ import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
-import dev.lockstep.evaluator.internal.term.Term;
+import tlc2.tool.BuiltInOPs;
 import tlc2.tool.ToolGlobals;
 
 /** Translates the conjuncts that can give a variable its value. As in TLC, their syntax decides. */
@@ -65,7 +65,9 @@ final class Assignments {
       }
       resolved = resolve(resolved.operands()[0], resolved.scope(), next, false);
     }
-    return resolved.node() instanceof OpDeclNode variable ? translator.slots.variable(variable, next) : null;
+    return resolved.node() instanceof OpDeclNode variable
+        ? translator.slots.variable(variable, next)
+        : null;
   }
 
   /** Returns {@code UNCHANGED node} as an action. */

@@ -1,23 +1,25 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
 import dev.lockstep.evaluator.internal.term.Actions;
+import dev.lockstep.evaluator.internal.term.LazySets;
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
-import tla2sany.semantic.AtNode;
 import java.util.Collections;
-import dev.lockstep.evaluator.internal.term.LazySets;
 import java.util.List;
-import dev.lockstep.evaluator.internal.term.Op;
+import tla2sany.semantic.AtNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.StringNode;
 import tla2sany.semantic.SymbolNode;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.evaluator.internal.term.Terms;
-import dev.lockstep.evaluator.internal.value.Value;
 import tlc2.tool.ToolGlobals;
 
-/** Translates the operators that are part of TLA+ itself. It has TLC's names of them as constants. */
+/**
+ * Translates the operators that are part of TLA+ itself. It has TLC's names of them as constants.
+ */
 final class BuiltIns implements ToolGlobals {
 
   private final Translator translator;
@@ -142,7 +144,9 @@ final class BuiltIns implements ToolGlobals {
   }
 
   private Term unchanged(SemanticNode node, Scope scope, Mode mode, boolean isAction) {
-    return isAction ? assignments.unchanged(node, scope, mode) : translator.unchanged(node, scope, mode);
+    return isAction
+        ? assignments.unchanged(node, scope, mode)
+        : translator.unchanged(node, scope, mode);
   }
 
   private Term conjunction(SemanticNode[] nodes, Scope scope, Mode mode, boolean isAction) {
@@ -160,7 +164,10 @@ final class BuiltIns implements ToolGlobals {
   private Term conditional(SemanticNode[] of, Scope scope, Mode mode, boolean isAction) {
     Term truth = terms.constant(true);
     Term condition = value(of[0], scope, mode);
-    Term then = condition == terms.constant(false) ? truth : translator.translate(of[1], scope, mode, isAction);
+    Term then =
+        condition == terms.constant(false)
+            ? truth
+            : translator.translate(of[1], scope, mode, isAction);
     if (of.length == 2) {
       return actions.ifThenElse(condition, and(List.of(then), isAction), truth);
     }

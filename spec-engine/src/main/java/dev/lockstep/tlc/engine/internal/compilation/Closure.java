@@ -1,10 +1,11 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
+import dev.lockstep.evaluator.internal.term.Term;
 import java.util.EnumMap;
 import java.util.Map;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
-import dev.lockstep.evaluator.internal.term.Term;
+
 /** An argument, a {@code LET} or a substitution, which is translated where it is used. */
 final class Closure {
 
@@ -18,8 +19,8 @@ final class Closure {
   /**
    * Creates one.
    *
-   * @param isDynamic whether TLC evaluates it in the context of its use, as it does operators, and a
-   *     {@code LET} around an action
+   * @param isDynamic whether TLC evaluates it in the context of its use, as it does operators, and
+   *     a {@code LET} around an action
    */
   Closure(SemanticNode node, Scope home, boolean isDynamic) {
     this.node = node;

@@ -1,17 +1,21 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import tlc2.value.impl.FcnLambdaValue;
-import tla2sany.semantic.FormalParamNode;
-import tlc2.value.IValue;
-import java.util.IdentityHashMap;
-import tlc2.value.impl.IntervalValue;
 import dev.lockstep.evaluator.internal.term.LazySets;
-import java.util.Map;
 import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
-import java.util.Set;
+import tlc2.module.Strings;
+import tlc2.value.IValue;
+import tlc2.value.impl.FcnLambdaValue;
+import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.SetCapValue;
 import tlc2.value.impl.SetCupValue;
 import tlc2.value.impl.SetDiffValue;
@@ -21,12 +25,8 @@ import tlc2.value.impl.SetOfRcdsValue;
 import tlc2.value.impl.SetOfTuplesValue;
 import tlc2.value.impl.SetPredValue;
 import tlc2.value.impl.SubsetValue;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.evaluator.internal.term.Terms;
-import dev.lockstep.tlc.engine.internal.TlcInternals;
 import tlc2.value.impl.UnionValue;
 import tlc2.value.impl.UserValue;
-import tlc2.module.Strings;
 
 /** The terms of values that TLC has computed while loading. What it keeps unlisted stays so. */
 final class ConstantValues {
@@ -71,7 +71,8 @@ final class ConstantValues {
     } else if (value instanceof SetOfFcnsValue functions) {
       return terms.apply(Op.FUNCTION_SET, all(functions.domain, functions.range));
     } else if (value instanceof SetOfRcdsValue records) {
-      return sets.product(terms.record(translator.values().strings(records.names), all(records.values)));
+      return sets.product(
+          terms.record(translator.values().strings(records.names), all(records.values)));
     } else if (value instanceof SetOfTuplesValue tuples) {
       return sets.product(terms.tuple(all(tuples.sets)));
     } else if (value instanceof SubsetValue subsets && value.getClass() == SubsetValue.class) {
@@ -82,14 +83,19 @@ final class ConstantValues {
       return sets.intersection(of(intersection.set1), of(intersection.set2));
     } else if (value instanceof SetDiffValue difference) {
       return sets.difference(of(difference.set1), of(difference.set2));
-    } else if (value instanceof UnionValue union && union.set instanceof SetEnumValue parts && !isListed(union, "realSet")) {
+    } else if (value instanceof UnionValue union
+        && union.set instanceof SetEnumValue parts
+        && !isListed(union, "realSet")) {
       return terms.apply(Op.UNION_OF_ALL, terms.setOf(all(parts.elems.toArray())));
     } else if (value instanceof UserValue set) {
       return infinite(set.userObj);
-    } else if (value instanceof SetPredValue set && set.vars instanceof FormalParamNode name && set.tool != null) {
+    } else if (value instanceof SetPredValue set
+        && set.vars instanceof FormalParamNode name
+        && set.tool != null) {
       int slot = terms.newSlot();
       Scope scope = translator.scope(set.con).with(name, terms.slot(slot));
-      return sets.filter(slot, of(set.inVal), translator.translate(set.pred, scope, Mode.PLAIN, false));
+      return sets.filter(
+          slot, of(set.inVal), translator.translate(set.pred, scope, Mode.PLAIN, false));
     } else if (value instanceof FcnLambdaValue function && function.fcnRcd == null) {
       return unlisted(function);
     }
@@ -105,13 +111,16 @@ final class ConstantValues {
 
   private Term infinite(Object set) {
     if (set instanceof tlc2.module.Sequences) {
-      return terms.apply(Op.SEQUENCE_SET, of((IValue) TlcInternals.get(set.getClass(), "range", set)));
+      return terms.apply(
+          Op.SEQUENCE_SET, of((IValue) TlcInternals.get(set.getClass(), "range", set)));
     } else if (set instanceof tlc2.module.Naturals) {
       return terms.infiniteSet(Op.IS_NATURAL);
     } else if (set instanceof tlc2.module.Integers) {
       return terms.infiniteSet(Op.IS_INTEGER);
     }
-    return set instanceof Strings ? terms.infiniteSet(Op.IS_STRING) : terms.unsupported("the set " + set);
+    return set instanceof Strings
+        ? terms.infiniteSet(Op.IS_STRING)
+        : terms.unsupported("the set " + set);
   }
 
   /** Returns a function as the definition that writes it out has it, if there is one. */

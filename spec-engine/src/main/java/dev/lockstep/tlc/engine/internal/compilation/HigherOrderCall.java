@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.compilation;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
+
 /** Translates one call of an operator of the {@link Library} that takes an operator. */
 final class HigherOrderCall {
 
@@ -54,7 +55,8 @@ final class HigherOrderCall {
 
   private Term shortSequence(int argument) {
     Term sequence = sequence(argument);
-    Term isShort = terms.apply(Op.AT_MOST, terms.apply(Op.LENGTH, sequence), terms.constant(MAX_SORTED));
+    Term isShort =
+        terms.apply(Op.AT_MOST, terms.apply(Op.LENGTH, sequence), terms.constant(MAX_SORTED));
     return terms.ifThenElse(isShort, sequence, terms.unsupported("sorting more than 100 values"));
   }
 
@@ -68,7 +70,8 @@ final class HigherOrderCall {
     Term indices = terms.apply(Op.FLATTEN, terms.tuple(terms.apply(Op.RANGE, value(2), value(3))));
     Term passes = call(0, terms.apply(Op.APPLY, sequence, index));
     Term step = terms.ifThenElse(terms.and(terms.equal(found, zero), passes), index, found);
-    Term isInside = translator.sets.isDefined(terms.apply(Op.SUB_SEQUENCE, sequence, value(2), value(3)));
+    Term isInside =
+        translator.sets.isDefined(terms.apply(Op.SUB_SEQUENCE, sequence, value(2), value(3)));
     Term order = isFirst ? indices : terms.apply(Op.REVERSE, indices);
     return translator.sets.after(isInside, terms.bind(Op.FOLD, index.slot(), order, zero, step));
   }
@@ -77,13 +80,17 @@ final class HigherOrderCall {
     Term set = terms.apply(Op.AS_SET, value(1));
     Term left = terms.apply(Op.DIFFERENCE, set, terms.apply(Op.IMAGE, taken));
     Term chosen = call(0, left);
-    Term step = translator.sets.after(terms.apply(Op.IN, chosen, left), terms.apply(Op.APPEND, taken, chosen));
+    Term step =
+        translator.sets.after(
+            terms.apply(Op.IN, chosen, left), terms.apply(Op.APPEND, taken, chosen));
     return terms.apply(Op.REVERSE, terms.bind(Op.FOLD, item.slot(), set, terms.tuple(), step));
   }
 
   private Term bagOfAll(Term element, Term result) {
-    Term copies = terms.apply(Op.SINGLETON, call(0, element), terms.apply(Op.APPLY, value(1), element));
+    Term copies =
+        terms.apply(Op.SINGLETON, call(0, element), terms.apply(Op.APPLY, value(1), element));
     Term step = terms.apply(Op.BAG_SUM, result, copies);
-    return terms.bind(Op.FOLD, element.slot(), terms.apply(Op.DOMAIN, value(1)), terms.tuple(), step);
+    return terms.bind(
+        Op.FOLD, element.slot(), terms.apply(Op.DOMAIN, value(1)), terms.tuple(), step);
   }
 }

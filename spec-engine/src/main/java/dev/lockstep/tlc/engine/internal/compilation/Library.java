@@ -1,23 +1,23 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
-import tlc2.tool.EvalControl;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.term.ForeignOperator;
-import tlc2.value.IValue;
-import java.util.IdentityHashMap;
 import dev.lockstep.evaluator.internal.term.LazySets;
-import java.util.Map;
-import tlc2.value.impl.MethodValue;
 import dev.lockstep.evaluator.internal.term.Op;
-import tlc2.value.impl.OpValue;
-import java.util.Set;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
-import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.lang.reflect.Method;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+import tlc2.tool.EvalControl;
+import tlc2.value.IValue;
 import tlc2.value.impl.EvaluatingValue;
+import tlc2.value.impl.MethodValue;
 import tlc2.value.impl.OpRcdValue;
+import tlc2.value.impl.OpValue;
 
 /**
  * Translates the operators that TLC's modules and ours implement in Java. The frequent ones are ops
@@ -55,7 +55,8 @@ final class Library {
       operators.put(value, operator);
     }
     for (Object argument : arguments) {
-      if (argument instanceof OpValue || (argument instanceof Closure closure && closure.isOperator())) {
+      if (argument instanceof OpValue
+          || (argument instanceof Closure closure && closure.isOperator())) {
         return new HigherOrderCall(translator, arguments, scope, mode).translate(operator.name);
       }
     }
@@ -72,7 +73,8 @@ final class Library {
     Class<?> type = operator instanceof MethodValue ? MethodValue.class : EvaluatingValue.class;
     Method method = (Method) TlcInternals.get(type, "md", operator);
     if (!CLASSES.contains(method.getDeclaringClass().getName())) {
-      throw EvaluationException.unsupported("the operator " + method.getName() + ", which is written in Java");
+      throw EvaluationException.unsupported(
+          "the operator " + method.getName() + ", which is written in Java");
     }
     return method.getName();
   }
@@ -91,16 +93,31 @@ final class Library {
           terms.and(sets.isDefined(of[1]), terms.or(of[0], terms.error("an Assert is false")));
       case "EmptyBag" -> terms.constant(Value.EMPTY_SEQUENCE);
       case "BagIn" -> terms.apply(Op.LESS, terms.constant(0), terms.apply(Op.BAG_COPIES, of));
-      case "listed", "unordered" -> terms.apply(Op.FLATTEN, terms.tuple(terms.apply(Op.AS_SET, of[0])));
+      case "listed", "unordered" ->
+          terms.apply(Op.FLATTEN, terms.tuple(terms.apply(Op.AS_SET, of[0])));
       case "valuesAt" -> {
         int slot = translator.slots.acquire(operator);
         translator.slots.release(operator, slot);
         Term keys = terms.apply(Op.AS_SEQUENCE, of[1]);
-        Term values = terms.bind(Op.MAP, slot, keys, terms.apply(Op.APPLY, of[0], terms.slot(slot)));
+        Term values =
+            terms.bind(Op.MAP, slot, keys, terms.apply(Op.APPLY, of[0], terms.slot(slot)));
         yield sets.after(sets.isDefined(terms.apply(Op.DOMAIN, of[0])), values);
       }
-      case "table", "ToString", "Permutations", "BagUnion", "SqSubseteq", "copies", "isInjective", "firstKeys",
-          "tally", "subsets", "orderings", "indexOf", "commonPrefix", "flattened", "split" ->
+      case "table",
+          "ToString",
+          "Permutations",
+          "BagUnion",
+          "SqSubseteq",
+          "copies",
+          "isInjective",
+          "firstKeys",
+          "tally",
+          "subsets",
+          "orderings",
+          "indexOf",
+          "commonPrefix",
+          "flattened",
+          "split" ->
           terms.foreign(operator, of);
       default -> terms.apply(op(operator.name), of);
     };

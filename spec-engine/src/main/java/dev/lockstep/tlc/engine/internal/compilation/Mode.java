@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
 import dev.lockstep.evaluator.internal.value.EvaluationException;
+
 /**
  * Which states the variables of an expression mean, with and without a prime. An initial predicate
  * assigns as an action does, so its variables are {@link #PRIMED}.

@@ -1,31 +1,32 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
-import tla2sany.semantic.ASTConstants;
+import dev.lockstep.evaluator.internal.term.Recursion;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.util.ArrayList;
 import java.util.Collections;
-import tlc2.util.Context;
-import tla2sany.semantic.FormalParamNode;
 import java.util.HashMap;
-import tlc2.value.IValue;
 import java.util.IdentityHashMap;
-import tlc2.value.impl.LazyValue;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
-import tlc2.value.impl.OpValue;
-import dev.lockstep.evaluator.internal.term.Recursion;
 import tla2sany.semantic.SemanticNode;
-import java.util.Set;
 import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.evaluator.internal.term.Terms;
 import tla2sany.semantic.ThmOrAssumpDefNode;
-import dev.lockstep.tlc.engine.internal.TlcInternals;
+import tlc2.util.Context;
+import tlc2.value.IValue;
+import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.OpValue;
+
 /**
  * Translates the use of a name. In a {@link Scope}, a name means a {@link Term}, a {@link Closure},
  * an {@link Evaluated} or one of TLC's values; elsewhere, what TLC's configuration makes of it.
@@ -85,14 +86,17 @@ final class Names {
       return bound != null ? bound : new Closure(operator.getOp(), scope, true);
     }
     Object bound =
-        argument instanceof OpApplNode name && name.getOperator() instanceof FormalParamNode && name.getArgs().length == 0
+        argument instanceof OpApplNode name
+                && name.getOperator() instanceof FormalParamNode
+                && name.getArgs().length == 0
             ? scope.find(name.getOperator())
             : null;
     return bound != null ? bound : new Closure(argument, scope, false);
   }
 
   static boolean isVariable(Object meaning) {
-    return meaning instanceof OpDeclNode declared && declared.getKind() == ASTConstants.VariableDeclKind;
+    return meaning instanceof OpDeclNode declared
+        && declared.getKind() == ASTConstants.VariableDeclKind;
   }
 
   /** Returns what a name means. ENABLED does not commute with the substitution of variables. */
@@ -160,7 +164,8 @@ final class Names {
     return inner;
   }
 
-  private Term defined(OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean isAction) {
+  private Term defined(
+      OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean isAction) {
     if (definition.getBody() == null) {
       return isAction
           ? terms.unsupported("a built-in operator as the argument of an action")
@@ -202,7 +207,8 @@ final class Names {
   }
 
   /** Returns the call of a recursive operator, or in how many ways that is true as an action. */
-  private Term call(OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean countsWays) {
+  private Term call(
+      OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean countsWays) {
     List<Object> key = key(definition, scope, mode);
     key.add(countsWays);
     List<Term> values = new ArrayList<>();
@@ -214,7 +220,8 @@ final class Names {
       }
     }
     Open open = (Open) scope.find(definition.getBody());
-    Recursion recursion = open != null && open.key().equals(key) ? open.recursion() : recursions.get(key);
+    Recursion recursion =
+        open != null && open.key().equals(key) ? open.recursion() : recursions.get(key);
     if (recursion == null) {
       int depth = open == null ? 0 : open.depth() + 1;
       if (depth == MAX_NESTED_RECURSIONS) {
@@ -233,7 +240,8 @@ final class Names {
         recursions.put(key, recursion);
       }
       Scope inner =
-          bind(definition.getParams(), bound, scope).bind(definition.getBody(), new Open(key, recursion, depth));
+          bind(definition.getParams(), bound, scope)
+              .bind(definition.getBody(), new Open(key, recursion, depth));
       Term body = translator.translate(definition.getBody(), inner, mode, countsWays);
       recursion.define(
           body.assigns()

@@ -1,17 +1,18 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
 import dev.lockstep.evaluator.internal.term.Actions;
-import java.util.ArrayList;
-import tla2sany.semantic.FormalParamNode;
 import dev.lockstep.evaluator.internal.term.LazySets;
-import java.util.List;
 import dev.lockstep.evaluator.internal.term.Op;
-import tla2sany.semantic.OpApplNode;
 import dev.lockstep.evaluator.internal.term.Recursion;
-import tla2sany.semantic.SemanticNode;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+
 /** Translates what binds names to the elements of sets. */
 final class Quantifiers {
 
@@ -78,7 +79,8 @@ final class Quantifiers {
   }
 
   private Term after(Term condition, Term term) {
-    return actions.ifThenElse(condition, term, terms.error("a tuple of names does not fit its value"));
+    return actions.ifThenElse(
+        condition, term, terms.error("a tuple of names does not fit its value"));
   }
 
   /** Returns {@link Op#EXISTS}, {@link Op#FOR_ALL} or {@link Op#SET_MAP}. */
@@ -87,7 +89,8 @@ final class Quantifiers {
     if (op == Op.FOR_ALL && isAction && bounds.size() > 1) {
       return universalAction(bounds, binder, scope, mode);
     }
-    Term term = new Nest(op, bounds, binder.getArgs()[0], mode, isAction).from(bounds.size() - 1, scope);
+    Term term =
+        new Nest(op, bounds, binder.getArgs()[0], mode, isAction).from(bounds.size() - 1, scope);
     // TLC evaluates all sets, also where the outer loops have nothing to do.
     for (int i = 0; i < bounds.size() - 1; i++) {
       if (bounds.get(i).set() != bounds.get(i + 1).set()) {
@@ -134,9 +137,12 @@ final class Quantifiers {
       Term inner = inner(index, terms.slot(slot), scope);
       slots.release(binder, slot);
       if (isAction) {
-        return op == Op.EXISTS ? actions.exists(slot, items, inner) : actions.forAll(slot, items, inner);
+        return op == Op.EXISTS
+            ? actions.exists(slot, items, inner)
+            : actions.forAll(slot, items, inner);
       } else if (op == Op.SET_MAP && index > 0) {
-        return terms.apply(Op.IMAGE, terms.apply(Op.FLATTEN, terms.bind(Op.MAP, slot, items, inner)));
+        return terms.apply(
+            Op.IMAGE, terms.apply(Op.FLATTEN, terms.bind(Op.MAP, slot, items, inner)));
       }
       return terms.bind(op, slot, items, inner);
     }
@@ -154,7 +160,8 @@ final class Quantifiers {
 
     private Term inner(int index, Term element, Scope scope) {
       Scope bound = bind(bounds.get(index), element, scope);
-      Term inner = index == 0 ? translator.translate(body, bound, mode, isAction) : from(index - 1, bound);
+      Term inner =
+          index == 0 ? translator.translate(body, bound, mode, isAction) : from(index - 1, bound);
       return fitted(bounds.get(index), element, inner);
     }
   }
@@ -176,7 +183,8 @@ final class Quantifiers {
     Term key = terms.slot(terms.newSlot());
     Recursion recursion = new Recursion(new int[] {key.slot()});
     Term function = terms.bind(Op.FUNCTION, key.slot(), domain(bounds), terms.call(recursion, key));
-    Scope inner = scope.bind(binder.getUnbdedQuantSymbols()[0], new Names.Evaluated(function, mode));
+    Scope inner =
+        scope.bind(binder.getUnbdedQuantSymbols()[0], new Names.Evaluated(function, mode));
     recursion.define(body(bounds, key, binder, inner, mode, false));
     return function;
   }
@@ -190,7 +198,13 @@ final class Quantifiers {
   }
 
   /** Returns the body for an element of the {@link #domain}. */
-  private Term body(List<Bound> bounds, Term element, OpApplNode binder, Scope scope, Mode mode, boolean isAction) {
+  private Term body(
+      List<Bound> bounds,
+      Term element,
+      OpApplNode binder,
+      Scope scope,
+      Mode mode,
+      boolean isAction) {
     Term[] parts = new Term[bounds.size()];
     Scope inner = scope;
     for (int i = 0; i < parts.length; i++) {

@@ -1,9 +1,10 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
+import dev.lockstep.evaluator.internal.term.Term;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.SymbolNode;
-import dev.lockstep.evaluator.internal.term.Term;
+
 /**
  * What names mean at a place of a spec. Immutable. Like TLC's contexts, the scope in the body of an
  * operator extends that of its caller, which is how the substitutions of an instance get there.

@@ -1,15 +1,16 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import tla2sany.semantic.SymbolNode;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.evaluator.internal.term.Terms;
 import util.UniqueString;
+
 /** Gives slots to variables and to bound names. */
 final class Slots {
 

@@ -1,18 +1,17 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
-import tla2sany.semantic.APSubstInNode;
 import dev.lockstep.evaluator.internal.term.Actions;
-import java.util.ArrayList;
-import tla2sany.semantic.AtNode;
-import tlc2.tool.BuiltInOPs;
-import tlc2.util.Context;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import tlc2.tool.impl.FastTool;
-import tla2sany.semantic.LabelNode;
 import dev.lockstep.evaluator.internal.term.LazySets;
-import tla2sany.semantic.LetInNode;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.APSubstInNode;
+import tla2sany.semantic.AtNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.NumeralNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
@@ -21,8 +20,10 @@ import tla2sany.semantic.StringNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.evaluator.internal.term.Terms;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+
 /**
  * Translates the formulas of a loaded spec into terms that mean what TLC's evaluator makes of them.
  * What is not supported becomes a term that fails if it is reached. Not thread-safe.
@@ -49,7 +50,8 @@ public final class Translator {
   public Translator(FastTool tool, ValueConverter values) {
     this.tool = tool;
     this.values = values;
-    this.terms = new Terms(tool.getSpecProcessor().getRootModule().getVariableDecls().length, values);
+    this.terms =
+        new Terms(tool.getSpecProcessor().getRootModule().getVariableDecls().length, values);
     this.sets = new LazySets(terms);
     this.actions = new Actions(terms, sets);
     this.slots = new Slots(terms);
@@ -90,7 +92,8 @@ public final class Translator {
     var conjuncts = tool.getInitStateSpec();
     List<Term> all = new ArrayList<>();
     for (int i = 0; i < conjuncts.size(); i++) {
-      all.add(whole(conjuncts.elementAt(i).pred, scope(conjuncts.elementAt(i).con), Mode.PRIMED, true));
+      all.add(
+          whole(conjuncts.elementAt(i).pred, scope(conjuncts.elementAt(i).con), Mode.PRIMED, true));
     }
     return all.isEmpty() ? terms.constant(false) : actions.and(all);
   }
@@ -101,7 +104,9 @@ public final class Translator {
     return next == null ? terms.constant(false) : action(next.pred, scope(next.con));
   }
 
-  /** Returns {@code ENABLED <<action>>_subscript}, or without a subscript {@code ENABLED action}. */
+  /**
+   * Returns {@code ENABLED <<action>>_subscript}, or without a subscript {@code ENABLED action}.
+   */
   public Term enabled(SemanticNode action, @Nullable SemanticNode subscript, Scope scope) {
     Scope inside = scope.insideEnabled();
     Term step = whole(action, inside, Mode.ENABLED, true);
@@ -117,7 +122,8 @@ public final class Translator {
   }
 
   Term unchanged(SemanticNode node, Scope scope, Mode mode) {
-    return terms.equal(translate(node, scope, mode, false), translate(node, scope, mode.primed(), false));
+    return terms.equal(
+        translate(node, scope, mode, false), translate(node, scope, mode.primed(), false));
   }
 
   /** Returns {@link LazySets#member}. */
@@ -198,7 +204,9 @@ public final class Translator {
       }
     } else if (!(node instanceof LabelNode)) {
       Subst[] substitutions =
-          node instanceof SubstInNode instance ? instance.getSubsts() : ((APSubstInNode) node).getSubsts();
+          node instanceof SubstInNode instance
+              ? instance.getSubsts()
+              : ((APSubstInNode) node).getSubsts();
       for (Subst substitution : substitutions) {
         inner = inner.bind(substitution.getOp(), Names.argument(substitution.getExpr(), scope));
       }

@@ -1,30 +1,31 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
-import java.util.ArrayList;
-import tlc2.value.impl.BoolValue;
-import java.util.concurrent.ConcurrentHashMap;
-import tlc2.value.impl.Enumerable;
+import dev.lockstep.evaluator.internal.term.Primitives;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
-import tlc2.value.impl.FcnRcdValue;
-import java.util.function.Function;
 import dev.lockstep.evaluator.internal.value.Functions;
-import tlc2.value.IValue;
-import tlc2.value.impl.IntValue;
+import dev.lockstep.evaluator.internal.value.Order;
+import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import tlc2.value.impl.ModelValue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import tla2sany.semantic.OpDeclNode;
-import dev.lockstep.evaluator.internal.value.Order;
-import dev.lockstep.evaluator.internal.term.Primitives;
+import tlc2.tool.TLCState;
+import tlc2.value.IValue;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.SetEnumValue;
-import dev.lockstep.evaluator.internal.value.Sets;
 import tlc2.value.impl.StringValue;
-import tlc2.tool.TLCState;
 import tlc2.value.impl.TupleValue;
-import util.UniqueString;
-import dev.lockstep.evaluator.internal.value.Value;
 import tlc2.value.impl.ValueEnumeration;
+import util.UniqueString;
+
 /** Turns the values and states of TLC into the evaluator's, and back. Thread-safe. */
 public final class ValueConverter implements Function<String, Value> {
 
@@ -40,7 +41,9 @@ public final class ValueConverter implements Function<String, Value> {
 
   Value string(UniqueString text) {
     Value known = strings.get(text);
-    return known != null ? known : shared(strings, text, Value.string(text.toString(), text.getTok()));
+    return known != null
+        ? known
+        : shared(strings, text, Value.string(text.toString(), text.getTok()));
   }
 
   /** Returns {@link #string}. */
@@ -56,7 +59,8 @@ public final class ValueConverter implements Function<String, Value> {
     Value known = modelValues.get(value.val);
     return known != null
         ? known
-        : shared(modelValues, value.val, Value.modelValue(value.val.toString(), value.val.getTok()));
+        : shared(
+            modelValues, value.val, Value.modelValue(value.val.toString(), value.val.getTok()));
   }
 
   private static Value shared(Map<UniqueString, Value> atoms, UniqueString text, Value atom) {
