@@ -9,7 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 
 /** The slots on which the value of a term depends. */
-final class FreeSlots {
+public final class FreeSlots {
 
   private static final int[] NONE = {};
 
@@ -17,7 +17,7 @@ final class FreeSlots {
   private final Map<Recursion, int[]> ofRecursions = new HashMap<>();
 
   /** Returns the slots in ascending order. The array must not be changed. */
-  int[] of(Term term) {
+  public int[] of(Term term) {
     int[] free = ofTerms.get(term);
     if (free == null) {
       free = compute(term);

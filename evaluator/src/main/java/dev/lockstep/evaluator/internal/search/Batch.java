@@ -1,0 +1,170 @@
+package dev.lockstep.evaluator.internal.search;
+
+import dev.lockstep.evaluator.internal.code.StateSink;
+import dev.lockstep.evaluator.internal.store.PredecessorLog;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Generated states, with how each differs from a base state, which mostly is their predecessor. A
+ * state's hash is a sum over its variables, so only the changed ones are looked at. For one thread.
+ */
+final class Batch implements StateSink, Successors {
+
+  /** The fingerprint of a state that a constraint excludes. */
+  static final long OUTSIDE = 0;
+
+  /** The changes of a state without a base. */
+  static final long ALL_CHANGED = -1;
+
+  private static final int INITIAL_CAPACITY = 16;
+
+  /**
+   * After so many uses the values get a new array. It then lies among this thread's young objects,
+   * where stores take the collector's shortest path, and mark no cards next to another thread's.
+   */
+  private static final int USES_OF_ARRAY = 1024;
+
+  private final int variables;
+  private Value[] values;
+  private long[] fingerprints = new long[INITIAL_CAPACITY];
+  private long[] changes = new long[INITIAL_CAPACITY];
+  private int size;
+  private int uses;
+  private Value @Nullable [] base;
+  private int baseOffset;
+  private long baseHash;
+
+  Batch(int variables) {
+    this.variables = variables;
+    this.values = new Value[INITIAL_CAPACITY * variables];
+  }
+
+  static long hash(Value[] state, int offset, int variables) {
+    long hash = 0;
+    for (int i = 0; i < variables; i++) {
+      hash += state[offset + i].hashAt(i);
+    }
+    return fingerprintOf(hash);
+  }
+
+  static long fingerprintOf(long hash) {
+    return hash == OUTSIDE ? 1 : hash;
+  }
+
+  /** Empties it, and sets the base. */
+  void begin(Value @Nullable [] state, int offset, long hash) {
+    if (base != state) {
+      base = state;
+    }
+    baseOffset = offset;
+    baseHash = hash;
+    size = 0;
+    if (++uses == USES_OF_ARRAY) {
+      uses = 0;
+      values = new Value[values.length];
+    }
+  }
+
+  @Override
+  public void accept(Value[] state, int offset) {
+    if (size == fingerprints.length) {
+      grow();
+    }
+    System.arraycopy(state, offset, values, size * variables, variables);
+    Value[] before = base;
+    long hash = baseHash;
+    long changed = 0;
+    if (before == null) {
+      hash = hash(state, offset, variables);
+      changed = ALL_CHANGED;
+    } else {
+      for (int i = 0; i < variables; i++) {
+        Value old = before[baseOffset + i];
+        Value value = state[offset + i];
+        if (value != old && !value.is(old)) {
+          hash += value.hashAt(i) - old.hashAt(i);
+          changed |= bitOf(i);
+        }
+      }
+    }
+    fingerprints[size] = fingerprintOf(hash);
+    changes[size++] = changed;
+  }
+
+  /** Returns a variable's bit in {@link #changes}. Beyond 64 variables, several share one. */
+  static long bitOf(int variable) {
+    return 1L << variable;
+  }
+
+  private void grow() {
+    if (size >= PredecessorLog.MAX_SUCCESSORS || values.length > Integer.MAX_VALUE / 2) {
+      throw EvaluationException.unsupported("a state with more than " + size + " successors");
+    }
+    values = Sets.copy(values, 2 * values.length);
+    fingerprints = Arrays.copyOf(fingerprints, 2 * size);
+    changes = Arrays.copyOf(changes, 2 * size);
+  }
+
+  @Override
+  public int size() {
+    return size;
+  }
+
+  @Override
+  public Value[] values() {
+    return values;
+  }
+
+  @Override
+  public int offset(int index) {
+    return index * variables;
+  }
+
+  /** Returns the state's hash, until another fingerprint is set. */
+  @Override
+  public long fingerprint(int index) {
+    return fingerprints[index];
+  }
+
+  long[] fingerprints() {
+    return fingerprints;
+  }
+
+  void setFingerprint(int index, long fingerprint) {
+    fingerprints[index] = fingerprint;
+  }
+
+  /** Returns the bits of the variables in which a state differs from the base. */
+  long changes(int index) {
+    return changes[index];
+  }
+
+  Value[] copyOf(int index) {
+    return Arrays.copyOfRange(values, offset(index), offset(index + 1));
+  }
+
+  void truncate(int count) {
+    size = count;
+  }
+
+  /** Drops the states outside the model, and returns the others. */
+  Successors inModel() {
+    int kept = 0;
+    for (int i = 0; i < size; i++) {
+      if (fingerprints[i] != OUTSIDE) {
+        if (kept != i) {
+          System.arraycopy(values, offset(i), values, offset(kept), variables);
+          fingerprints[kept] = fingerprints[i];
+          changes[kept] = changes[i];
+        }
+        kept++;
+      }
+    }
+    size = kept;
+    return this;
+  }
+}

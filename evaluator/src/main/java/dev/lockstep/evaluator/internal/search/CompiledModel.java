@@ -1,0 +1,129 @@
+package dev.lockstep.evaluator.internal.search;
+
+import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.code.Formula;
+import dev.lockstep.evaluator.internal.code.Relation;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The formulas of a model, compiled for one thread, and applied to the states of its batch. */
+final class CompiledModel {
+
+  final Evaluator evaluator;
+  final Batch batch;
+  final Relation next;
+  final Predicates invariants;
+  final Predicates impliedInits;
+  final Predicates stateConstraints;
+
+  private final int variables;
+  private final Formula[] actionConstraints;
+  private final Formula[] impliedActions;
+  private final @Nullable Reduction reduction;
+  private long baseFingerprint;
+
+  CompiledModel(SplitModel split, long memoryBytes) {
+    Model model = split.model();
+    long symmetryBytes = model.permutations().isEmpty() ? 0 : memoryBytes / 3;
+    variables = model.variables();
+    evaluator = new Evaluator(model.terms(), memoryBytes - symmetryBytes);
+    batch = new Batch(variables);
+    next = evaluator.relation(model.next());
+    invariants = new Predicates(split.invariants(), evaluator);
+    impliedInits = new Predicates(split.impliedInits(), evaluator);
+    stateConstraints = new Predicates(split.stateConstraints(), evaluator);
+    actionConstraints = compile(model.actionConstraints(), evaluator);
+    impliedActions = compile(model.impliedActions(), evaluator);
+    reduction =
+        model.view() == null && model.permutations().isEmpty()
+            ? null
+            : new Reduction(model, evaluator, symmetryBytes);
+  }
+
+  private static Formula[] compile(List<Term> terms, Evaluator evaluator) {
+    Formula[] formulas = new Formula[terms.size()];
+    for (int i = 0; i < formulas.length; i++) {
+      formulas[i] = evaluator.formula(terms.get(i));
+    }
+    return formulas;
+  }
+
+  /** Says whether different states may share a fingerprint on purpose. */
+  boolean isReduced() {
+    return reduction != null;
+  }
+
+  boolean hasActionConstraints() {
+    return actionConstraints.length > 0;
+  }
+
+  boolean hasImpliedActions() {
+    return impliedActions.length > 0;
+  }
+
+  long fingerprint(Value[] state) {
+    long hash = Batch.hash(state, 0, variables);
+    return reduction == null ? hash : reduction.fingerprint(state, 0, hash);
+  }
+
+  /** Empties the batch, and gives it a base. */
+  void begin(Value[] values, int offset, long fingerprint) {
+    baseFingerprint = fingerprint;
+    batch.begin(values, offset, isReduced() ? Batch.hash(values, offset, variables) : fingerprint);
+  }
+
+  /** Fills the batch with the successors of a state. */
+  void generate(Value[] values, int offset, long fingerprint) {
+    begin(values, offset, fingerprint);
+    evaluator.setState(values, offset);
+    next.forEach(batch);
+  }
+
+  /** Returns the first that a state of the batch violates, provided that the base violates none. */
+  int firstViolated(Predicates predicates, int index) {
+    return predicates.firstViolated(batch.values(), batch.offset(index), batch.changes(index));
+  }
+
+  void applyStateConstraints(int index) {
+    if (firstViolated(stateConstraints, index) != Predicates.NONE) {
+      batch.setFingerprint(index, Batch.OUTSIDE);
+    }
+  }
+
+  /** The evaluator's state has to be the base. */
+  void applyActionConstraints(int index) {
+    if (batch.fingerprint(index) != Batch.OUTSIDE
+        && firstViolatedByStep(actionConstraints, index) != Predicates.NONE) {
+      batch.setFingerprint(index, Batch.OUTSIDE);
+    }
+  }
+
+  /** Replaces the hash of a state in the model with its fingerprint under view and symmetry. */
+  void reduce(int index) {
+    long hash = batch.fingerprint(index);
+    if (reduction != null && hash != Batch.OUTSIDE) {
+      batch.setFingerprint(
+          index,
+          batch.changes(index) == 0
+              ? baseFingerprint
+              : reduction.fingerprint(batch.values(), batch.offset(index), hash));
+    }
+  }
+
+  /** The evaluator's state has to be the base. */
+  int violatedImpliedAction(int index) {
+    return firstViolatedByStep(impliedActions, index);
+  }
+
+  private int firstViolatedByStep(Formula[] actions, int index) {
+    evaluator.setNext(batch.values(), batch.offset(index));
+    for (int i = 0; i < actions.length; i++) {
+      if (!actions[i].holds()) {
+        return i;
+      }
+    }
+    return Predicates.NONE;
+  }
+}

@@ -1,0 +1,56 @@
+package dev.lockstep.evaluator.internal.search;
+
+import dev.lockstep.evaluator.internal.code.Relation;
+import dev.lockstep.evaluator.internal.code.StateSink;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** A loop over the states of a relation that can be left early. */
+abstract class Enumeration implements StateSink {
+
+  private static final class Break extends RuntimeException {
+    Break() {
+      super(null, null, false, false);
+    }
+  }
+
+  private long ordinal;
+
+  /** Takes the state that comes after so many others, and says whether to go on. */
+  abstract boolean visit(Value[] values, int offset, long ordinal);
+
+  @Override
+  public final void accept(Value[] values, int offset) {
+    if (!visit(values, offset, ordinal++)) {
+      throw new Break();
+    }
+  }
+
+  final void run(Relation relation) {
+    try {
+      relation.forEach(this);
+    } catch (Break expected) {
+      // A relation has no other way to end early.
+    }
+  }
+
+  /** Returns the state with an ordinal, without computing later ones, which might fail. */
+  static Value[] stateAt(Relation relation, long wanted, int variables) {
+    List<Value[]> found = new ArrayList<>(1);
+    new Enumeration() {
+      @Override
+      boolean visit(Value[] values, int offset, long ordinal) {
+        if (ordinal == wanted) {
+          found.add(Arrays.copyOfRange(values, offset, offset + variables));
+        }
+        return ordinal < wanted;
+      }
+    }.run(relation);
+    if (found.isEmpty()) {
+      throw new IllegalStateException("a state of the search is not generated again");
+    }
+    return found.getFirst();
+  }
+}

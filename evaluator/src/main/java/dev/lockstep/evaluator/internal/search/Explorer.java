@@ -1,0 +1,139 @@
+package dev.lockstep.evaluator.internal.search;
+
+import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.code.Relation;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Computes for single states what a {@link Search} computes, with the same code and the same
+ * shortcuts. For one thread. Its methods throw {@link EvaluationException}.
+ */
+public final class Explorer {
+
+  private static final long MEMORY_BYTES = 2 << 20;
+
+  private final Model model;
+  private final CompiledModel compiled;
+  private final Batch batch;
+
+  /** Makes terms, which only one thread at a time may do. */
+  public Explorer(Model model) {
+    this.model = model;
+    this.compiled = new CompiledModel(SplitModel.of(model), MEMORY_BYTES);
+    this.batch = compiled.batch;
+  }
+
+  public long fingerprint(Value[] state) {
+    return compiled.fingerprint(state);
+  }
+
+  /** Returns the index of the first invariant that a state violates, or -1. */
+  public int violatedInvariant(Value[] state) {
+    return compiled.invariants.firstViolated(state, 0, Batch.ALL_CHANGED);
+  }
+
+  /** Returns the first initial states, as often as they are generated. */
+  public List<Successor> initialStates(int limit) {
+    List<Successor> states = new ArrayList<>();
+    new Enumeration() {
+      @Override
+      boolean visit(Value[] values, int offset, long ordinal) {
+        if (ordinal < limit) {
+          classifyInitial(values, offset);
+          states.add(describe(0, compiled.firstViolated(compiled.impliedInits, 0)));
+        }
+        return states.size() < limit;
+      }
+    }.run(init());
+    return states;
+  }
+
+  /** Returns all successors of a state that satisfies the invariants and the state constraints. */
+  public List<Successor> successors(Value[] state) {
+    compiled.generate(state, 0, fingerprint(state));
+    List<Successor> successors = new ArrayList<>();
+    for (int i = 0; i < batch.size(); i++) {
+      classifySuccessor(state, i);
+      compiled.evaluator.setState(state, 0);
+      successors.add(describe(i, compiled.violatedImpliedAction(i)));
+    }
+    return successors;
+  }
+
+  /**
+   * Returns the states with these fingerprints: an initial one, then each a {@link #successor}.
+   *
+   * @throws IllegalStateException if there is no such run
+   */
+  public List<Value[]> run(long[] fingerprints) {
+    List<Value[]> run = new ArrayList<>();
+    new Enumeration() {
+      @Override
+      boolean visit(Value[] values, int offset, long ordinal) {
+        classifyInitial(values, offset);
+        if (batch.fingerprint(0) == fingerprints[0]) {
+          run.add(batch.copyOf(0));
+        }
+        return run.isEmpty();
+      }
+    }.run(init());
+    if (run.isEmpty()) {
+      throw new IllegalStateException("no initial state has the fingerprint " + fingerprints[0]);
+    }
+    for (int i = 1; i < fingerprints.length; i++) {
+      run.add(successor(run.getLast(), fingerprints[i]));
+    }
+    return run;
+  }
+
+  /**
+   * Returns the first successor in the model that has a fingerprint, or else the state itself.
+   *
+   * @throws IllegalStateException if neither has it, as can be under an unsound view
+   */
+  public Value[] successor(Value[] state, long fingerprint) {
+    long own = fingerprint(state);
+    compiled.generate(state, 0, own);
+    for (int i = 0; i < batch.size(); i++) {
+      classifySuccessor(state, i);
+      if (batch.fingerprint(i) == fingerprint) {
+        return batch.copyOf(i);
+      }
+    }
+    if (own != fingerprint) {
+      throw new IllegalStateException("no successor has the fingerprint " + fingerprint);
+    }
+    return state;
+  }
+
+  /** It has an evaluator of its own, since the other one is used while it enumerates. */
+  private Relation init() {
+    return new Evaluator(model.terms(), MEMORY_BYTES).relation(model.init());
+  }
+
+  private void classifyInitial(Value[] values, int offset) {
+    batch.begin(null, 0, 0);
+    batch.accept(values, offset);
+    compiled.applyStateConstraints(0);
+    compiled.reduce(0);
+  }
+
+  private void classifySuccessor(Value[] state, int index) {
+    compiled.applyStateConstraints(index);
+    compiled.evaluator.setState(state, 0);
+    compiled.applyActionConstraints(index);
+    compiled.reduce(index);
+  }
+
+  private Successor describe(int index, int violatedProperty) {
+    long fingerprint = batch.fingerprint(index);
+    return new Successor(
+        batch.copyOf(index),
+        fingerprint != Batch.OUTSIDE,
+        fingerprint,
+        compiled.firstViolated(compiled.invariants, index),
+        violatedProperty);
+  }
+}

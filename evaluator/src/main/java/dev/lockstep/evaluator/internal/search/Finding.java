@@ -1,0 +1,59 @@
+package dev.lockstep.evaluator.internal.search;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A violation or a failed evaluation, thrown by the worker that meets it. */
+final class Finding extends RuntimeException {
+
+  /** In place of a state's number: it was met among the initial states. */
+  static final long NO_STATE = -1;
+
+  private final long state;
+  private final Outcome.@Nullable Kind kind;
+  private final int index;
+  private final Value @Nullable [] last;
+
+  /** Makes a violation by the run to the state with a number, and from there to a last state. */
+  Finding(long state, Outcome.Kind kind, int index, Value @Nullable [] last) {
+    super(null, null, false, false);
+    this.state = state;
+    this.kind = kind;
+    this.index = index;
+    this.last = last;
+  }
+
+  /** Makes a failure, from an {@link EvaluationException} or a {@link StackOverflowError}. */
+  Finding(long state, Throwable failure) {
+    super(null, failure, false, false);
+    this.state = state;
+    this.kind = null;
+    this.index = 0;
+    this.last = null;
+  }
+
+  /** Returns the number of the state that was being expanded. */
+  long state() {
+    return state;
+  }
+
+  /** Returns the outcome, given the run to {@link #state}. */
+  Outcome outcome(List<Value[]> runToState) {
+    List<Value[]> run = new ArrayList<>(runToState);
+    if (last != null) {
+      run.add(last);
+    }
+    return kind == null ? failed(getCause(), run) : new Outcome.Violated(kind, index, run);
+  }
+
+  static Outcome failed(@Nullable Throwable failure, List<Value[]> run) {
+    return new Outcome.Failed(
+        failure instanceof EvaluationException cause
+            ? cause
+            : EvaluationException.error("the stack overflowed"),
+        run);
+  }
+}

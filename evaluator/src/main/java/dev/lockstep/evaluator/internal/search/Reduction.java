@@ -1,0 +1,60 @@
+package dev.lockstep.evaluator.internal.search;
+
+import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.code.Formula;
+import dev.lockstep.evaluator.internal.symmetry.Group;
+import dev.lockstep.evaluator.internal.symmetry.LeastState;
+import dev.lockstep.evaluator.internal.symmetry.OrbitHash;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fingerprints of a model with a view or a symmetry. Those of recent states are cached, since
+ * steps that commute lead to the same state soon after each other. For one thread.
+ */
+final class Reduction {
+
+  private static final int RECENT = 1 << 12;
+
+  private final Evaluator evaluator;
+  private final @Nullable Formula view;
+  private final @Nullable LeastState leastState;
+  private final @Nullable OrbitHash orbitHash;
+
+  /** Direct-mapped: pairs of a state's hash and its fingerprint. */
+  private final long[] recent = new long[2 * RECENT];
+
+  Reduction(Model model, Evaluator evaluator, long memoryBytes) {
+    Group group = new Group(model.permutations());
+    this.evaluator = evaluator;
+    this.view = model.view() == null ? null : evaluator.formula(model.view());
+    this.orbitHash = view == null ? new OrbitHash(group, model.variables(), memoryBytes) : null;
+    this.leastState =
+        view == null || model.permutations().isEmpty()
+            ? null
+            : new LeastState(group, model.variables(), memoryBytes);
+  }
+
+  /** Returns the fingerprint of a state whose {@link Batch#hash} is given. */
+  long fingerprint(Value[] values, int offset, long hash) {
+    int slot = 2 * ((int) hash & (RECENT - 1));
+    if (recent[slot] != hash) {
+      recent[slot + 1] = Batch.fingerprintOf(reducedHash(values, offset));
+      recent[slot] = hash;
+    }
+    return recent[slot + 1];
+  }
+
+  private long reducedHash(Value[] values, int offset) {
+    if (view == null) {
+      return Objects.requireNonNull(orbitHash).of(values, offset);
+    }
+    if (leastState == null) {
+      evaluator.setState(values, offset);
+    } else {
+      evaluator.setState(leastState.of(values, offset), 0);
+    }
+    return view.value().hashAt(0);
+  }
+}

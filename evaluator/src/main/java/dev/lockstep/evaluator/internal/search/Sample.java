@@ -1,0 +1,77 @@
+package dev.lockstep.evaluator.internal.search;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * States for TLC to compute again: the first few that gave a warning, and those with the least
+ * fingerprints. These are spread evenly over a search, whichever worker finds them, and when.
+ * Thread-safe.
+ */
+final class Sample {
+
+  private static final int MAX_STATES = 256;
+  private static final int MIN_STATES = 4;
+  private static final int MAX_WARNINGS = 8;
+
+  private final int variables;
+  private final long memoryBytes;
+  private final TreeMap<Long, SampledState> least = new TreeMap<>();
+  private final List<Value[]> warned = new ArrayList<>();
+  private long bytes;
+  private volatile long bound = Long.MAX_VALUE;
+  private volatile boolean hasEnoughWarnings;
+
+  Sample(int variables, long memoryBytes) {
+    this.variables = variables;
+    this.memoryBytes = memoryBytes;
+  }
+
+  void offer(Value[] values, int offset, long fingerprint, Batch successors) {
+    if (fingerprint < bound) {
+      add(Arrays.copyOfRange(values, offset, offset + variables), fingerprint, successors);
+    }
+  }
+
+  private synchronized void add(Value[] state, long fingerprint, Batch successors) {
+    if (fingerprint >= bound) {
+      return;
+    }
+    long sum = 0;
+    for (int i = 0; i < successors.size(); i++) {
+      sum += successors.fingerprint(i);
+    }
+    least.put(fingerprint, new SampledState(state, successors.size(), sum));
+    bytes += bytesOf(state);
+    while (least.size() > (bytes > memoryBytes ? MIN_STATES : MAX_STATES)) {
+      Map.Entry<Long, SampledState> last = least.pollLastEntry();
+      bound = last.getKey();
+      bytes -= bytesOf(last.getValue().state());
+    }
+  }
+
+  private static long bytesOf(Value[] state) {
+    return (long) Value.sequence(state).weight() * Integer.BYTES;
+  }
+
+  void offerWarned(Value[] values, int offset) {
+    if (!hasEnoughWarnings) {
+      synchronized (this) {
+        warned.add(Arrays.copyOfRange(values, offset, offset + variables));
+        hasEnoughWarnings = warned.size() >= MAX_WARNINGS;
+      }
+    }
+  }
+
+  synchronized List<SampledState> least() {
+    return List.copyOf(least.values());
+  }
+
+  synchronized List<Value[]> warned() {
+    return List.copyOf(warned);
+  }
+}

@@ -1,0 +1,45 @@
+package dev.lockstep.evaluator.internal.search;
+
+import java.nio.file.Path;
+
+/**
+ * What a search may use.
+ *
+ * @param workers the most threads, the calling one included
+ * @param memoryBytes about the most that it keeps alive; garbage comes on top
+ * @param folder for what does not fit; it is made when it is needed, and the files are removed
+ */
+public record SearchOptions(int workers, long memoryBytes, Path folder) {
+
+  public SearchOptions {
+    if (workers < 1 || memoryBytes < 1) {
+      throw new IllegalArgumentException(
+          "a search needs a worker and memory, not " + workers + " and " + memoryBytes + " bytes");
+    }
+  }
+
+  long fingerprintBytes() {
+    return percent(50);
+  }
+
+  long queueBytes() {
+    return percent(30);
+  }
+
+  /** Returns the share of one worker's memos and caches. */
+  long workerBytes() {
+    return percent(16) / workers;
+  }
+
+  long logBytes() {
+    return percent(1);
+  }
+
+  long sampleBytes() {
+    return percent(3);
+  }
+
+  private long percent(int percent) {
+    return memoryBytes / 100 * percent;
+  }
+}

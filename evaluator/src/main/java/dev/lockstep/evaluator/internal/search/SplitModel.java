@@ -1,0 +1,67 @@
+package dev.lockstep.evaluator.internal.search;
+
+import dev.lockstep.evaluator.internal.code.FreeSlots;
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A model whose state predicates are split into conjuncts. That makes terms, and so is done once,
+ * before there are several threads.
+ */
+record SplitModel(
+    Model model,
+    List<Conjunct> invariants,
+    List<Conjunct> impliedInits,
+    List<Conjunct> stateConstraints) {
+
+  /**
+   * A part of the predicate with an index.
+   *
+   * @param reads the {@link Batch#bitOf bits} of the variables that it depends on
+   */
+  record Conjunct(int index, long reads, Term term) {}
+
+  static SplitModel of(Model model) {
+    FreeSlots free = new FreeSlots();
+    return new SplitModel(
+        model,
+        split(model.invariants(), model.terms(), free),
+        split(model.impliedInits(), model.terms(), free),
+        split(model.stateConstraints(), model.terms(), free));
+  }
+
+  /** Neighbours stay together if one reads all that the other does: one memo answers for both. */
+  private static List<Conjunct> split(List<Term> predicates, Terms terms, FreeSlots free) {
+    List<Conjunct> conjuncts = new ArrayList<>();
+    for (int index = 0; index < predicates.size(); index++) {
+      Term predicate = predicates.get(index);
+      List<Term> parts =
+          predicate.op() == Op.AND ? List.of(predicate.operands()) : List.of(predicate);
+      for (int from = 0, to = 0; from < parts.size(); from = to) {
+        long reads = 0;
+        for (; to < parts.size(); to++) {
+          long own = bitsOf(free.of(parts.get(to)));
+          if ((own & ~reads) != 0 && (reads & ~own) != 0) {
+            break;
+          }
+          reads |= own;
+        }
+        // A constant, too, has to be evaluated.
+        long when = reads == 0 ? Batch.ALL_CHANGED : reads;
+        conjuncts.add(new Conjunct(index, when, terms.and(parts.subList(from, to))));
+      }
+    }
+    return conjuncts;
+  }
+
+  private static long bitsOf(int[] slots) {
+    long bits = 0;
+    for (int slot : slots) {
+      bits |= Batch.bitOf(slot);
+    }
+    return bits;
+  }
+}

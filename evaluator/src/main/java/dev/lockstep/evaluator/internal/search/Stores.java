@@ -1,0 +1,33 @@
+package dev.lockstep.evaluator.internal.search;
+
+import dev.lockstep.evaluator.internal.store.FingerprintSet;
+import dev.lockstep.evaluator.internal.store.PredecessorLog;
+import dev.lockstep.evaluator.internal.store.StateQueue;
+
+/** What the workers of a search share. */
+record Stores(
+    FingerprintSet seen, StateQueue queue, PredecessorLog log, Counts counts, Sample sample)
+    implements AutoCloseable {
+
+  static Stores of(int variables, SearchOptions options) {
+    PredecessorLog log = new PredecessorLog(options.logBytes(), options.folder());
+    return new Stores(
+        new FingerprintSet(options.workers(), options.fingerprintBytes(), options.folder()),
+        new StateQueue(variables, options.workers(), options.queueBytes(), options.folder(), log),
+        log,
+        new Counts(options.workers()),
+        new Sample(variables, options.sampleBytes()));
+  }
+
+  /** Frees what a counterexample does not need. */
+  void dropStates() {
+    seen.close();
+    queue.close();
+  }
+
+  @Override
+  public void close() {
+    dropStates();
+    log.close();
+  }
+}

@@ -1,0 +1,237 @@
+package dev.lockstep.evaluator.internal.search;
+
+import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.code.Relation;
+import dev.lockstep.evaluator.internal.code.StateSink;
+import dev.lockstep.evaluator.internal.store.FingerprintSet;
+import dev.lockstep.evaluator.internal.store.PredecessorLog;
+import dev.lockstep.evaluator.internal.store.StateQueue;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One thread's part of a search: it expands states, and checks and queues their successors.
+ *
+ * <p>TLC is done with one successor before it generates the next. Here they go through each stage
+ * together, so that their cache misses overlap. Only the last stage counts or stores anything. What
+ * an earlier one finds cuts the batch short, and is held back until the states before it have
+ * passed the last stage. So the first {@link Finding}, and the counts at it, are TLC's.
+ */
+final class Worker {
+
+  private static final int INITIAL_BATCH = 16;
+
+  private final int id;
+  private final CompiledModel compiled;
+  private final Evaluator evaluator;
+  private final Batch batch;
+  private final boolean checksDeadlock;
+  private final FingerprintSet seen;
+  private final StateQueue.Handle queue;
+  private final Counts counts;
+  private final Sample sample;
+  private final @Nullable SearchObserver observer;
+
+  /** The number of the state that is being expanded. */
+  private long number = Finding.NO_STATE;
+
+  private @Nullable Finding heldBack;
+
+  @SuppressWarnings("unused") // See FingerprintSet.prefetch.
+  private long prefetched;
+
+  Worker(
+      int id,
+      SplitModel split,
+      long memoryBytes,
+      Stores stores,
+      SearchObserver.@Nullable Factory observers) {
+    this.id = id;
+    this.compiled = new CompiledModel(split, memoryBytes);
+    this.evaluator = compiled.evaluator;
+    this.batch = compiled.batch;
+    this.checksDeadlock = split.model().checksDeadlock();
+    this.seen = stores.seen();
+    this.queue = stores.queue().newHandle();
+    this.counts = stores.counts();
+    this.sample = stores.sample();
+    this.observer = observers == null ? null : observers.create(evaluator);
+  }
+
+  StateQueue.Handle queue() {
+    return queue;
+  }
+
+  boolean takeWarning() {
+    return evaluator.takeWarning();
+  }
+
+  /** Checks and queues the initial states while another evaluator generates them. */
+  void addInitialStates(Relation init) {
+    try {
+      init.forEach(
+          new StateSink() {
+            @Override
+            public void accept(Value[] values, int offset) {
+              batch.accept(values, offset);
+              if (batch.size() == INITIAL_BATCH) {
+                finishInitialBatch();
+              }
+            }
+          });
+    } catch (EvaluationException | StackOverflowError e) {
+      heldBack = new Finding(number, e);
+    }
+    finishInitialBatch();
+    queue.flush();
+  }
+
+  /** A state that has passed becomes the next base, as neighbours differ in few variables. */
+  private void finishInitialBatch() {
+    try {
+      EvaluationException.throwIfInterrupted();
+      classify(null, 0);
+      long firstOrdinal = counts.sum(Counts.GENERATED);
+      int lastNew = -1;
+      for (int i = 0; i < batch.size(); i++) {
+        if (admit(i, PredecessorLog.initial(firstOrdinal + i))) {
+          lastNew = i;
+          if (observer != null) {
+            observer.initial(batch.values(), batch.offset(i), batch.fingerprint(i));
+          }
+        }
+      }
+      throwHeldBack();
+      if (lastNew >= 0) {
+        compiled.begin(batch.copyOf(lastNew), 0, batch.fingerprint(lastNew));
+      } else {
+        batch.truncate(0);
+      }
+    } catch (EvaluationException | StackOverflowError e) {
+      throw new Finding(number, e);
+    }
+  }
+
+  /** Expands a state from the queue. */
+  void expand(Value[] values, int offset, long fingerprint, long stateNumber) {
+    number = stateNumber;
+    counts.increment(id, Counts.EXPANDED);
+    try {
+      generate(values, offset, fingerprint);
+      classify(values, offset);
+      if (compiled.hasImpliedActions()) {
+        checkImpliedActions(values, offset);
+      }
+      for (int i = 0; i < batch.size(); i++) {
+        admit(i, PredecessorLog.successor(number, i));
+      }
+      throwHeldBack();
+      if (checksDeadlock && batch.size() == 0) {
+        throw new Finding(number, Outcome.Kind.DEADLOCK, 0, null);
+      }
+      sample.offer(values, offset, fingerprint, batch);
+      if (observer != null) {
+        observer.expanded(values, offset, fingerprint, batch.inModel());
+      }
+
+    } catch (EvaluationException | StackOverflowError e) {
+      throw new Finding(number, e);
+    } finally {
+      if (evaluator.takeWarning()) {
+        sample.offerWarned(values, offset);
+      }
+    }
+  }
+
+  private void generate(Value[] values, int offset, long fingerprint) {
+    try {
+      compiled.generate(values, offset, fingerprint);
+    } catch (EvaluationException | StackOverflowError e) {
+      heldBack = new Finding(number, e);
+    }
+  }
+
+  /** Gives each state of the batch its fingerprint, or marks it as outside the model. */
+  private void classify(Value @Nullable [] predecessor, int offset) {
+    boolean isReduced = compiled.isReduced();
+    if (!isReduced) {
+      prefetched = seen.prefetch(batch.fingerprints(), batch.size());
+    }
+    for (int i = 0; i < batch.size(); i++) {
+      try {
+        // A state that was seen satisfies the constraints; one of its class need not.
+        if (compiled.stateConstraints.dependsOn(batch.changes(i))
+            && (isReduced || !seen.containsInMemory(batch.fingerprint(i)))) {
+          compiled.applyStateConstraints(i);
+        }
+        if (compiled.hasActionConstraints() && predecessor != null) {
+          evaluator.setState(predecessor, offset);
+          compiled.applyActionConstraints(i);
+        }
+        if (isReduced) {
+          compiled.reduce(i);
+        }
+      } catch (EvaluationException | StackOverflowError e) {
+        holdBack(new Finding(number, e), i);
+      }
+    }
+    if (isReduced) {
+      prefetched = seen.prefetch(batch.fingerprints(), batch.size());
+    }
+  }
+
+  private void checkImpliedActions(Value[] predecessor, int offset) {
+    evaluator.setState(predecessor, offset);
+    for (int i = 0; i < batch.size(); i++) {
+      try {
+        int violated = compiled.violatedImpliedAction(i);
+        if (violated != Predicates.NONE) {
+          holdBack(
+              new Finding(number, Outcome.Kind.IMPLIED_ACTION, violated, batch.copyOf(i)), i + 1);
+        }
+      } catch (EvaluationException | StackOverflowError e) {
+        holdBack(new Finding(number, e), i + 1);
+      }
+    }
+  }
+
+  private void holdBack(Finding finding, int statesBefore) {
+    heldBack = finding;
+    batch.truncate(statesBefore);
+  }
+
+  private void throwHeldBack() {
+    if (heldBack != null) {
+      throw heldBack;
+    }
+  }
+
+  /** Counts a state of the batch, checks it unless it was seen, and says whether it is queued. */
+  private boolean admit(int index, long origin) {
+    counts.increment(id, Counts.GENERATED);
+    long fingerprint = batch.fingerprint(index);
+    boolean isInModel = fingerprint != Batch.OUTSIDE;
+    if (batch.changes(index) == 0 || (isInModel && !seen.add(fingerprint))) {
+      return false;
+    }
+    if (isInModel) {
+      counts.increment(id, Counts.DISTINCT);
+    }
+    require(compiled.invariants, Outcome.Kind.INVARIANT, index);
+    if (number == Finding.NO_STATE) {
+      require(compiled.impliedInits, Outcome.Kind.IMPLIED_INIT, index);
+    }
+    if (isInModel) {
+      queue.add(batch.values(), batch.offset(index), fingerprint, origin);
+    }
+    return isInModel;
+  }
+
+  private void require(Predicates predicates, Outcome.Kind kind, int index) {
+    int violated = compiled.firstViolated(predicates, index);
+    if (violated != Predicates.NONE) {
+      throw new Finding(number, kind, violated, batch.copyOf(index));
+    }
+  }
+}

@@ -1,0 +1,208 @@
+package dev.lockstep.evaluator.internal.store;
+
+import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Turns blocks into bytes and back. A value is written once in a block, and from then on referred
+ * to by its index. Strings and model values stay in memory. For one thread.
+ */
+final class BlockCodec {
+
+  /** A block begins with two ints: its length in bytes, and its number of states. */
+  static final int HEADER_BYTES = 2 * Integer.BYTES;
+
+  // A value begins with a number. An even one is twice an index; an odd one ends in one of these.
+  private static final int INTEGER = 1;
+  private static final int ATOM = 3;
+  private static final int SET = 5;
+  private static final int SEQUENCE = 7;
+  private static final int FUNCTION = 9;
+  private static final int TAG_BITS = 4;
+
+  private static final int MAX_NUMBER_BYTES = 10;
+  private static final int INITIAL_CAPACITY = 256;
+
+  private final int variables;
+  private final Map<Long, Value> atoms;
+  private byte[] bytes = new byte[INITIAL_CAPACITY];
+  private int position;
+
+  /** How many values of the block have an index. */
+  private int count;
+
+  /** For writing: a table with linear probing, from a hash to its index plus 1. */
+  private long[] hashes = new long[INITIAL_CAPACITY];
+
+  private int[] indexes = new int[INITIAL_CAPACITY];
+
+  /** For reading: the values by index. */
+  private Value[] known = new Value[INITIAL_CAPACITY];
+
+  /** Takes the thread-safe map in which all codecs of a queue keep atoms by their hashes. */
+  BlockCodec(int variables, Map<Long, Value> atoms) {
+    this.variables = variables;
+    this.atoms = atoms;
+  }
+
+  /** Appends a block to a file. */
+  void write(Block block, ScratchFile file) {
+    position = HEADER_BYTES + (1 + block.size()) * Long.BYTES;
+    count = 0;
+    Arrays.fill(indexes, 0);
+    reserve(position);
+    Value[] values = block.values();
+    for (int i = block.from() * variables; i < block.to() * variables; i++) {
+      writeValue(values[i]);
+    }
+    ByteBuffer buffer = ByteBuffer.wrap(bytes, 0, position);
+    buffer.putInt(position).putInt(block.size()).putLong(block.number(block.from()));
+    for (int i = block.from(); i < block.to(); i++) {
+      buffer.putLong(block.fingerprint(i));
+    }
+    file.append(buffer.rewind());
+  }
+
+  private void writeValue(Value value) {
+    int index = indexes[slotOf(value.hash())];
+    if (index != 0) {
+      writeNumber(2L * (index - 1));
+    } else {
+      writeContent(value);
+      remember(value.hash());
+    }
+  }
+
+  private void writeContent(Value value) {
+    if (value.kind() == Value.INTEGER) {
+      writeNumber((Integer.toUnsignedLong(value.asInteger()) << TAG_BITS) | INTEGER);
+    } else if (value.isAtom()) {
+      if (!atoms.containsKey(value.hash())) {
+        atoms.put(value.hash(), value);
+      }
+      writeNumber(ATOM);
+      writeNumber(value.hash());
+    } else {
+      int tag = value.kind() == Value.SET ? SET : value.isSequence() ? SEQUENCE : FUNCTION;
+      writeNumber(((long) value.items().length << TAG_BITS) | tag);
+      for (Value item : value.items()) {
+        writeValue(item);
+      }
+      if (tag == FUNCTION) {
+        writeValue(value.domain());
+      }
+    }
+  }
+
+  private int slotOf(long hash) {
+    int mask = hashes.length - 1;
+    int slot = (int) hash & mask;
+    while (indexes[slot] != 0 && hashes[slot] != hash) {
+      slot = (slot + 1) & mask;
+    }
+    return slot;
+  }
+
+  private void remember(long hash) {
+    put(hash, ++count);
+    if (2 * count > hashes.length) {
+      long[] oldHashes = hashes;
+      int[] oldIndexes = indexes;
+      hashes = new long[2 * oldHashes.length];
+      indexes = new int[hashes.length];
+      for (int i = 0; i < oldHashes.length; i++) {
+        if (oldIndexes[i] != 0) {
+          put(oldHashes[i], oldIndexes[i]);
+        }
+      }
+    }
+  }
+
+  private void put(long hash, int index) {
+    int slot = slotOf(hash);
+    hashes[slot] = hash;
+    indexes[slot] = index;
+  }
+
+  /** Writes seven bits a byte, the low ones first; the eighth says that more follow. */
+  private void writeNumber(long number) {
+    reserve(position + MAX_NUMBER_BYTES);
+    long rest = number;
+    for (; (rest >>> 7) != 0; rest >>>= 7) {
+      bytes[position++] = (byte) (rest | 0x80);
+    }
+    bytes[position++] = (byte) rest;
+  }
+
+  private void reserve(int length) {
+    if (length > bytes.length) {
+      bytes = Arrays.copyOf(bytes, Math.max(length, 2 * bytes.length));
+    }
+  }
+
+  /** Reads the block at a position of a file. */
+  Block read(ScratchFile file, long start, int length) {
+    reserve(length);
+    ByteBuffer buffer = ByteBuffer.wrap(bytes, 0, length);
+    file.read(start, buffer);
+    int size = buffer.position(Integer.BYTES).getInt();
+    long firstNumber = buffer.getLong();
+    long[] fingerprints = new long[size];
+    buffer.asLongBuffer().get(fingerprints);
+    position = buffer.position() + size * Long.BYTES;
+    count = 0;
+    Value[] values = readValues(size * variables);
+    Arrays.fill(known, 0, count, null);
+    return new Block(values, fingerprints, firstNumber, 0, size);
+  }
+
+  private Value[] readValues(int length) {
+    Value[] values = new Value[length];
+    for (int i = 0; i < length; i++) {
+      values[i] = readValue();
+    }
+    return values;
+  }
+
+  private Value readValue() {
+    long head = readNumber();
+    if ((head & 1) == 0) {
+      return known[(int) (head >>> 1)];
+    }
+    Value value = readContent((int) head & ((1 << TAG_BITS) - 1), (int) (head >>> TAG_BITS));
+    if (count == known.length) {
+      known = Sets.copy(known, 2 * count);
+    }
+    known[count++] = value;
+    return value;
+  }
+
+  private Value readContent(int tag, int number) {
+    return switch (tag) {
+      case INTEGER -> Value.of(number);
+      case ATOM -> Objects.requireNonNull(atoms.get(readNumber()));
+      case SET -> Sets.ofSorted(readValues(number), number);
+      case SEQUENCE -> Value.sequence(readValues(number));
+      case FUNCTION -> {
+        Value[] values = readValues(number);
+        yield Value.function(readValue(), values);
+      }
+      default -> throw new IllegalStateException("a queued value has the tag " + tag);
+    };
+  }
+
+  private long readNumber() {
+    long number = 0;
+    for (int shift = 0; ; shift += 7) {
+      byte next = bytes[position++];
+      number |= (next & 0x7FL) << shift;
+      if (next >= 0) {
+        return number;
+      }
+    }
+  }
+}

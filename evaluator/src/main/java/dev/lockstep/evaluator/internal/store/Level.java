@@ -1,0 +1,96 @@
+package dev.lockstep.evaluator.internal.store;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queued states of one depth, first in, first out: the first blocks in memory, all others in a
+ * file. Thread-safe, but all adding comes before all taking.
+ */
+final class Level implements AutoCloseable {
+
+  private final Deque<Block> blocks = new ArrayDeque<>();
+  private final long memoryBytes;
+  private final Path folder;
+  private @Nullable ScratchFile file;
+  private long addedBytes;
+  private long readPosition;
+  private long size;
+
+  Level(long memoryBytes, Path folder) {
+    this.memoryBytes = memoryBytes;
+    this.folder = folder;
+  }
+
+  synchronized long size() {
+    return size;
+  }
+
+  void add(Block block, long bytes, BlockCodec codec) {
+    ScratchFile target;
+    synchronized (this) {
+      size += block.size();
+      addedBytes += bytes;
+      if (addedBytes <= memoryBytes) {
+        blocks.add(block);
+        return;
+      }
+      if (file == null) {
+        file = new ScratchFile(folder);
+      }
+      target = file;
+    }
+    codec.write(block, target);
+  }
+
+  /** Returns the next states, or null at the end. A block from the file is not divided. */
+  @Nullable Block take(int wanted, BlockCodec codec) {
+    ScratchFile source;
+    long start;
+    int length;
+    synchronized (this) {
+      if (size == 0) {
+        return null;
+      }
+      if (!blocks.isEmpty()) {
+        return takeFromMemory(wanted);
+      }
+      source = Objects.requireNonNull(file);
+      start = readPosition;
+      ByteBuffer header = ByteBuffer.allocate(BlockCodec.HEADER_BYTES);
+      source.read(start, header);
+      length = header.flip().getInt();
+      size -= header.getInt();
+      readPosition += length;
+    }
+    return codec.read(source, start, length);
+  }
+
+  private Block takeFromMemory(int wanted) {
+    Block block = blocks.remove();
+    if (block.size() > wanted) {
+      int middle = block.from() + wanted;
+      blocks.addFirst(block.part(middle, block.to()));
+      block = block.part(block.from(), middle);
+    }
+    size -= block.size();
+    return block;
+  }
+
+  /** Empties it, after which it may serve for another depth. */
+  @Override
+  public synchronized void close() {
+    blocks.clear();
+    addedBytes = 0;
+    readPosition = 0;
+    size = 0;
+    if (file != null) {
+      file.close();
+      file = null;
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package dev.lockstep.evaluator.internal.symmetry;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A group of permutations of model values. The values that any of them moves are its points, and
+ * are numbered. Permutation 0 is the identity; the others keep their order. Immutable.
+ */
+public final class Group {
+
+  private final Value[] points;
+  private final int leastRank;
+  private final int[] pointByRank;
+  private final int[][] images;
+
+  /**
+   * Takes all permutations of a group, as functions; the identity and fixed points may be missing.
+   *
+   * @throws EvaluationException if one is no permutation of model values
+   */
+  public Group(List<Value> permutations) {
+    points = movedBy(permutations);
+    leastRank = points.length == 0 ? 0 : points[0].rank();
+    pointByRank =
+        new int[points.length == 0 ? 0 : points[points.length - 1].rank() - leastRank + 1];
+    Arrays.fill(pointByRank, -1);
+    int[] identity = new int[points.length];
+    for (int i = 0; i < points.length; i++) {
+      pointByRank[points[i].rank() - leastRank] = i;
+      identity[i] = i;
+    }
+    List<int[]> all = new ArrayList<>();
+    all.add(identity);
+    for (Value permutation : permutations) {
+      int[] image = identity.clone();
+      Value[] keys = permutation.domain().items();
+      for (int i = 0; i < keys.length; i++) {
+        if (pointOf(keys[i]) >= 0) {
+          image[pointOf(keys[i])] = pointOf(permutation.items()[i]);
+        }
+      }
+      if (!Arrays.equals(image, identity)) {
+        all.add(image);
+      }
+    }
+    images = all.toArray(new int[0][]);
+  }
+
+  private static Value[] movedBy(List<Value> permutations) {
+    Map<Integer, Value> moved = new TreeMap<>();
+    for (Value permutation : permutations) {
+      Value[] keys = permutation.domain().items();
+      boolean isOnto = Sets.of(permutation.items().clone()).is(permutation.domain());
+      for (int i = 0; i < keys.length; i++) {
+        if (!isOnto || keys[i].kind() != Value.MODEL_VALUE) {
+          throw EvaluationException.unsupported(
+              "a symmetry that is no permutation of model values");
+        }
+        if (!keys[i].is(permutation.items()[i])) {
+          moved.put(keys[i].rank(), keys[i]);
+        }
+      }
+    }
+    return moved.values().toArray(new Value[0]);
+  }
+
+  /** Returns the number of permutations. */
+  int order() {
+    return images.length;
+  }
+
+  /** Returns the number of points. */
+  int degree() {
+    return points.length;
+  }
+
+  /** Returns the number of a value if it is a point, or -1. */
+  int pointOf(Value value) {
+    if (value.kind() != Value.MODEL_VALUE) {
+      return -1;
+    }
+    int place = value.rank() - leastRank;
+    return place >= 0 && place < pointByRank.length ? pointByRank[place] : -1;
+  }
+
+  Value value(int point) {
+    return points[point];
+  }
+
+  int image(int permutation, int point) {
+    return images[permutation][point];
+  }
+}

@@ -1,0 +1,101 @@
+package dev.lockstep.evaluator.internal.symmetry;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A hash that two states share if one is a permutation of the other. For one thread.
+ *
+ * <p>In a small group it is the least of the hashes under all permutations. In a large one, each
+ * point first gets a signature: the hash of the state with that point marked and all others alike.
+ * Signatures move with their points, so the permutations that sort them lead to the same states
+ * from anywhere in an orbit. Only those are tried, and mostly there are one or two.
+ */
+public final class OrbitHash {
+
+  /** Up to this order, trying all permutations costs less than signatures. */
+  private static final int SMALL_ORDER = 12;
+
+  private record Signatures(RenamedHashes hashes, SortingPermutations sorting) {}
+
+  private final int order;
+  private final int variables;
+  private final RenamedHashes permuted;
+  private final @Nullable Signatures signatures;
+  private final Shapes shapes;
+  private final LeastState leastState;
+
+  public OrbitHash(Group group, int variables, long memoryBytes) {
+    long share = memoryBytes / 3;
+    boolean isSmall = group.order() <= SMALL_ORDER;
+    this.order = group.order();
+    this.variables = variables;
+    this.permuted = new RenamedHashes(group, images(group), isSmall ? order : 1, share);
+    this.signatures =
+        isSmall
+            ? null
+            : new Signatures(
+                new RenamedHashes(group, marks(group), group.degree(), share),
+                new SortingPermutations(group));
+    this.shapes = new Shapes(variables);
+    this.leastState = new LeastState(group, variables, share);
+  }
+
+  private static long[][] images(Group group) {
+    long[][] names = new long[group.degree()][group.order()];
+    for (int point = 0; point < names.length; point++) {
+      for (int permutation = 0; permutation < group.order(); permutation++) {
+        names[point][permutation] = group.value(group.image(permutation, point)).hash();
+      }
+    }
+    return names;
+  }
+
+  private static long[][] marks(Group group) {
+    long[][] names = new long[group.degree()][group.degree()];
+    for (int point = 0; point < names.length; point++) {
+      Arrays.fill(names[point], group.value(0).hash());
+      names[point][point] = group.value(1).hash();
+    }
+    return names;
+  }
+
+  /**
+   * Returns the hash of a state's orbit.
+   *
+   * @throws EvaluationException if TLC cannot compare the state with its permutations
+   */
+  public long of(Value[] values, int offset) {
+    long misses = permuted.misses();
+    long least =
+        signatures == null ? leastOfAll(values, offset) : leastOfSorted(signatures, values, offset);
+    if (permuted.misses() != misses) {
+      shapes.addState(values, offset);
+    }
+    if (shapes.isMixed()) {
+      // Only to fail where TLC fails.
+      leastState.of(values, offset);
+    }
+    // The least of several numbers is not evenly distributed.
+    return Value.mix(least);
+  }
+
+  private long leastOfAll(Value[] values, int offset) {
+    long[] hashes = permuted.of(values, offset, variables, 0);
+    long least = hashes[0];
+    for (int i = 1; i < order; i++) {
+      least = Math.min(least, hashes[i]);
+    }
+    return least;
+  }
+
+  private long leastOfSorted(Signatures by, Value[] values, int offset) {
+    int count = by.sorting().find(by.hashes().of(values, offset, variables, 0));
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < count; i++) {
+      least = Math.min(least, permuted.of(values, offset, variables, by.sorting().get(i))[0]);
+    }
+    return least;
+  }
+}

@@ -1,0 +1,128 @@
+package dev.lockstep.evaluator.internal.symmetry;
+
+import dev.lockstep.evaluator.internal.value.Order;
+import dev.lockstep.evaluator.internal.value.Value;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Infers the types of the variables from states, to tell whether comparing a state with one of its
+ * permutations might fail. That takes values of unlike kinds in places that a permutation can
+ * exchange, as in {@code a :> 1 @@ b :> "none"}. It errs towards yes. For one thread.
+ */
+final class Shapes {
+
+  // Beside the kinds of values: the functions whose keys no permutation moves.
+  private static final int RECORD = -1;
+  private static final int SEQUENCE = -2;
+
+  // The keys of the parts of sets and of other functions.
+  private static final long ITEMS = -1;
+  private static final long DOMAIN = -2;
+
+  /** The items of a sequence from this index on have one shape. */
+  private static final int LAST_INDEX = 7;
+
+  private static final int MAX_SHAPES = 2048;
+  private static final int RECENT = 4096;
+
+  /** What has been met in one place of the states. */
+  private final class Shape {
+    final long salt = Value.mix(++count);
+    final long key;
+    final boolean isExchangeable;
+    final @Nullable Shape sibling;
+    @Nullable Shape part;
+
+    /** A model value can be compared with anything, and so stands for no kind. */
+    int kind = Value.MODEL_VALUE;
+
+    boolean hasEmptyFunction;
+
+    Shape(long key, boolean isExchangeable, @Nullable Shape sibling) {
+      this.key = key;
+      this.isExchangeable = isExchangeable;
+      this.sibling = sibling;
+    }
+
+    Shape part(long partKey) {
+      for (Shape shape = part; shape != null; shape = shape.sibling) {
+        if (shape.key == partKey) {
+          return shape;
+        }
+      }
+      isMixed |= count >= MAX_SHAPES;
+      part = new Shape(partKey, isExchangeable || partKey == ITEMS, part);
+      return part;
+    }
+
+    /** Notes the kind of a value, and says whether it goes with the earlier ones. */
+    boolean admits(Value value) {
+      if (value.is(Value.EMPTY_SEQUENCE)) {
+        hasEmptyFunction = true;
+      } else if (kind == Value.MODEL_VALUE) {
+        kind = kindOf(value);
+      } else if (kind != kindOf(value)) {
+        return false;
+      }
+      return !hasEmptyFunction
+          || kind == Value.MODEL_VALUE
+          || kind == Value.FUNCTION
+          || kind == RECORD
+          || kind == SEQUENCE;
+    }
+  }
+
+  private final Shape[] variables;
+  private final long[] recent = new long[RECENT];
+  private int count;
+  private boolean isMixed;
+
+  Shapes(int variableCount) {
+    variables = new Shape[variableCount];
+    for (int i = 0; i < variableCount; i++) {
+      variables[i] = new Shape(i, false, null);
+    }
+  }
+
+  /** Says whether a comparison might fail for one of the states that were added. */
+  boolean isMixed() {
+    return isMixed;
+  }
+
+  void addState(Value[] values, int offset) {
+    for (int i = 0; i < variables.length; i++) {
+      add(values[offset + i], variables[i]);
+    }
+  }
+
+  private void add(Value value, Shape shape) {
+    long key = value.hash() + shape.salt;
+    int slot = (int) key & (RECENT - 1);
+    if (recent[slot] != key && !isMixed && value.kind() != Value.MODEL_VALUE) {
+      isMixed = shape.isExchangeable && !shape.admits(value);
+      addParts(value, shape);
+      recent[slot] = key;
+    }
+  }
+
+  private void addParts(Value value, Shape shape) {
+    int kind = kindOf(value);
+    Value[] items = value.items();
+    for (int i = 0; i < items.length && !isMixed; i++) {
+      long key =
+          switch (kind) {
+            case RECORD -> value.domain().hash() + i;
+            case SEQUENCE -> Math.min(i, LAST_INDEX);
+            default -> ITEMS;
+          };
+      add(items[i], shape.part(key));
+    }
+    if (kind == Value.FUNCTION) {
+      add(value.domain(), shape.part(DOMAIN));
+    }
+  }
+
+  private static int kindOf(Value value) {
+    return value.isSequence() ? SEQUENCE : Order.isRecord(value) ? RECORD : value.kind();
+  }
+}
