@@ -1,12 +1,14 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.checking.LiveExpressions.Kind;
 import java.lang.reflect.Method;
 import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
+import java.util.Objects;
 import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.LevelConstants;
 import tlc2.tool.Action;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
@@ -19,36 +21,44 @@ import tlc2.util.Context;
  * its normal form; the few temporal operators that are left in it are evaluated here, everything
  * below them by TLC.
  */
-final class Lasso {
+public final class Lasso {
 
   private final ITool tool;
   private final List<TLCState> states;
   private final int loopsBackTo;
+  private final TLCState afterLast;
 
   /** For each formula: at which states it was evaluated, and at which of them it holds. */
   private final IdentityHashMap<LiveExprNode, BitSet[]> known = new IdentityHashMap<>();
 
   Lasso(ITool tool, List<TLCState> states, int loopsBackTo) {
+    this(tool, states, loopsBackTo, states.get(loopsBackTo));
+  }
+
+  /** Takes a run whose last step leads to {@code afterLast}, and so back only up to a view. */
+  public Lasso(ITool tool, List<TLCState> states, int loopsBackTo, TLCState afterLast) {
     this.tool = tool;
     this.states = states;
     this.loopsBackTo = loopsBackTo;
+    this.afterLast = afterLast;
   }
 
   /** Says whether the temporal formula {@code property} holds of the run. */
   boolean holds(Action property) {
-    try {
-      Method normalForm =
-          Liveness.class.getDeclaredMethod("astToLive", ITool.class, ExprNode.class, Context.class);
-      normalForm.setAccessible(true);
-      return holds(
-          (LiveExprNode) normalForm.invoke(null, tool, (ExprNode) property.pred, property.con), 0);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this is not the TLC that this class was written for", e);
-    }
+    Method normalForm =
+        TlcInternals.method(
+            Liveness.class, "astToLive", ITool.class, ExprNode.class, Context.class);
+    Object formula = TlcInternals.call(normalForm, null, tool, property.pred, property.con);
+    return holds((LiveExprNode) Objects.requireNonNull(formula));
+  }
+
+  /** Says whether a formula in the normal form holds of the run. */
+  public boolean holds(LiveExprNode formula) {
+    return holds(formula, 0);
   }
 
   /** A formula is asked again and again at the same states by the operators around it. */
-  private boolean holds(LiveExprNode formula, int at) throws ReflectiveOperationException {
+  private boolean holds(LiveExprNode formula, int at) {
     BitSet[] values =
         known.computeIfAbsent(formula, unasked -> new BitSet[] {new BitSet(), new BitSet()});
     if (!values[0].get(at)) {
@@ -58,58 +68,39 @@ final class Lasso {
     return values[1].get(at);
   }
 
-  private boolean evaluated(LiveExprNode formula, int at) throws ReflectiveOperationException {
-    if (formula.getLevel() <= 2) {
-      return formula.eval(tool, states.get(at), states.get(after(at)));
-    }
-    return switch (formula.getClass().getSimpleName()) {
-      case "LNAll" -> from(at).allMatch(holds(body(formula)));
-      case "LNEven" -> from(at).anyMatch(holds(body(formula)));
-      case "LNNeg" -> !holds(body(formula), at);
-      case "LNConj" -> parts(formula).stream().allMatch(part -> holds(part).test(at));
-      case "LNDisj" -> parts(formula).stream().anyMatch(part -> holds(part).test(at));
-      default ->
-          throw new IllegalStateException("a temporal formula of an unknown kind: " + formula);
+  private boolean evaluated(LiveExprNode formula, int at) {
+    Kind kind =
+        formula.getLevel() < LevelConstants.TemporalLevel
+            ? Kind.ACTION
+            : LiveExpressions.kind(formula);
+    return switch (kind) {
+      case ALWAYS -> !isEver(false, LiveExpressions.body(formula), at);
+      case EVENTUALLY -> isEver(true, LiveExpressions.body(formula), at);
+      case NOT -> !holds(LiveExpressions.body(formula), at);
+      case AND -> !isAny(false, LiveExpressions.operands(formula, kind), at);
+      case OR -> isAny(true, LiveExpressions.operands(formula, kind), at);
+      case CONSTANT, STATE, ENABLED, ACTION ->
+          formula.eval(
+              tool, states.get(at), at + 1 < states.size() ? states.get(at + 1) : afterLast);
     };
   }
 
-  private IntPredicate holds(LiveExprNode formula) {
-    return at -> {
-      try {
-        return holds(formula, at);
-      } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException("this is not the TLC that this class was written for", e);
+  /** Looks at the loop first: fairness is decided there, without a look at the states before. */
+  private boolean isEver(boolean value, LiveExprNode formula, int from) {
+    for (int at = states.size() - 1; at >= Math.min(from, loopsBackTo); at--) {
+      if (holds(formula, at) == value) {
+        return true;
       }
-    };
-  }
-
-  private int after(int at) {
-    return at + 1 < states.size() ? at + 1 : loopsBackTo;
-  }
-
-  /** All states of the run from {@code at} on: once in the loop, all of the loop. */
-  private IntStream from(int at) {
-    return IntStream.range(Math.min(at, loopsBackTo), states.size());
-  }
-
-  // The classes of the normal form are not public, their methods are.
-
-  private static LiveExprNode body(LiveExprNode formula) throws ReflectiveOperationException {
-    Method body = formula.getClass().getMethod("getBody");
-    body.setAccessible(true);
-    return (LiveExprNode) body.invoke(formula);
-  }
-
-  private static List<LiveExprNode> parts(LiveExprNode formula)
-      throws ReflectiveOperationException {
-    Method count = formula.getClass().getMethod("getCount");
-    count.setAccessible(true);
-    Method body = formula.getClass().getMethod("getBody", int.class);
-    body.setAccessible(true);
-    LiveExprNode[] parts = new LiveExprNode[(Integer) count.invoke(formula)];
-    for (int i = 0; i < parts.length; i++) {
-      parts[i] = (LiveExprNode) body.invoke(formula, i);
     }
-    return List.of(parts);
+    return false;
+  }
+
+  private boolean isAny(boolean value, List<LiveExprNode> formulas, int at) {
+    for (LiveExprNode formula : formulas) {
+      if (holds(formula, at) == value) {
+        return true;
+      }
+    }
+    return false;
   }
 }

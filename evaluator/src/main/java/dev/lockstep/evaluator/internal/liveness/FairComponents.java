@@ -1,0 +1,148 @@
+package dev.lockstep.evaluator.internal.liveness;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The largest sets of nodes of a product in which an accepted run can go round for ever.
+ *
+ * <p>Strongly connected components are found by Gabow's path-based algorithm, without recursion. A
+ * component with a request but not its response loses the edges with that request, and is split
+ * again. So a node is visited at most once more for each Streett pair.
+ */
+final class FairComponents {
+
+  /** Nodes that have yet to be split, without the edges that request a forbidden pair. */
+  private static final class Region {
+    final int[] nodes;
+    final BitSet forbidden;
+
+    Region(int[] nodes, BitSet forbidden) {
+      this.nodes = nodes;
+      this.forbidden = forbidden;
+    }
+  }
+
+  private static final int OUTSIDE = 0;
+  private static final int UNVISITED = -1;
+  private static final int FIRST_FAIR = -2;
+
+  /** For each node: one of the above, its height on the stack, or FIRST_FAIR less its component. */
+  private final SparseInts status = new SparseInts();
+
+  private final List<BitSet> forbiddenInComponent = new ArrayList<>();
+  private final BitSet states = new BitSet();
+  private final Product product;
+  private final Product.Cursor cursor;
+  private final Deque<Region> regions = new ArrayDeque<>();
+  private final Acceptance acceptance = new Acceptance();
+  private final IntList stack = new IntList();
+  private final IntList rootHeights = new IntList();
+  private final IntList path = new IntList();
+
+  private FairComponents(Product product) {
+    this.product = product;
+    this.cursor = product.new Cursor();
+  }
+
+  /** Finds those that are reachable and stay within some states. */
+  static FairComponents of(Product product, BitSet states) {
+    FairComponents components = new FairComponents(product);
+    components.split(new Region(product.reachable(states), product.unanswerable()));
+    while (!components.regions.isEmpty()) {
+      components.split(components.regions.pop());
+    }
+    return components;
+  }
+
+  /** Returns the states of all their nodes. */
+  BitSet states() {
+    return states;
+  }
+
+  boolean contain(int node) {
+    return status.get(node) <= FIRST_FAIR;
+  }
+
+  /** Says whether an edge that begins in a component belongs to it. */
+  boolean contain(Product.Cursor edge) {
+    int component = status.get(edge.source());
+    return status.get(edge.target()) == component
+        && !edge.requestsAny(forbiddenInComponent.get(FIRST_FAIR - component));
+  }
+
+  private void split(Region region) {
+    for (int node : region.nodes) {
+      status.set(node, UNVISITED);
+    }
+    for (int node : region.nodes) {
+      if (status.get(node) == UNVISITED) {
+        enter(node);
+        while (!stack.isEmpty()) {
+          descendOrReturn(region.forbidden);
+        }
+      }
+    }
+  }
+
+  private void enter(int node) {
+    stack.add(node);
+    status.set(node, stack.size());
+    rootHeights.add(stack.size());
+    cursor.open(node);
+  }
+
+  private void descendOrReturn(BitSet forbidden) {
+    while (cursor.advance()) {
+      int height = status.get(cursor.target());
+      if (height == OUTSIDE || height <= FIRST_FAIR || cursor.requestsAny(forbidden)) {
+        continue;
+      }
+      if (height == UNVISITED) {
+        cursor.save(path);
+        enter(cursor.target());
+        return;
+      }
+      while (rootHeights.last() > height) {
+        rootHeights.removeLast();
+      }
+    }
+    if (rootHeights.last() == status.get(cursor.source())) {
+      popComponent(rootHeights.removeLast() - 1, forbidden);
+    }
+    if (!path.isEmpty()) {
+      cursor.pop(path);
+    }
+  }
+
+  /** Judges the component that is on the stack from an index on. */
+  private void popComponent(int start, BitSet forbidden) {
+    acceptance.clear();
+    for (int i = start; i < stack.size(); i++) {
+      for (cursor.open(stack.get(i)); cursor.advance(); ) {
+        if (status.get(cursor.target()) > start && !cursor.requestsAny(forbidden)) {
+          acceptance.add(cursor);
+        }
+      }
+    }
+    int component = OUTSIDE;
+    if (acceptance.accepts()) {
+      component = FIRST_FAIR - forbiddenInComponent.size();
+      forbiddenInComponent.add(forbidden);
+    } else if (!acceptance.rejectsEachSubset()) {
+      BitSet more = acceptance.unanswered();
+      more.or(forbidden);
+      regions.push(new Region(stack.from(start), more));
+    }
+    while (stack.size() > start) {
+      int node = stack.removeLast();
+      status.set(node, component);
+      if (component != OUTSIDE) {
+        states.set(product.state(node));
+      }
+    }
+  }
+}

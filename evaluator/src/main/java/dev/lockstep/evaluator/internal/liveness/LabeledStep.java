@@ -1,0 +1,8 @@
+package dev.lockstep.evaluator.internal.liveness;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.BitSet;
+import java.util.List;
+
+/** A step, and the numbers of the {@link Propositions} that were recorded as true of it. */
+public record LabeledStep(List<Value> state, List<Value> next, BitSet label) {}

@@ -1,0 +1,124 @@
+package dev.lockstep.evaluator.internal.liveness;
+
+import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.code.Formula;
+import dev.lockstep.evaluator.internal.liveness.Propositions.StatePredicate;
+import dev.lockstep.evaluator.internal.liveness.Propositions.StepPredicate;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Evaluates the propositions for the steps from one state at a time, on one thread. */
+final class Labeler {
+
+  private record OnState(int number, Formula formula) {}
+
+  private record OnStep(int number, int condition, Formula unchanged, Formula action) {}
+
+  private final Evaluator evaluator;
+  private final BitSet visible;
+  private final OnState[] onStates;
+  private final OnStep[] onSteps;
+  private final long[] stateLabel;
+
+  /** The predicates on steps whose condition holds in the state. */
+  private final OnStep[] possible;
+
+  private int possibleCount;
+
+  Labeler(Propositions propositions, Evaluator evaluator) {
+    this.evaluator = evaluator;
+    this.visible = propositions.visible;
+    this.onStates = new OnState[propositions.onStates.size()];
+    for (int i = 0; i < onStates.length; i++) {
+      StatePredicate predicate = propositions.onStates.get(i);
+      onStates[i] = new OnState(predicate.number(), evaluator.formula(predicate.term()));
+    }
+    this.onSteps = new OnStep[propositions.onSteps.size()];
+    Map<Term, Formula> subscripts = new HashMap<>();
+    for (int i = 0; i < onSteps.length; i++) {
+      StepPredicate step = propositions.onSteps.get(i);
+      Formula unchanged = subscripts.get(step.unchanged());
+      if (unchanged == null) {
+        unchanged = evaluator.formula(step.unchanged());
+        subscripts.put(step.unchanged(), unchanged);
+      }
+      onSteps[i] =
+          new OnStep(step.number(), step.condition(), unchanged, evaluator.formula(step.action()));
+    }
+    this.possible = new OnStep[onSteps.length];
+    this.stateLabel = new long[propositions.words()];
+  }
+
+  /** Turns to the steps from a state. */
+  void setState(Value[] values, int offset) {
+    evaluator.setState(values, offset);
+    Arrays.fill(stateLabel, 0);
+    for (OnState predicate : onStates) {
+      if (predicate.formula.holds()) {
+        stateLabel[predicate.number / Long.SIZE] |= 1L << predicate.number;
+      }
+    }
+    possibleCount = 0;
+    for (OnStep predicate : onSteps) {
+      int condition = predicate.condition;
+      if (condition == Propositions.NONE
+          || (stateLabel[condition / Long.SIZE] & (1L << condition)) != 0) {
+        possible[possibleCount++] = predicate;
+      }
+    }
+  }
+
+  /** Writes the label of the step to a state into {@code words}, from {@code start} on. */
+  @SuppressWarnings("ReferenceEquality") // Equal subscripts share one formula.
+  void label(Value[] values, int offset, long[] words, int start) {
+    for (int i = 0; i < stateLabel.length; i++) {
+      words[start + i] = stateLabel[i];
+    }
+    evaluator.setNext(values, offset);
+    Formula subscript = null;
+    boolean changes = false;
+    for (int i = 0; i < possibleCount; i++) {
+      OnStep predicate = possible[i];
+      if (predicate.unchanged != subscript) {
+        subscript = predicate.unchanged;
+        changes = !subscript.holds();
+      }
+      if (changes && predicate.action.holds()) {
+        words[start + predicate.number / Long.SIZE] |= 1L << predicate.number;
+      }
+    }
+  }
+
+  BitSet label(Value[] next) {
+    long[] words = new long[stateLabel.length];
+    label(next, 0, words, 0);
+    return BitSet.valueOf(words);
+  }
+
+  /** Returns a hash of the visible predicates in a state. It undoes {@link #setState}. */
+  long visibleHash(Value[] values, int offset) {
+    evaluator.setState(values, offset);
+    long hash = 0;
+    for (OnState predicate : onStates) {
+      if (visible.get(predicate.number) && predicate.formula.holds()) {
+        hash ^= Value.mix(predicate.number + 1L);
+      }
+    }
+    return hash;
+  }
+
+  /** Returns the same for the first state of a step with a label. */
+  long visibleHash(BitSet label) {
+    long hash = 0;
+    for (int number = visible.nextSetBit(0); number >= 0; number = visible.nextSetBit(number + 1)) {
+      if (label.get(number)) {
+        hash ^= Value.mix(number + 1L);
+      }
+    }
+    return hash;
+  }
+}

@@ -1,0 +1,99 @@
+package dev.lockstep.evaluator.internal.liveness;
+
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.IntBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rows of ints that are written once and read in any order. Those beyond a share of the heap go to
+ * a file that is mapped into memory, so that the operating system caches as much as it can.
+ */
+final class Pages implements AutoCloseable {
+
+  /** Large, since a process can have only some ten thousand mappings. */
+  private static final int MOST_INTS = 1 << 19;
+
+  private final Path folder;
+  private final List<IntBuffer> pages = new ArrayList<>();
+  private long freeBytes;
+  private int[] last = new int[16];
+  private int used;
+  private @Nullable FileChannel file;
+
+  Pages(Path folder, long heapBytes) {
+    this.folder = folder;
+    this.freeBytes = heapBytes;
+    pages.add(IntBuffer.wrap(last));
+  }
+
+  /** Returns the address of a new row, which so many calls of {@link #append} then fill. */
+  long begin(int length) {
+    if (used + length > last.length) {
+      freeBytes -= (long) Integer.BYTES * last.length;
+      if (freeBytes < 0) {
+        pages.set(pages.size() - 1, spillLast());
+      }
+      last = new int[Math.max(length, Math.min(MOST_INTS, 2 * last.length))];
+      used = 0;
+      pages.add(IntBuffer.wrap(last));
+    }
+    return ((long) (pages.size() - 1) << Integer.SIZE) | used;
+  }
+
+  void append(int item) {
+    last[used++] = item;
+  }
+
+  IntBuffer page(long address) {
+    return pages.get((int) (address >>> Integer.SIZE));
+  }
+
+  static int offset(long address) {
+    return (int) address;
+  }
+
+  /** Writes through the channel: a write to a mapping has no way to report a full disk. */
+  private IntBuffer spillLast() {
+    ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES * used).order(ByteOrder.nativeOrder());
+    bytes.asIntBuffer().put(last, 0, used);
+    try {
+      if (file == null) {
+        Path path = Files.createTempFile(Files.createDirectories(folder), "edges", null);
+        file = FileChannel.open(path, READ, WRITE, DELETE_ON_CLOSE);
+      }
+      long start = file.position();
+      while (bytes.hasRemaining()) {
+        file.write(bytes);
+      }
+      return file.map(FileChannel.MapMode.READ_ONLY, start, bytes.capacity())
+          .order(ByteOrder.nativeOrder())
+          .asIntBuffer();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    pages.clear();
+    if (file != null) {
+      try {
+        file.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,210 @@
+package dev.lockstep.evaluator.internal.liveness;
+
+import dev.lockstep.evaluator.internal.liveness.Tableau.Transition;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * The graph of states under one formula. Conjuncts that are {@link StreettPair}s mark its edges,
+ * and the others make a tableau. A node is a state and a node of the tableau in one int; edges are
+ * not stored but computed. For one thread.
+ */
+final class Product {
+
+  /** The numbers of the pairs whose request, and whose response, is true of a step. */
+  record Marks(BitSet requests, BitSet responses) {}
+
+  private final StateGraph graph;
+  private final int stateBits;
+  private final List<StreettPair> pairs = new ArrayList<>();
+  private final Tableau tableau;
+  private final boolean hasOnlyPairs;
+  private final Marks[] marksOfLabel;
+
+  Product(StateGraph graph, Temporal formula) {
+    List<Temporal> others = new ArrayList<>();
+    for (Temporal conjunct : formula.operands(Temporal.Kind.AND)) {
+      StreettPair pair = StreettPair.of(conjunct);
+      if (pair == null) {
+        others.add(conjunct);
+      } else {
+        pairs.add(pair);
+      }
+    }
+    this.graph = graph;
+    this.stateBits = Integer.SIZE - Integer.numberOfLeadingZeros(graph.size());
+    this.tableau = new Tableau(Temporal.and(others), graph);
+    this.hasOnlyPairs = others.isEmpty();
+    this.marksOfLabel = new Marks[graph.labels()];
+  }
+
+  /** With the first node of the tableau, a state is a node of the same number. */
+  int[] initial() {
+    return graph.initial();
+  }
+
+  int state(int node) {
+    return node & ((1 << stateBits) - 1);
+  }
+
+  private int node(int state, int tableauNode) {
+    if (tableauNode > Integer.MAX_VALUE >> stateBits) {
+      throw EvaluationException.unsupported("so large a temporal formula with so many states");
+    }
+    return (tableauNode << stateBits) | state;
+  }
+
+  /** Returns the pairs without a response, whose requests no loop may have. */
+  BitSet unanswerable() {
+    BitSet unanswerable = new BitSet();
+    for (int i = 0; i < pairs.size(); i++) {
+      unanswerable.set(i, pairs.get(i).response().equals(Temporal.FALSE));
+    }
+    return unanswerable;
+  }
+
+  /** Returns the reachable nodes that have one of some states. */
+  int[] reachable(BitSet states) {
+    IntList found = new IntList();
+    if (hasOnlyPairs) {
+      for (int state = states.nextSetBit(0); state >= 0; state = states.nextSetBit(state + 1)) {
+        found.add(state);
+      }
+      return found.from(0);
+    }
+    BitSet seen = new BitSet();
+    IntList queue = new IntList();
+    for (int node : initial()) {
+      seen.set(node);
+      queue.add(node);
+    }
+    // Breadth first, which is about the order in which the edges are stored.
+    Cursor cursor = new Cursor();
+    for (int i = 0; i < queue.size(); i++) {
+      int node = queue.get(i);
+      if (states.get(state(node))) {
+        found.add(node);
+      }
+      enqueueTargets(cursor, node, seen, queue);
+    }
+    return found.from(0);
+  }
+
+  private static void enqueueTargets(Cursor cursor, int node, BitSet seen, IntList queue) {
+    for (cursor.open(node); cursor.advance(); ) {
+      if (!seen.get(cursor.target())) {
+        seen.set(cursor.target());
+        queue.add(cursor.target());
+      }
+    }
+  }
+
+  private Marks mark(int label) {
+    BitSet propositions = graph.label(label);
+    Marks marks = new Marks(new BitSet(), new BitSet());
+    for (int i = 0; i < pairs.size(); i++) {
+      marks.requests.set(i, pairs.get(i).request().holds(propositions));
+      marks.responses.set(i, pairs.get(i).response().holds(propositions));
+    }
+    marksOfLabel[label] = marks;
+    return marks;
+  }
+
+  /** Goes through the edges of a node, those that stutter first. */
+  final class Cursor {
+
+    /** How many ints {@link #save} writes. */
+    static final int SAVED_INTS = 3;
+
+    private static final Transition[] NONE = {};
+
+    private final StateGraph.Edges edges = graph.new Edges();
+    private Transition[] transitions = NONE;
+    private int source;
+    private int degree;
+    private int edge;
+    private int choice;
+    private int label;
+    private int target;
+
+    /** Goes before the first edge of a node. */
+    void open(int node) {
+      EvaluationException.throwIfInterrupted();
+      source = node;
+      degree = edges.open(state(node));
+      edge = -1;
+      transitions = NONE;
+    }
+
+    /** Goes to the next edge, if there is one. */
+    boolean advance() {
+      for (choice++; choice >= transitions.length; choice = 0) {
+        if (++edge >= degree) {
+          choice = 0;
+          return false;
+        }
+        readEdge();
+      }
+      target = node(edges.target(edge), transitions[choice].target());
+      return true;
+    }
+
+    private void readEdge() {
+      label = edges.label(edge);
+      transitions = tableau.transitions(source >>> stateBits, label);
+    }
+
+    /** Appends its position to a list. */
+    void save(IntList positions) {
+      positions.add(source);
+      positions.add(edge);
+      positions.add(choice);
+    }
+
+    /** Goes to the position that was saved at an index. */
+    void restore(IntList positions, int index) {
+      open(positions.get(index));
+      edge = positions.get(index + 1);
+      choice = positions.get(index + 2);
+      readEdge();
+      target = node(edges.target(edge), transitions[choice].target());
+    }
+
+    /** Goes to the position that was saved last, and removes it. */
+    void pop(IntList positions) {
+      restore(positions, positions.size() - SAVED_INTS);
+      positions.truncate(positions.size() - SAVED_INTS);
+    }
+
+    int source() {
+      return source;
+    }
+
+    int target() {
+      return target;
+    }
+
+    int label() {
+      return label;
+    }
+
+    boolean stutters() {
+      return edge == StateGraph.STUTTERING;
+    }
+
+    BitSet postponed() {
+      return transitions[choice].postponed();
+    }
+
+    Marks marks() {
+      Marks known = marksOfLabel[label];
+      return known != null ? known : mark(label);
+    }
+
+    boolean requestsAny(BitSet somePairs) {
+      return !somePairs.isEmpty() && marks().requests.intersects(somePairs);
+    }
+  }
+}

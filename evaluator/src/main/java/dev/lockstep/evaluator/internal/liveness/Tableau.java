@@ -1,0 +1,188 @@
+package dev.lockstep.evaluator.internal.liveness;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An automaton for the runs that satisfy a formula. A node is a set of obligations: formulas that
+ * the rest of the run has to satisfy. Runs begin at node 0. A run is accepted if it postpones no
+ * {@code <>F} for ever.
+ *
+ * <p>Transitions are made on demand, for the labels that occur. With the label known, most choices
+ * are decided at once, so that the automaton stays small. For one thread.
+ */
+final class Tableau {
+
+  /** A way to the node {@code target} that leaves the eventualities {@code postponed} for later. */
+  record Transition(int target, BitSet postponed) {}
+
+  /** A way to satisfy formulas in one step. Both sets have numbers of subformulas. */
+  private record Choice(BitSet obligations, BitSet postponed) {
+
+    Choice and(Choice other) {
+      return new Choice(union(obligations, other.obligations), union(postponed, other.postponed));
+    }
+
+    boolean asksNoMoreThan(Choice other) {
+      Choice both = and(other);
+      return both.obligations.equals(other.obligations) && both.postponed.equals(other.postponed);
+    }
+
+    private static BitSet union(BitSet one, BitSet other) {
+      BitSet union = new BitSet();
+      union.or(one);
+      union.or(other);
+      return union;
+    }
+  }
+
+  /** Distinct items, numbered from 0. */
+  private static final class Index<T> {
+    final List<T> items = new ArrayList<>();
+    final Map<T, Integer> numbers = new HashMap<>();
+
+    int number(T item) {
+      Integer known = numbers.putIfAbsent(item, items.size());
+      if (known != null) {
+        return known;
+      }
+      items.add(item);
+      return items.size() - 1;
+    }
+  }
+
+  private static final List<Choice> SATISFIED = List.of(new Choice(new BitSet(), new BitSet()));
+
+  private final Index<Temporal> subformulas = new Index<>();
+  private final Index<BitSet> nodes = new Index<>();
+
+  /** The labels without the propositions that the formula does not have. */
+  private final Index<BitSet> letters = new Index<>();
+
+  private final int[] letterOfLabel;
+  private Transition[][][] transitions = new Transition[4][][];
+
+  Tableau(Temporal formula, StateGraph graph) {
+    BitSet propositions = new BitSet();
+    formula.addPropositionsTo(propositions);
+    letters.number(new BitSet());
+    letterOfLabel = new int[graph.labels()];
+    for (int label = 0; label < letterOfLabel.length && !propositions.isEmpty(); label++) {
+      BitSet letter = graph.label(label);
+      letter.and(propositions);
+      letterOfLabel[label] = letters.number(letter);
+    }
+    node(conjuncts(formula));
+  }
+
+  Transition[] transitions(int node, int label) {
+    Transition[] known = transitions[node][letterOfLabel[label]];
+    return known != null ? known : expand(node, letterOfLabel[label]);
+  }
+
+  private Transition[] expand(int node, int letter) {
+    BitSet obligations = nodes.items.get(node);
+    List<Choice> choices = SATISFIED;
+    for (int i = obligations.nextSetBit(0); i >= 0; i = obligations.nextSetBit(i + 1)) {
+      choices = both(choices, choices(subformulas.items.get(i), letters.items.get(letter)));
+    }
+    Transition[] found = new Transition[choices.size()];
+    for (int i = 0; i < found.length; i++) {
+      found[i] = new Transition(node(choices.get(i).obligations), choices.get(i).postponed);
+    }
+    transitions[node][letter] = found;
+    return found;
+  }
+
+  /** Leaves {@code F} out beside {@code []F}, which asks for it anew in each step. */
+  private int node(BitSet obligations) {
+    BitSet needed = obligations.get(0, obligations.length());
+    for (int i = obligations.nextSetBit(0); i >= 0; i = obligations.nextSetBit(i + 1)) {
+      Temporal obligation = subformulas.items.get(i);
+      if (obligation.kind == Temporal.Kind.ALWAYS) {
+        needed.andNot(conjuncts(obligation.body()));
+      }
+    }
+    int node = nodes.number(needed);
+    if (node == transitions.length) {
+      transitions = Arrays.copyOf(transitions, 2 * node);
+    }
+    if (transitions[node] == null) {
+      transitions[node] = new Transition[letters.items.size()][];
+    }
+    return node;
+  }
+
+  private BitSet conjuncts(Temporal formula) {
+    BitSet numbers = new BitSet();
+    for (Temporal conjunct : formula.operands(Temporal.Kind.AND)) {
+      numbers.set(subformulas.number(conjunct));
+    }
+    return numbers;
+  }
+
+  private List<Choice> choices(Temporal formula, BitSet letter) {
+    return switch (formula.kind) {
+      case PROPOSITION, NEGATION -> formula.holds(letter) ? SATISFIED : List.of();
+      case AND -> allOf(formula.parts, letter);
+      case OR -> anyOf(formula.parts, letter);
+      case ALWAYS ->
+          both(
+              choices(formula.body(), letter),
+              List.of(new Choice(conjuncts(formula), new BitSet())));
+      case EVENTUALLY -> {
+        List<Choice> choices = new ArrayList<>(choices(formula.body(), letter));
+        BitSet itself = conjuncts(formula);
+        add(choices, new Choice(itself, itself));
+        yield choices;
+      }
+    };
+  }
+
+  private List<Choice> allOf(Temporal[] formulas, BitSet letter) {
+    List<Choice> choices = SATISFIED;
+    for (Temporal formula : formulas) {
+      choices = both(choices, choices(formula, letter));
+    }
+    return choices;
+  }
+
+  private List<Choice> anyOf(Temporal[] formulas, BitSet letter) {
+    List<Choice> choices = new ArrayList<>();
+    for (Temporal formula : formulas) {
+      for (Choice choice : choices(formula, letter)) {
+        add(choices, choice);
+      }
+    }
+    return choices;
+  }
+
+  private static List<Choice> both(List<Choice> some, List<Choice> others) {
+    List<Choice> choices = new ArrayList<>();
+    for (Choice one : some) {
+      for (Choice other : others) {
+        add(choices, one.and(other));
+      }
+    }
+    return choices;
+  }
+
+  /** Keeps only the choices that ask least: they accept each run that the others do. */
+  private static void add(List<Choice> choices, Choice choice) {
+    EvaluationException.throwIfInterrupted();
+    for (int i = choices.size() - 1; i >= 0; i--) {
+      if (choices.get(i).asksNoMoreThan(choice)) {
+        return;
+      }
+      if (choice.asksNoMoreThan(choices.get(i))) {
+        choices.remove(i);
+      }
+    }
+    choices.add(choice);
+  }
+}

@@ -1,0 +1,239 @@
+package dev.lockstep.evaluator.internal.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.evaluator.internal.liveness.Lasso.Step;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The search for a run against the definitions of the operators, on graphs without a spec.
+ *
+ * <p>{@code -Dlockstep.lasso.tries=100000} makes a long run of it.
+ */
+final class LassoSearchTest {
+
+  private static final int TRIES = Integer.getInteger("lockstep.lasso.tries", 1500);
+  private static final long SEED = Long.getLong("lockstep.lasso.seed", 1);
+  private static final int STATES = 5;
+  private static final int LONGEST = 7;
+
+  /** So many propositions are about states, and as many after them about steps. */
+  private static final int PREDICATES = 3;
+
+  private static final Temporal P = Temporal.proposition(0);
+
+  /** An edge with the bits of its label. */
+  private record Edge(int target, long label) {}
+
+  @TempDir private Path folder;
+
+  @Test
+  void finds_a_run_if_and_only_if_one_satisfies_the_definition() {
+    int satisfiable = 0;
+    for (long seed = SEED; seed < SEED + TRIES; seed++) {
+      Random random = new Random(Value.mix(seed));
+      List<List<Edge>> edges = randomEdges(random);
+      Temporal formula = randomFairFormula(random);
+      String about = "-Dlockstep.lasso.seed=%d: %s in %s".formatted(seed, formula, edges);
+      try (StateGraph graph = graph(edges, Long.MAX_VALUE)) {
+        Optional<Lasso> found = LassoSearch.find(graph, formula, 1);
+
+        assertThat(LassoSearch.find(graph, formula, 4)).as(about).isEqualTo(found);
+        if (found.isPresent()) {
+          satisfiable++;
+          List<Edge> run = run(found.get(), graph, edges, about);
+          assertThat(holds(formula, run, found.get().prefix().size(), 0)).as(about).isTrue();
+        } else {
+          assertThat(hasRun(formula, edges, new ArrayList<>())).as(about).isFalse();
+        }
+      }
+    }
+    assertThat(satisfiable).isBetween(TRIES / 5, TRIES - TRIES / 5);
+  }
+
+  @Test
+  void takes_the_shortest_way_and_stutters_where_that_is_enough() {
+    List<List<Edge>> edges =
+        List.of(
+            List.of(new Edge(0, 0), new Edge(1, 0), new Edge(2, 0)),
+            List.of(new Edge(1, 0), new Edge(2, 0)),
+            List.of(new Edge(2, 1), new Edge(0, 1)));
+    try (StateGraph graph = graph(edges, Long.MAX_VALUE)) {
+      Lasso lasso = LassoSearch.find(graph, P.eventually(), 1).orElseThrow();
+
+      assertThat(lasso.prefix()).extracting(step -> graph.key(step.target())).containsExactly(2L);
+      assertThat(lasso.loop()).isEmpty();
+    }
+  }
+
+  @Test
+  void goes_round_a_long_ring_whose_edges_are_in_a_file() {
+    int length = 200_000;
+    List<List<Edge>> ring = new ArrayList<>();
+    for (int state = 0; state < length; state++) {
+      long label = state == length / 2 ? 1 : 0;
+      ring.add(List.of(new Edge(state, label), new Edge((state + 1) % length, label)));
+    }
+    Temporal alternates = Temporal.and(List.of(often(P), often(P.not())));
+    try (StateGraph graph = graph(ring, 0)) {
+      assertThat(LassoSearch.find(graph, alternates, 1).orElseThrow().loop()).hasSize(length);
+    }
+    assertThat(folder.resolve("edges")).isEmptyDirectory();
+  }
+
+  /** To be in a state again and again asks for the next, and the last asks for the impossible. */
+  @Test
+  void decides_sixty_conditions_of_strong_fairness_that_fall_one_after_another() {
+    int count = 60;
+    List<List<Edge>> clique = new ArrayList<>();
+    List<Temporal> fairness = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      int state = i;
+      clique.add(
+          IntStream.range(state, state + count)
+              .mapToObj(target -> new Edge(target % count, 1L << state))
+              .toList());
+      fairness.add(strong(Temporal.proposition(state), Temporal.proposition(state + 1)));
+    }
+    try (StateGraph graph = graph(clique, Long.MAX_VALUE)) {
+      assertThat(LassoSearch.find(graph, Temporal.and(fairness), 1)).isEmpty();
+      assertThat(LassoSearch.find(graph, Temporal.and(fairness.subList(1, count)), 1))
+          .contains(new Lasso(0, List.of(), List.of()));
+    }
+  }
+
+  /** State 0 is initial, and the first edge of each state stutters. */
+  private StateGraph graph(List<List<Edge>> edges, long edgeBytes) {
+    StateGraph graph = new StateGraph(1, folder.resolve("edges"), edgeBytes);
+    graph.addInitial(0);
+    for (int state = 0; state < graph.size(); state++) {
+      List<Edge> row = edges.get((int) graph.key(state));
+      long[] batch = new long[1 + 2 * row.size()];
+      batch[0] = row.size();
+      for (int i = 0; i < row.size(); i++) {
+        batch[1 + 2 * i] = row.get(i).target;
+        batch[2 + 2 * i] = row.get(i).label;
+      }
+      graph.add(batch, batch.length);
+    }
+    return graph;
+  }
+
+  private static List<List<Edge>> randomEdges(Random random) {
+    List<List<Edge>> edges = new ArrayList<>();
+    for (int state = 0; state < STATES; state++) {
+      long label = random.nextLong(1 << PREDICATES);
+      List<Edge> row = new ArrayList<>(List.of(new Edge(state, label)));
+      for (int target = 0; target < STATES; target++) {
+        if (target != state && random.nextInt(5) < 2) {
+          row.add(new Edge(target, label | (random.nextLong(1 << PREDICATES) << PREDICATES)));
+        }
+      }
+      edges.add(row);
+    }
+    return edges;
+  }
+
+  private static Temporal randomFairFormula(Random random) {
+    List<Temporal> conjuncts = new ArrayList<>(List.of(randomFormula(random, 5)));
+    for (int count = random.nextInt(4); count > 0; count--) {
+      conjuncts.add(randomFairness(random));
+    }
+    return Temporal.and(conjuncts);
+  }
+
+  private static Temporal randomFairness(Random random) {
+    Temporal enabled = randomFormula(random, 0);
+    Temporal taken = Temporal.proposition(PREDICATES + random.nextInt(PREDICATES));
+    return random.nextBoolean()
+        ? strong(enabled, taken)
+        : often(Temporal.or(List.of(enabled.not(), taken)));
+  }
+
+  private static Temporal randomFormula(Random random, int depth) {
+    Temporal formula =
+        switch (depth == 0 ? 0 : random.nextInt(12)) {
+          case 0 ->
+              random.nextInt(12) == 0
+                  ? Temporal.TRUE
+                  : Temporal.proposition(random.nextInt(PREDICATES));
+          case 1 -> randomFairness(random);
+          case 2, 3, 4, 5, 6 -> randomFormula(random, depth - 1).always();
+          default ->
+              Temporal.and(
+                  List.of(
+                      randomFormula(random, depth - 1),
+                      randomFormula(random, random.nextInt(depth))));
+        };
+    return random.nextBoolean() ? formula : formula.not();
+  }
+
+  private static Temporal often(Temporal formula) {
+    return formula.eventually().always();
+  }
+
+  private static Temporal strong(Temporal enabled, Temporal taken) {
+    return Temporal.or(List.of(often(enabled).not(), often(taken)));
+  }
+
+  /** Returns the edges of a lasso, which have to be a path of the graph that closes its loop. */
+  private static List<Edge> run(
+      Lasso lasso, StateGraph graph, List<List<Edge>> edges, String about) {
+    List<Edge> run = new ArrayList<>();
+    for (Step step : Stream.concat(lasso.prefix().stream(), lasso.loop().stream()).toList()) {
+      long label = Arrays.copyOf(graph.label(step.label()).toLongArray(), 1)[0];
+      Edge edge = new Edge((int) graph.key(step.target()), label);
+      assertThat(edges.get(stateAt(run, run.size()))).as(about).contains(edge);
+      run.add(edge);
+    }
+    if (lasso.loop().isEmpty()) {
+      run.add(edges.get(stateAt(run, run.size())).getFirst());
+    }
+    assertThat(run.getLast().target).as(about).isEqualTo(stateAt(run, lasso.prefix().size()));
+    return run;
+  }
+
+  private static int stateAt(List<Edge> run, int index) {
+    return index == 0 ? 0 : run.get(index - 1).target;
+  }
+
+  /** Tries all short runs that begin with some edges. */
+  private static boolean hasRun(Temporal formula, List<List<Edge>> edges, List<Edge> run) {
+    int state = stateAt(run, run.size());
+    for (Edge edge : edges.get(state)) {
+      run.add(edge);
+      for (int loop = 0; loop < run.size(); loop++) {
+        if (stateAt(run, loop) == edge.target && holds(formula, run, loop, 0)) {
+          return true;
+        }
+      }
+      if (edge.target != state && run.size() < LONGEST && hasRun(formula, edges, run)) {
+        return true;
+      }
+      run.removeLast();
+    }
+    return false;
+  }
+
+  private static boolean holds(Temporal formula, List<Edge> run, int loop, int at) {
+    IntStream future = IntStream.range(Math.min(at, loop), run.size());
+    return switch (formula.kind) {
+      case PROPOSITION, NEGATION -> formula.holds(BitSet.valueOf(new long[] {run.get(at).label}));
+      case AND -> Stream.of(formula.parts).allMatch(part -> holds(part, run, loop, at));
+      case OR -> Stream.of(formula.parts).anyMatch(part -> holds(part, run, loop, at));
+      case ALWAYS -> future.allMatch(later -> holds(formula.body(), run, loop, later));
+      case EVENTUALLY -> future.anyMatch(later -> holds(formula.body(), run, loop, later));
+    };
+  }
+}

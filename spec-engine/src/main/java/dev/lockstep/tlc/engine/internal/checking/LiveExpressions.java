@@ -1,0 +1,66 @@
+package dev.lockstep.tlc.engine.internal.checking;
+
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import tlc2.tool.liveness.LiveExprNode;
+
+/** Reads TLC's trees of temporal formulas, most of whose classes are not public. */
+public final class LiveExpressions {
+
+  /** What a node of such a tree is. */
+  public enum Kind {
+    CONSTANT,
+    STATE,
+    ENABLED,
+    ACTION,
+    NOT,
+    AND,
+    OR,
+    ALWAYS,
+    EVENTUALLY
+  }
+
+  private LiveExpressions() {}
+
+  public static Kind kind(LiveExprNode formula) {
+    return switch (formula.getClass().getSimpleName()) {
+      case "LNBool" -> Kind.CONSTANT;
+      case "LNStateAST" -> Kind.STATE;
+      case "LNStateEnabled" -> Kind.ENABLED;
+      case "LNAction" -> Kind.ACTION;
+      case "LNNeg" -> Kind.NOT;
+      case "LNConj" -> Kind.AND;
+      case "LNDisj" -> Kind.OR;
+      case "LNAll" -> Kind.ALWAYS;
+      case "LNEven" -> Kind.EVENTUALLY;
+      default ->
+          throw new IllegalStateException("a temporal formula of an unknown kind: " + formula);
+    };
+  }
+
+  /** Returns what stands behind {@code ~}, {@code []} or {@code <>}. */
+  public static LiveExprNode body(LiveExprNode formula) {
+    return (LiveExprNode) call(TlcInternals.method(formula.getClass(), "getBody"), formula);
+  }
+
+  /** Returns the conjuncts or the disjuncts of a formula; it may be the only one itself. */
+  public static List<LiveExprNode> operands(LiveExprNode formula, Kind junction) {
+    if (kind(formula) != junction) {
+      return List.of(formula);
+    }
+    int count = (Integer) call(TlcInternals.method(formula.getClass(), "getCount"), formula);
+    Method part = TlcInternals.method(formula.getClass(), "getBody", int.class);
+    List<LiveExprNode> operands = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      operands.add((LiveExprNode) call(part, formula, i));
+    }
+    return operands;
+  }
+
+  private static Object call(Method method, LiveExprNode formula, Object... arguments) {
+    return Objects.requireNonNull(TlcInternals.call(method, formula, arguments));
+  }
+}

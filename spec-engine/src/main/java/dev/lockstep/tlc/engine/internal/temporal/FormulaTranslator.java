@@ -1,0 +1,127 @@
+package dev.lockstep.tlc.engine.internal.temporal;
+
+import static dev.lockstep.tlc.engine.internal.checking.LiveExpressions.body;
+import static dev.lockstep.tlc.engine.internal.checking.LiveExpressions.kind;
+import static dev.lockstep.tlc.engine.internal.checking.LiveExpressions.operands;
+
+import dev.lockstep.evaluator.internal.liveness.Propositions;
+import dev.lockstep.evaluator.internal.liveness.Temporal;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.checking.LiveExpressions.Kind;
+import dev.lockstep.tlc.engine.internal.compilation.Scope;
+import dev.lockstep.tlc.engine.internal.compilation.Translator;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ExprNode;
+import tlc2.tool.ITool;
+import tlc2.tool.liveness.LiveExprNode;
+import tlc2.util.Context;
+
+/** Translates TLC's tree of a temporal formula, and keeps where each proposition came from. */
+final class FormulaTranslator {
+
+  /** A leaf of the tree, which counts only where the proposition {@code condition} holds. */
+  record Origin(LiveExprNode predicate, int condition) {}
+
+  private final ITool tool;
+  private final Translator translator;
+  private final Propositions propositions = new Propositions();
+  private final List<Origin> origins = new ArrayList<>();
+
+  FormulaTranslator(ITool tool, Translator translator) {
+    this.tool = tool;
+    this.translator = translator;
+  }
+
+  Propositions propositions() {
+    return propositions;
+  }
+
+  /** Returns the origins by the numbers of their propositions. */
+  List<Origin> origins() {
+    return origins;
+  }
+
+  Temporal translate(LiveExprNode formula) {
+    return switch (kind(formula)) {
+      case CONSTANT -> TlcFormula.isFalse(formula, tool) ? Temporal.FALSE : Temporal.TRUE;
+      case STATE -> Temporal.proposition(state(formula));
+      case ENABLED -> Temporal.proposition(enabled(formula));
+      case ACTION -> Temporal.proposition(action(formula, Propositions.NONE));
+      case NOT -> translate(body(formula)).not();
+      case AND -> Temporal.and(translate(operands(formula, Kind.AND)));
+      case OR -> disjunction(operands(formula, Kind.OR));
+      case ALWAYS -> translate(body(formula)).always();
+      case EVENTUALLY -> translate(body(formula)).eventually();
+    };
+  }
+
+  private List<Temporal> translate(List<LiveExprNode> formulas) {
+    List<Temporal> translated = new ArrayList<>();
+    for (LiveExprNode formula : formulas) {
+      translated.add(translate(formula));
+    }
+    return translated;
+  }
+
+  /**
+   * In the {@code ~ENABLED <<A>>_v \/ <<A>>_v} of WF, TLC evaluates the action only where it is
+   * enabled, so doing the same hides no error. For SF it evaluates the action everywhere.
+   */
+  private Temporal disjunction(List<LiveExprNode> disjuncts) {
+    if (disjuncts.size() != 2
+        || kind(disjuncts.getFirst()) != Kind.NOT
+        || kind(body(disjuncts.getFirst())) != Kind.ENABLED
+        || kind(disjuncts.getLast()) != Kind.ACTION) {
+      return Temporal.or(translate(disjuncts));
+    }
+    int enabled = enabled(body(disjuncts.getFirst()));
+    int taken = action(disjuncts.getLast(), enabled);
+    return Temporal.or(List.of(Temporal.proposition(enabled).not(), Temporal.proposition(taken)));
+  }
+
+  private int state(LiveExprNode leaf) {
+    Term predicate = translator.expression(expression(leaf, "body"), scope(leaf));
+    return noted(propositions.state(predicate), leaf, Propositions.NONE);
+  }
+
+  private int enabled(LiveExprNode leaf) {
+    Term predicate = translator.enabled(expression(leaf, "pred"), subscript(leaf), scope(leaf));
+    return noted(propositions.enabled(predicate), leaf, Propositions.NONE);
+  }
+
+  /** A leaf with a subscript is always {@code <<A>>_v}: TLC leaves {@code [A]_v} in one piece. */
+  private int action(LiveExprNode leaf, int condition) {
+    Scope scope = scope(leaf);
+    ExprNode subscript = subscript(leaf);
+    Term unchanged =
+        subscript == null
+            ? translator.terms().constant(Value.FALSE)
+            : translator.unchanged(subscript, scope);
+    Term action = translator.expression(expression(leaf, "body"), scope);
+    return noted(propositions.step(condition, unchanged, action), leaf, condition);
+  }
+
+  private int noted(int proposition, LiveExprNode leaf, int condition) {
+    if (proposition == origins.size()) {
+      origins.add(new Origin(leaf, condition));
+    }
+    return proposition;
+  }
+
+  private Scope scope(LiveExprNode leaf) {
+    Class<?> owner = kind(leaf) == Kind.ACTION ? leaf.getClass() : leaf.getClass().getSuperclass();
+    return translator.scope((Context) TlcInternals.get(owner, "con", leaf));
+  }
+
+  private static @Nullable ExprNode subscript(LiveExprNode leaf) {
+    return expression(leaf, "subscript");
+  }
+
+  private static ExprNode expression(LiveExprNode leaf, String field) {
+    return (ExprNode) TlcInternals.get(leaf.getClass(), field, leaf);
+  }
+}
