@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.tlc.internal.EngineErrors;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.CatalogException;
@@ -127,7 +128,7 @@ final class Failures {
           arguments,
           ExitCode.BAD_INPUT);
     }
-    InputException bug = InputException.of("this is a bug of lockstep: " + failure);
+    InputException bug = InputException.of(failure instanceof EngineErrors.Disagreement ? String.valueOf(failure.getMessage()) : "this is a bug of lockstep: " + failure);
     if (arguments.contains("--debug")) {
       int code = say(bug, command, arguments, ExitCode.INTERNAL_ERROR);
       failure.printStackTrace(command.getErr());

@@ -193,12 +193,10 @@ class ArrowsTest {
         .check(CLASSES);
   }
 
-  @Test
-  void the_prover_has_no_api() {
-    classes()
-        .that(in("prover"))
-        .should()
-        .resideInAPackage("dev.lockstep.prover.internal..")
+@ParameterizedTest
+@ValueSource(strings = {"prover", "evaluator"})
+void a_room_without_an_api_is_all_internal(String room) {
+classes().that(in(room)).should().resideInAPackage("dev.lockstep." + room + ".internal..")
         .check(CLASSES);
   }
 
@@ -226,7 +224,7 @@ class ArrowsTest {
     "coverage,    syntax evaluation",
     "symmetry,    loading evaluation",
     "checking,    syntax loading evaluation",
-    "exhaustive,  loading evaluation checking",
+    "exhaustive,  loading evaluation checking compilation temporal",
     "simulation,  loading evaluation checking",
     "distributed, loading evaluation checking"
   })

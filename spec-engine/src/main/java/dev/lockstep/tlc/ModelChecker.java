@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLC's own checker on a model: a spec with a configuration. It runs in this JVM with TLC in a
+ * Checks a model, a spec with a configuration, with Lockstep's {@link Engine} or with TLC. It runs in this JVM with TLC in a
  * class loader that it has alone, so that several models can be checked at the same time; it prints
  * nothing, and what it writes goes to a temporary directory that is deleted afterwards. TLC's known
  * faults are corrected; docs/tlc-patches.md lists them.
@@ -123,7 +123,7 @@ public final class ModelChecker {
    * @param loopsBackTo for a counterexample that goes on for ever: the index in {@code trace} of
    *     the state that follows the last; the last index itself where nothing happens any more
    * @param reason why the run is inconclusive, otherwise empty
-   * @param generated all states that TLC generated
+   * @param generated all states that were generated
    * @param distinct the distinct states among them
    * @param depth the length of the longest of the shortest ways to each state
    * @param elapsed how long the run took, loading included
@@ -228,7 +228,7 @@ public final class ModelChecker {
    * @param budget how long it may take; without one, as long as it takes
    * @param mostStates how many states it may generate, give or take what it generates in {@code
    *     progressEvery}; without a limit, as many as there are
-   * @param fingerprintBytes how much memory the set of known states may take before it goes to disk
+   * @param fingerprintBytes how much memory the set of known states may take before it goes to disk in TLC; Lockstep's engine takes about half of the heap for all that it keeps, and less in proportion if this is below the default
    * @param progress told now and then how it gets on, by the thread that called {@link #check}
    * @param progressEvery how often
    * @param stop asked as often whether to give up; then the result is inconclusive
@@ -427,9 +427,7 @@ public final class ModelChecker {
    * @param reusable given the world if the run left nothing behind in it that cannot be put back
    */
   static Result check(
-      SpecSource source, Options options, TlcWorld world, Consumer<TlcWorld> reusable)
-      throws SpecException, InterruptedException {
-    return search(source, options, Search.PLAIN, Engine.byDefault(), world, reusable).result();
+      SpecSource source, Options options, Engine engine, TlcWorld world, Consumer<TlcWorld> reusable) throws SpecException, InterruptedException { return search(source, options, Search.PLAIN, engine, world, reusable).result();
   }
 
   static EngineResult search(SpecSource source, Options options, Search search, Engine wanted, TlcWorld world,
@@ -466,10 +464,10 @@ public final class ModelChecker {
         return notBegun(cause + " while " + Activity.LOADING, since(start), engine);
       }
       Run run = loaded.get();
-      Attempt attempt = new Attempt(run, options, start);
+      Attempt attempt = new Attempt(run, options, start, needsTlc);
       Result result = attempt.complete(attempt.await());
-      Activity.note(activity -> activity.keep(result));
-      EngineResult found = new EngineResult(run.with(result), run.engine(), needsTlc.isPresent() ? needsTlc : run.fallback());
+EngineResult found = attempt.attributed(run.with(result));
+Activity.note(activity -> activity.keep(found));
       if ((result.verdict() != Verdict.INCONCLUSIVE || run.cameToItsEnd())
           && attempt.leavesNoThread()) {
         reusable.accept(world);
@@ -551,6 +549,7 @@ public final class ModelChecker {
     private final Run run;
     private final Options options;
     private final long start;
+private final Optional<String> needsTlc;
     private final CountDownLatch done = new CountDownLatch(1);
     private volatile @Nullable Result result;
     private volatile @Nullable Throwable failure;
@@ -561,7 +560,8 @@ public final class ModelChecker {
     /** Whether it has not ended when it was asked to. */
     private boolean wasLeft;
 
-    Attempt(Run run, Options options, long start) {
+    Attempt(Run run, Options options, long start, Optional<String> needsTlc) {
+this.needsTlc = needsTlc;
       this.run = run;
       this.options = options;
       this.start = start;
@@ -578,7 +578,7 @@ public final class ModelChecker {
             // No checkpoint: the states that the thread had would be missing from it.
             return endEarly(thread, loss.get());
           }
-          Activity.note(activity -> run.found().map(this::complete).ifPresent(activity::keep));
+          Activity.note(activity -> run.found().map(this::preliminary).ifPresent(activity::keep));
           options.progress().accept(progress());
           run.look();
           Optional<String> spent = spent();
@@ -595,7 +595,11 @@ public final class ModelChecker {
       return outcome();
     }
 
-    /** Adds the time, the warnings and what was printed. */
+    EngineResult attributed(SearchResult found) { return new EngineResult(found, run.engine(), needsTlc.isPresent() ? needsTlc : run.fallback()); }
+
+private EngineResult preliminary(Result found) { return attributed(new SearchResult(complete(found), List.of(), Optional.empty())); }
+
+/** Adds the time, the warnings and what was printed. */
     Result complete(Result found) {
       List<String> warnings =
           Stream.concat(run.warnings().stream(), found.warnings().stream()).toList();

@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 /** How {@link ModelChecker#search} goes through the states of a model. */
 public sealed interface Search {
 
-  /** TLC's search and nothing else, as {@link ModelChecker#check} makes it. */
+  /** The search of all states and nothing else, as {@link ModelChecker#check} makes it. */
   Search PLAIN = new Exhaustive(false, Optional.empty());
 
   /**
-   * TLC's own search of all states, in this JVM.
+   * The search of all states, in this JVM. With coverage or checkpoints, it is TLC's.
    *
    * @param coverage whether to count what each action does; for that, the steps from each state are
    *     evaluated a second time

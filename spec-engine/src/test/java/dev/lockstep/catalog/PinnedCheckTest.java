@@ -1,5 +1,13 @@
 package dev.lockstep.catalog;
 
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.EngineResult;
+import dev.lockstep.tlc.Engine;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Kind;
@@ -31,9 +39,9 @@ final class PinnedCheckTest {
         result(Verdict.VIOLATED, Optional.of(new Violation(Kind.INVARIANT, "TypeOK", "")));
 
     assertThat(PinnedCheck.differences(holds(), fell, true))
-        .containsExactly("TLC says violated (TypeOK), expected is holds");
+        .containsExactly("the check says violated (TypeOK), expected is holds");
     assertThat(PinnedCheck.differences(twin("Other"), fell, true))
-        .containsExactly("TLC says violated (TypeOK), expected is violated (Other)");
+        .containsExactly("the check says violated (TypeOK), expected is violated (Other)");
   }
 
   @Test
@@ -58,7 +66,17 @@ final class PinnedCheckTest {
     assertThat(check.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
   }
 
-  private static Model holds() {
+  @Test void tlc_decides_where_the_counts_at_a_violation_are_not_the_pinned_ones(@TempDir Path folder) throws Exception {
+Files.writeString(folder.resolve("M.tla"), "---- MODULE M ----\nVARIABLE x\nInit == x = 0\nNext == x' = 1\nZero == x = 0\n====");
+SpecSource source = new SpecSource("M", List.of(folder), "M.cfg", "INIT Init NEXT Next INVARIANT Zero");
+
+EngineResult found = PinnedCheck.search(source, twin("Zero"), Options.deterministic(), Search.PLAIN, Engine.AUTO);
+
+assertThat(found.engine()).isEqualTo(Engine.TLC);
+assertThat(found.fallback().orElseThrow()).contains("pinned counts");
+}
+
+private static Model holds() {
     return model(Verdict.HOLDS, Optional.empty());
   }
 

@@ -77,7 +77,7 @@ class DistributedTest {
           worker.complete(threads.submit(() -> CheckWorker.work(job(address), ofWorker)));
         };
     Search search = new Search.Distributed(ANY_PORT, listening, note -> {});
-    return ModelChecker.search(source, OPTIONS, search, world(), used -> {}).result();
+    return ModelChecker.search(source, OPTIONS, search, Engine.TLC, world(), used -> {}).result();
   }
 
   @Test

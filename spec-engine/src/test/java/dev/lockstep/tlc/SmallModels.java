@@ -29,8 +29,9 @@ abstract class SmallModels {
   }
 
   Result check(SpecSource source) throws Exception {
-    return ModelChecker.check(source, Options.deterministic());
-  }
+    return ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine()).result(); }
+
+Engine engine() { return Engine.byDefault(); }
 
   /** Asserts that a model holds, and returns how many states it has. */
   final long holds(String body, String config) throws Exception {
@@ -41,7 +42,7 @@ abstract class SmallModels {
   }
 
   /** Asserts constant formulas, one in a line. */
-  final void areTrue(String formulas) throws Exception {
+  void areTrue(String formulas) throws Exception {
     holds(formulas.strip().replaceAll("(?m)^", "ASSUME "), "");
   }
 

@@ -136,7 +136,7 @@ class TlcTest {
   }
 
   static Result check(SpecSource source, TlcWorld world) throws Exception {
-    return ModelChecker.check(source, Options.deterministic(), world, used -> {});
+    return ModelChecker.check(source, Options.deterministic(), Engine.TLC, world, used -> {});
   }
 
   static byte[] module(String name, String body) {

@@ -1,5 +1,7 @@
 package dev.lockstep.emit;
 
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
@@ -75,8 +77,8 @@ public final class CrossCheck {
       throws SpecException, IOException, InterruptedException {
     emission.write(directory);
     ModelChecker.Result tlc =
-        ModelChecker.check(
-            emission.source(directory), ModelChecker.Options.deterministic().withBudget(budget));
+        ModelChecker.search(
+            emission.source(directory), ModelChecker.Options.deterministic().withBudget(budget), Search.PLAIN, Engine.TLC).result();
     return switch (tlc.verdict()) {
       case VIOLATED -> accepted(emission, tlc);
       case HOLDS -> result(Verdict.VIOLATED, Optional.empty(), emission, tlc);

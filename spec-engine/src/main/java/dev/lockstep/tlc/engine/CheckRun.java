@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.exhaustive.FallbackCheck;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.Search;
@@ -41,7 +42,8 @@ public final class CheckRun extends ExhaustiveCheck {
       Search search,
       Engine engine)
       throws SpecException {
-    return load(source, directory, workers, fingerprintBytes, search);
+    CheckRun tlc = new CheckRun(source, directory, workers, fingerprintBytes, (Search.Exhaustive) search);
+return engine == Engine.TLC ? tlc : new FallbackCheck(tlc, engine, directory, workers, fingerprintBytes);
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.lockstep.cli.internal.check;
 
+import java.util.concurrent.ConcurrentHashMap;
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.EngineResult;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.Catalog;
@@ -52,22 +55,22 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Checks models of a spec with TLC. */
+/** Checks models of a spec. */
 @Command(
     name = "check",
-    header = "Check a spec with TLC: is the design right?",
+    header = "Check a spec: is the design right?",
     customSynopsis = {
       "lockstep check [OPTIONS] PROTOCOL [--model NAME]",
       "lockstep check [OPTIONS] --spec FILE [--config FILE] [--path DIR]..."
     },
     description = {
       "",
-      "With PROTOCOL, this checks the models of a protocol of the catalog. A model holds if TLC"
-          + " finds exactly the expected verdict and the recorded numbers of states. So a twin or a"
-          + " probe, which must violate a property, holds if TLC finds this violation. With"
+      "With PROTOCOL, this checks the models of a protocol of the catalog. A model holds if it"
++ " has exactly the expected verdict and the recorded numbers of states. So a twin or a"
+          + " probe, which must violate a property, holds if this violation is found. With"
           + " --model, its counterexample is shown, too.",
       "",
-      "With --spec, this checks a spec of your own, and the verdict is that of TLC.",
+      "With --spec, this checks a spec of your own.",
       ""
     },
     sortOptions = false,
@@ -105,7 +108,7 @@ public final class CheckCommand implements Callable<Integer> {
       paramLabel = "N",
       description = {
         "The number of threads (default: one for each processor). If one model is checked, these"
-            + " are the workers of TLC. For a model that must violate a property, the default is"
+            + " are the workers of its search. For a model that must violate a property, the default is"
             + " one worker, because only then the counterexample and the numbers of states are"
             + " always the same. If several models are checked, this is the number of models that"
             + " are checked at the same time."
@@ -125,12 +128,18 @@ public final class CheckCommand implements Callable<Integer> {
               + " 3).")
   boolean strict;
 
-  @Mixin SearchOptions searching = new SearchOptions();
+  @Option(names = "--engine", paramLabel = "NAME", description = "auto: Lockstep's engine, and TLC for what that cannot decide; lockstep: refuse such a model; tlc: TLC alone (default: LOCKSTEP_ENGINE, or else auto).")
+Optional<Engine> engine = Optional.empty();
+
+@Mixin SearchOptions searching = new SearchOptions();
 
   @Mixin CheckFiles written = new CheckFiles();
 
   @SuppressWarnings("NullAway.Init") // set when a verb runs
   private Interruption interruption;
+
+/** Which engine has checked each of several models, by its name. */
+private final Map<String, EngineResult> engines = new ConcurrentHashMap<>();
 
   @Override
   public Integer call() throws Exception {
@@ -173,12 +182,13 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  /** Checks {@code models} for another verb, {@code jobs} at a time. */
+  /** Checks {@code models} with TLC, whose numbers are pinned, {@code jobs} at a time. */
   public static List<PinnedCheck> check(
       SpecFiles files, List<Model> models, int jobs, Output output, Interruption interruption)
       throws SpecException, InterruptedException {
     CheckCommand check = new CheckCommand();
     check.output = output;
+check.engine = Optional.of(Engine.TLC);
     check.workers = Optional.of(jobs);
     check.interruption = interruption;
     return check.checkAtOnce(files, models, checked -> {});
@@ -197,7 +207,7 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /**
-   * Gives TLC's verdict, whatever is expected.
+   * Gives the verdict, whatever is expected.
    *
    * @param about the members of the document that say which model it is
    */
@@ -205,9 +215,9 @@ public final class CheckCommand implements Callable<Integer> {
       String name, SpecSource source, ObjectNode about, Optional<Diagram> diagram)
       throws InputException, SpecException, InterruptedException {
     int threads = workers.orElseGet(CheckCommand::processors);
-    SearchResult found = search(name, source, threads, 0, Result::verdict);
+    EngineResult found = search(name, source, threads, Optional.empty(), Result::verdict);
     Result result = strictly(found.result());
-    found = found.with(result);
+    found = with(found, result);
     output.phases().found(result.verdict());
     ObjectNode document = output.document(result.verdict());
     if (output.isJson()) {
@@ -225,11 +235,11 @@ public final class CheckCommand implements Callable<Integer> {
   /**
    * Goes through the states of one model.
    *
-   * @param total how many there are; 0 if that is not known
-   * @param verdict what a result of TLC means for the verb
+   * @param pinned the model of the catalog with which the result will be compared
+   * @param verdict what a result means for the verb
    */
-  private SearchResult search(
-      String name, SpecSource source, int threads, long total, Function<Result, Verdict> verdict)
+  private EngineResult search(
+      String name, SpecSource source, int threads, Optional<Model> pinned, Function<Result, Verdict> verdict)
       throws InputException, SpecException, InterruptedException {
     try (Progress line = output.progress()) {
       Search search = searching.search(budgetSeconds.isPresent(), output);
@@ -240,8 +250,9 @@ public final class CheckCommand implements Callable<Integer> {
       output
           .phases()
           .ifEndedEarly((cause, members) -> endedEarly(name, check, verdict, cause, members));
-      Consumer<ModelChecker.Progress> progress = p -> line.show(p.generated(), total, text(p));
-      return ModelChecker.search(source, options(threads).withProgress(progress), search);
+      long total = pinned.isPresent() ? pinned.get().total().orElse(0) : 0;
+Options options = options(threads).withProgress(p -> line.show(p.generated(), total, text(p)));
+return pinned.isPresent() ? PinnedCheck.search(source, pinned.get(), options, search, engine()) : ModelChecker.search(source, options, search, engine());
     } catch (CheckException e) {
       throw shown(name, e, source);
     } finally {
@@ -257,28 +268,28 @@ public final class CheckCommand implements Callable<Integer> {
       String cause,
       ObjectNode members) {
     members.put("reason", output.phases().where(cause));
-    Optional<Result> found =
-        check.kept(Result.class).filter(result -> result.violation().isPresent());
+    Optional<EngineResult> found = check.kept(EngineResult.class).filter(kept -> kept.result().violation().isPresent());
     if (found.isEmpty()) {
       return;
     }
-    output.phases().found(verdict.apply(found.get()));
+    output.phases().found(verdict.apply(found.get().result()));
     if (output.isJson()) {
-      CheckJson.addResult(members, found.get());
+      CheckJson.addResult(members, found.get().result());
+CheckJson.addEngine(members, found.get());
     } else {
-      SearchResult plain = new SearchResult(found.get(), List.of(), Optional.empty());
       output.line(
-          "%s  %s".formatted(output.style().strong(name), new CheckText(output).verdict(plain)));
+          "%s  %s".formatted(output.style().strong(name), new CheckText(output).verdict(found.get())));
     }
   }
 
   /** Adds what was asked for beside the verdict on one model. */
-  private void finish(SpecSource source, SearchResult found, ObjectNode document) {
+  private void finish(SpecSource source, EngineResult found, ObjectNode document) {
     if (output.isJson()) {
-      new SearchReport(found).addTo(document);
+      CheckJson.addEngine(document, found);
+new SearchReport(found.search()).addTo(document);
       output.print(document);
     } else {
-      new SearchReport(found).show(output);
+      new SearchReport(found.search()).show(output);
     }
     output.phases().begin(Phases.REPORTING);
     written.write(source, found.result(), output, document);
@@ -297,7 +308,9 @@ public final class CheckCommand implements Callable<Integer> {
     return failure;
   }
 
-  private Result strictly(Result result) {
+  private static EngineResult with(EngineResult found, Result result) { return new EngineResult(found.search().with(result), found.engine(), found.fallback()); }
+
+private Result strictly(Result result) {
     return strict && result.verdict() == Verdict.HOLDS && !result.warnings().isEmpty()
         ? result.inconclusive(Warnings.STRICT)
         : result;
@@ -324,15 +337,14 @@ public final class CheckCommand implements Callable<Integer> {
     int threads = workers.orElseGet(() -> chosen.verdict() == Verdict.HOLDS ? processors() : 1);
     Function<Result, PinnedCheck> pinned =
         result -> PinnedCheck.of(chosen, result, threads == 1 && searching.repeats());
-    SearchResult found =
-        search(
+    EngineResult found = search(
             chosen.name(),
             source,
             threads,
-            chosen.total().orElse(0),
+            Optional.of(chosen),
             pinned.andThen(PinnedCheck::verdict));
     PinnedCheck check = strictly(pinned.apply(found.result()));
-    found = found.with(check.result());
+    found = with(found, check.result());
     output.phases().found(check.verdict());
     ObjectNode document = output.document(check.verdict());
     if (output.isJson()) {
@@ -390,7 +402,9 @@ public final class CheckCommand implements Callable<Integer> {
     }
     members.put("protocol", checked.name());
     for (PinnedCheck check : checks) {
-      CheckJson.add(members.withArray("models").addObject(), check, /* withTrace= */ false);
+      ObjectNode entry = members.withArray("models").addObject();
+CheckJson.add(entry, check, /* withTrace= */ false);
+CheckJson.addEngine(entry, engineOf(check));
     }
   }
 
@@ -454,17 +468,21 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /** Says in which of several models something is wrong. */
-  private static PinnedCheck named(SpecFiles files, Model model, Options options)
+  private PinnedCheck named(SpecFiles files, Model model, Options options)
       throws SpecException, InterruptedException {
     try {
-      return PinnedCheck.run(files, model, options);
+      EngineResult found = PinnedCheck.search(files.model(model), model, options, Search.PLAIN, engine());
+engines.put(model.name(), found);
+return PinnedCheck.of(model, found.result(), /* deterministic= */ true);
     } catch (SpecException e) {
       throw new SpecException(
           e.file(), e.line(), e.column(), "model " + model.name() + ": " + e.getMessage(), e);
     }
   }
 
-  private static List<Model> largestFirst(List<Model> models) {
+  private EngineResult engineOf(PinnedCheck check) { return Objects.requireNonNull(engines.get(check.model().name())); }
+
+private static List<Model> largestFirst(List<Model> models) {
     return models.stream()
         .sorted(Comparator.comparingLong((Model m) -> m.total().orElse(0)).reversed())
         .toList();
@@ -484,7 +502,7 @@ public final class CheckCommand implements Callable<Integer> {
                 checked.title(),
                 checked.chapterNumber(),
                 checked.chapter()));
-    Table table = new Table("", "model", "expected", "TLC says", "distinct", "total", "time");
+    Table table = new Table("", "model", "expected", "found", "distinct", "total", "time", "engine");
     for (PinnedCheck check : checks) {
       Result result = check.result();
       table.row(
@@ -494,7 +512,7 @@ public final class CheckCommand implements Callable<Integer> {
           property(result.verdict(), result.property()),
           result.distinct(),
           result.generated(),
-          Output.duration(result.elapsed()));
+          Output.duration(result.elapsed()), engineOf(check).engine().toString());
     }
     output.table(0, table);
     for (PinnedCheck check : checks) {
@@ -505,7 +523,8 @@ public final class CheckCommand implements Callable<Integer> {
         output.line(
             "%s: %s".formatted(check.model().name(), style.unsure(check.result().reason())));
       }
-      Warnings.print(output, check.model().name() + ": ", check.result().warnings());
+      if (engineOf(check).fallback().isPresent()) { output.line("%s: %s".formatted(check.model().name(), CheckText.engine(engineOf(check)))); }
+Warnings.print(output, check.model().name() + ": ", check.result().warnings());
     }
   }
 
@@ -545,7 +564,9 @@ public final class CheckCommand implements Callable<Integer> {
     return property.orElseGet(() -> Output.word(verdict));
   }
 
-  private Options options(int threads) {
+  private Engine engine() { return engine.orElseGet(Engine::byDefault); }
+
+private Options options(int threads) {
     Options options = Options.deterministic().withWorkers(threads).withStop(interruption::isAsked);
     return budgetSeconds.map(Duration::ofSeconds).map(options::withBudget).orElse(options);
   }

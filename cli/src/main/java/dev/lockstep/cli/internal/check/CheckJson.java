@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.check;
 
+import dev.lockstep.tlc.EngineResult;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.Model;
@@ -69,7 +70,12 @@ final class CheckJson {
     }
   }
 
-  static void addResult(ObjectNode document, Result result) {
+  static void addEngine(ObjectNode document, EngineResult found) {
+document.put("engine", found.engine().toString());
+found.fallback().ifPresent(reason -> document.put("fallback", reason));
+}
+
+static void addResult(ObjectNode document, Result result) {
     result
         .violation()
         .ifPresent(

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.check;
 
+import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.catalog.Diagram;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.TextStyle;
@@ -34,8 +35,8 @@ final class CheckText {
     this.names = names;
   }
 
-  /** Returns the verdict with its reason and the counts. */
-  String verdict(SearchResult found) {
+  /** Returns the verdict with its reason, the counts and the engine. */
+String verdict(EngineResult found) {
     Result result = found.result();
     TextStyle style = output.style();
     String verdict =
@@ -48,17 +49,21 @@ final class CheckText {
                   + result.violation().map(CheckText::violation).orElse("");
         };
     String among =
-        found.tally().orElse(null) instanceof Simulated(long seed, long behaviours)
+        found.search().tally().orElse(null) instanceof Simulated(long seed, long behaviours)
             ? "seed %d, %s,".formatted(seed, Output.count(behaviours, "behaviour"))
             : Output.number(result.distinct()) + " distinct of";
-    return "%s; %s %s states, depth %d, in %s"
+    return "%s; %s %s states, depth %d, in %s; %s"
         .formatted(
             verdict,
             among,
             Output.number(result.generated()),
             result.depth(),
-            Output.duration(result.elapsed()));
-  }
+            Output.duration(result.elapsed()), engine(found)); }
+
+/** Names the engine, with the reason of a fallback. */
+static String engine(EngineResult found) {
+return "engine " + found.engine() + found.fallback().map(reason -> " (" + Warnings.escaped(reason) + ")").orElse("");
+}
 
   private static String violation(ModelChecker.Violation violation) {
     String what =

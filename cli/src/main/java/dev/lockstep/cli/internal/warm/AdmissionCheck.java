@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.warm;
 
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Tlc;
 import java.io.IOException;
@@ -31,7 +32,7 @@ final class AdmissionCheck {
 
   private static final List<String> SETTINGS =
       List.of(
-          Tlc.VARIABLE,
+          Tlc.VARIABLE, Engine.VARIABLE,
           "LOCKSTEP_JAVA_OPTS",
           "JAVA_TOOL_OPTIONS",
           "JDK_JAVA_OPTIONS",

@@ -48,7 +48,13 @@ public final class PrintBuffer extends BufferedWriter {
     }
   }
 
-  /** Returns what was printed so far. */
+  /** Forgets what was printed since {@link #printed} returned {@code earlier}. */
+public synchronized void rewind(Printed earlier) {
+ while (texts.size() > earlier.texts().size()) { characters -= texts.removeLast().length(); }
+ leftOut = earlier.leftOut();
+}
+
+/** Returns what was printed so far. */
   public synchronized Printed printed() {
     return new Printed(texts, leftOut);
   }

@@ -90,8 +90,9 @@ public final class StepChecker {
     TlcInternals.set(TLCState.class, "level", before, (short) 0);
     IdThread.setCurrentState(before);
     try {
-      assumptions();
-      initialStates(sink);
+      Optional<Violation> assumption = falseAssumption();
+if (assumption.isPresent()) { throw new Finding(assumption.get(), null, null); }
+initialStates(sink);
     } finally {
       IdThread.resetCurrentState();
     }
@@ -109,7 +110,8 @@ public final class StepChecker {
     }
   }
 
-  private void assumptions() throws SpecException {
+  /** Returns the first assumption that is false, if one is. */
+public Optional<Violation> falseAssumption() throws SpecException {
     ExprNode[] assumptions = tool.getAssumptions();
     for (int i = 0; i < assumptions.length; i++) {
       ExprNode assumption = assumptions[i];
@@ -125,10 +127,8 @@ public final class StepChecker {
                 traced -> traced.isValid(assumption));
       }
       if (!holds) {
-        throw new Finding(
-            new ViolatedProperties(tool).assumption(assumption.toString()), null, null);
-      }
-    }
+        return Optional.of(new ViolatedProperties(tool).assumption(assumption.toString())); } }
+return Optional.empty();
   }
 
   private void initial(TLCState state, BiConsumer<TLCState, Boolean> sink) {

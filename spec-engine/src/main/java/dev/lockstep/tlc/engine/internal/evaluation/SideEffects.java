@@ -93,7 +93,10 @@ public final class SideEffects {
     return Optional.ofNullable(reads);
   }
 
-  /** Returns where a random value is drawn. */
+  /** Says whether anything is used that has its value only in a search by TLC. */
+public boolean needsChecker() { return writes != null || exits != null || reads != null || draws != null; }
+
+/** Returns where a random value is drawn. */
   public Optional<Use> draws() {
     return Optional.ofNullable(draws);
   }

@@ -56,9 +56,6 @@ import util.ToolIO;
 /** One run of TLC's checker. Its statics make it the only one at a time in this class loader. */
 public abstract class ExhaustiveCheck implements ModelChecker.Run {
 
-  /** TLC's name of an action, as in {@code <TMCommit line 3, col 5 to …>}. */
-  private static final Pattern ACTION = Pattern.compile("<(\\w[\\w!]*)(?:\\(.*\\))? line ");
-
   private static final Progress NOTHING = new Progress(0, 0, 0, 0, false, Duration.ZERO);
 
   private final LoadedSpec spec;
@@ -68,9 +65,9 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
   private final long fingerprintBytes;
   private final PrintBuffer printed;
   private final SearchExtensions extensions;
+private final Counterexamples counterexamples;
   private final MessageRecorder recorder = new MessageRecorder();
   private volatile @Nullable CancellableChecker model;
-  private volatile @Nullable Result unexplained;
   private volatile boolean cancelled;
 
   /** Loads the model. */
@@ -88,13 +85,18 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     LivenessUnderReduction.prepare(spec);
     this.extensions = new SearchExtensions(spec, source, plan, workers, printed);
     this.tool = spec.tool();
+this.counterexamples = new Counterexamples(spec, printed);
     this.metaDirectory =
         extensions.checkpointer().map(Checkpointer::directory).orElse(metaDirectory);
     this.workers = extensions.checkpointer().map(Checkpointer::workers).orElse(workers);
     this.fingerprintBytes = fingerprintBytes;
   }
 
-  /** Returns a checker of the class that TLC knows by its name. */
+  LoadedSpec spec() {return spec;}
+
+PrintBuffer printBuffer() {return printed;}
+
+/** Returns a checker of the class that TLC knows by its name. */
   protected abstract CancellableChecker newChecker(CancellableChecker.Setup setup)
       throws IOException;
 
@@ -117,7 +119,8 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     TLCGlobals.lnCheck = "final";
     TLCGlobals.chkptDuration = 0;
     RandomEnumerableValues.setSeed(0);
-    TlcCompatibility.listen(recorder);
+    TlcCompatibility.printTo(printed);
+TlcCompatibility.listen(recorder);
     ToolIO.out = new TlcWarnings(OutputStream.nullOutputStream(), spec.diagnosis()::warn);
     TlcExit.onExit(this::cancel);
     try {
@@ -202,7 +205,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
 
   @Override
   public Optional<Result> found() {
-    return Optional.ofNullable(unexplained).or(this::reported);
+    return counterexamples.unexplained().or(this::reported);
   }
 
   /**
@@ -224,8 +227,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         .map(
             violation ->
                 checked.hasPrintedError()
-                    ? violated(
-                        violation, plain(checked.whole(recorder.states())), OptionalInt.empty())
+                    ? Counterexamples.result(violation, counterexamples.plain(checked.whole(recorder.states())), OptionalInt.empty(), progress())
                     : StepChecker.withoutRun(violation, progress()));
   }
 
@@ -342,83 +344,11 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
                   + " run that does goes on for ever, but closed the loop too early when it wrote"
                   + " one down");
     }
-    List<TraceStep> plain = plain(shown);
-    loop.ifPresent(index -> LivenessUnderReduction.comesBack(spec, index + 1, plain.size()));
-    unexplained = violated(violation, plain, loop);
-    return violated(violation, explained(plain, shown, loop), loop);
-  }
-
-  private Result violated(Violation violation, List<TraceStep> trace, OptionalInt loop) {
-    Result counts = counts();
-    return new Result(
-        Verdict.VIOLATED,
-        Optional.of(violation),
-        trace,
-        loop,
-        "",
-        counts.generated(),
-        counts.distinct(),
-        counts.depth(),
-        Duration.ZERO);
-  }
-
-  /** Returns a run as TLC has printed it: of an action it knows only the name, or not even that. */
-  private List<TraceStep> plain(List<TLCStateInfo> printed) {
-    List<TraceStep> trace = new ArrayList<>();
-    for (TLCStateInfo info : printed) {
-      Matcher name = ACTION.matcher(String.valueOf(info.info));
-      Optional<ActionCall> action =
-          !trace.isEmpty() && name.find()
-              ? Optional.of(new ActionCall(name.group(1), List.of()))
-              : Optional.empty();
-      Map<String, TlaValue> alias =
-          TlcCompatibility.alias(info)
-              .map(shown -> Alias.fields(shown, spec.values()))
-              .orElse(Map.of());
-      trace.add(new TraceStep(action, values(info), alias));
-    }
-    return trace;
-  }
-
-  /** Names the actions as everybody else here does, with their arguments, and adds the alias. */
-  private List<TraceStep> explained(
-      List<TraceStep> plain, List<TLCStateInfo> printed, OptionalInt loop) {
-    ActionNames names = new ActionNames(spec);
-    List<TraceStep> trace = new ArrayList<>();
-    for (TraceStep step : plain) {
-      Optional<ActionCall> action =
-          trace.isEmpty()
-              ? Optional.empty()
-              : names.of(
-                  spec.state(trace.getLast().state()), to -> to.values().equals(step.state()));
-      trace.add(new TraceStep(action.or(step::action), step.state(), step.alias()));
-    }
-    return TlcCompatibility.keywords().contains("ALIAS")
-        ? trace
-        : spec.aliased(trace, printed.stream().map(TlcCompatibility::state).toList(), loop);
-  }
-
-  private Map<String, TlaValue> values(TLCStateInfo info) {
-    Map<String, TlaValue> values = new LinkedHashMap<>();
-    TLCState state = TlcCompatibility.state(info);
-    for (String variable : spec.variables()) {
-      values.put(variable, spec.values().fromTlc(state.lookup(variable)));
-    }
-    return values;
+    return counterexamples.violated(violation, shown, loop, progress());
   }
 
   private Result counts() {
-    Progress progress = progress();
-    return new Result(
-        Verdict.HOLDS,
-        Optional.empty(),
-        List.of(),
-        OptionalInt.empty(),
-        "",
-        progress.generated(),
-        progress.distinct(),
-        progress.depth(),
-        Duration.ZERO);
+    return StepChecker.nothing(progress());
   }
 
   /** What cannot be evaluated has no verdict, but a false {@code Assert} is a violation. */
@@ -426,18 +356,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     if (EvaluationFailure.isOfMemory(errors)) {
       return counts().inconclusive("memory ran out");
     }
-    SpecException failure = failure(errors, cause);
-    Optional<String> asserted = EvaluationFailure.asserted(errors);
-    if (asserted.isPresent() && failure instanceof CheckException known) {
-      new SafetyConjuncts(spec)
-          .confirm(recorder.states().stream().map(TlcCompatibility::state).toList());
-      String place = new Place(known.file(), known.line(), known.column()).toString();
-      return violated(
-          new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place),
-          known.run(),
-          OptionalInt.empty());
-    }
-    throw failure;
+    return counterexamples.assertion(errors, failure(errors, cause), recorder.states(), progress());
   }
 
   private SpecException failure(List<String> errors, @Nullable Throwable cause) {
@@ -453,47 +372,9 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         if (!initial.isInitial()) {
           spec.diagnosis().warn(EvaluationFailure.ONLY_THE_END);
         }
-        shown(initial).ifPresent(run::add);
+        counterexamples.shown(initial).ifPresent(run::add);
       }
     }
-    // The last may lack what could not be evaluated.
-    run.removeIf(info -> !TlcCompatibility.state(info).allAssigned());
-    List<Place> evaluating = EvaluationFailure.places(spec.diagnosis(), recorder.callStack());
-    // TLC 1.8 says nothing about what it cannot evaluate in a temporal property.
-    List<String> reasons = new ArrayList<>();
-    if (run.isEmpty() || evaluating.isEmpty()) {
-      List<TLCState> states = new ArrayList<>(run.stream().map(TlcCompatibility::state).toList());
-      List<Place> again =
-          EvaluationFailure.places(
-              spec.diagnosis(), EvaluationFailure.callStack(tool, states, reasons::add));
-      evaluating = again.isEmpty() ? evaluating : again;
-      if (run.isEmpty() && !states.isEmpty()) {
-        shown(states.getFirst()).ifPresent(run::add);
-      }
-    }
-    return new CheckException(
-        EvaluationFailure.of(
-            spec.diagnosis(),
-            spec.module(),
-            errors.isEmpty() ? reasons : errors,
-            evaluating,
-            cause),
-        explained(plain(run), run, OptionalInt.empty()),
-        evaluating,
-        warnings(),
-        printed());
-  }
-
-  /** Returns a state as a step of a run, unless what fails is to list one of its values. */
-  private Optional<TLCStateInfo> shown(TLCState state) {
-    try {
-      TLCStateInfo info = new TLCStateInfo(state);
-      if (state.allAssigned()) {
-        values(info);
-      }
-      return Optional.of(info);
-    } catch (RuntimeException cannotBeListed) {
-      return Optional.empty();
-    }
+    return counterexamples.failure(errors, run, recorder.callStack(), cause);
   }
 }
