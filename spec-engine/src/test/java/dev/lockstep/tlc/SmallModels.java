@@ -29,7 +29,9 @@ abstract class SmallModels {
   }
 
   Result check(SpecSource source) throws Exception {
-    return ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine()).result(); }
+    return check(source, engine()); }
+
+static Result check(SpecSource source, Engine engine) throws Exception { return ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine).result(); }
 
 Engine engine() { return Engine.byDefault(); }
 

@@ -38,7 +38,7 @@ class TlcTest {
       assertThat(check(source, own))
           .usingRecursiveComparison()
           .ignoringFields("elapsed")
-          .isEqualTo(ModelChecker.check(source, Options.deterministic()));
+          .isEqualTo(ModelChecker.search(source, Options.deterministic(), Search.PLAIN, Engine.TLC).result());
       assertThat(own.restore()).isTrue();
     }
   }

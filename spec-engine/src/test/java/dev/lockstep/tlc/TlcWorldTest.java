@@ -41,7 +41,7 @@ class TlcWorldTest {
           "tla2sany.explorer.");
 
   private static final int SMALL = 3_000;
-  private static final int MODELS = 5 * Integer.getInteger("lockstep.runs", 1);
+  private static final int MODELS = 8 * Integer.getInteger("lockstep.runs", 1);
 
   @Test
   void looks_the_same_to_a_run_whichever_ran_there_before() throws Exception {
@@ -84,7 +84,7 @@ class TlcWorldTest {
       List<TlcWorld> reusable = new ArrayList<>();
       assertThatExceptionOfType(SpecException.class)
           .isThrownBy(
-              () -> ModelChecker.check(source, Options.deterministic(), used, reusable::add));
+              () -> ModelChecker.check(source, Options.deterministic(), Engine.AUTO, used, reusable::add));
       assertThat(reusable).as(source.config()).containsExactly(used);
       assertThat(used.restore()).isTrue();
     }
@@ -110,13 +110,13 @@ class TlcWorldTest {
     }
   }
 
-  private record Checked(Protocol protocol, Model model) {
+  private record Checked(Protocol protocol, Model model, Engine engine) {
 
-    Result in(TlcWorld world) throws Exception {
+Result in(TlcWorld world) throws Exception {
       try (SpecFiles files = Catalog.load().extract(protocol)) {
         List<TlcWorld> reusable = new ArrayList<>();
         Result result =
-            ModelChecker.check(files.model(model), Options.deterministic(), world, reusable::add);
+            ModelChecker.check(files.model(model), Options.deterministic(), engine, world, reusable::add);
         assertThat(reusable).as("after %s", result).containsExactly(world);
         assertThat(world.restore()).as("%s leaves nothing behind", model.name()).isTrue();
         return result;
@@ -129,7 +129,8 @@ class TlcWorldTest {
     for (Protocol protocol : Catalog.load().protocols()) {
       for (Model model : protocol.models()) {
         if (model.total().orElse(Integer.MAX_VALUE) < SMALL) {
-          small.add(new Checked(protocol, model));
+          small.add(new Checked(protocol, model, Engine.AUTO));
+small.add(new Checked(protocol, model, Engine.TLC));
         }
       }
     }

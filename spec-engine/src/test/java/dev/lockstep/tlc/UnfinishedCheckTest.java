@@ -1,5 +1,7 @@
 package dev.lockstep.tlc;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Result;
@@ -44,10 +46,8 @@ class UnfinishedCheckTest extends SmallModels {
     assertThat(result.warnings()).singleElement().asString().contains("ALIAS Shown takes more");
   }
 
-  @Test
-  void a_run_has_its_last_state_if_tlc_cannot_find_the_step_again() throws Exception {
-    Result result =
-        check(COUNTER + "Next == x >= 0 /\\ \\E a \\in 1 .. 2 : x' = 1 \\div (2 - a)", STEPS);
+  @ParameterizedTest @EnumSource(names = {"AUTO", "TLC"}) void a_run_has_its_last_state_if_tlc_cannot_find_the_step_again(Engine engine) throws Exception { SpecSource source = source(COUNTER + "Next == x >= 0 /\\ \\E a \\in 1 .. 2 : x' = 1 \\div (2 - a)", STEPS);
+Result result = check(source, engine);
 
     assertThat(result.property()).contains("Small");
     assertThat(result.trace())

@@ -1,5 +1,7 @@
 package dev.lockstep.tlc;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Result;
@@ -18,8 +20,8 @@ final class ValuesAgainstDefinitionsTest extends SmallModels {
   private static final long SEED = Long.getLong("lockstep.values.seed", 20262);
   private static final int EXPRESSIONS = 50;
 
-  @Test
-  void equal_values_are_one_element_and_one_state_in_whatever_form() throws Exception {
+  @ParameterizedTest @EnumSource(names = {"AUTO", "TLC"})
+  void equal_values_are_one_element_and_one_state_in_whatever_form(Engine engine) throws Exception {
     for (long seed = SEED; seed < SEED + TRIES; seed++) {
       RandomExpressions random = new RandomExpressions(new Random(seed));
       StringBuilder model = new StringBuilder("VARIABLES i, x\nNext == UNCHANGED <<i, x>>\n");
@@ -42,7 +44,7 @@ final class ValuesAgainstDefinitionsTest extends SmallModels {
       String about = "-Dlockstep.values.seed=" + seed;
       Result result;
       try {
-        result = check(model.append(init).toString(), "INIT Init NEXT Next");
+        result = check(source(model.append(init).toString(), "INIT Init NEXT Next"), engine);
       } catch (SpecException e) {
         throw new AssertionError(about + ": " + e.getMessage() + line(model, e.line()), e);
       }

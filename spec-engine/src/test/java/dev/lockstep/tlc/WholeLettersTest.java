@@ -54,8 +54,8 @@ class WholeLettersTest {
     // can.
     String config =
         "INIT Init NEXT Next INVARIANT Fine CONSTANT Wide = " + ConfigValue.text(TlaValue.of("Ł"));
-    return ModelChecker.check(
+    return SmallModels.check(
         new SpecSource("Letters", List.of(directory), "Letters.cfg", config),
-        Options.deterministic());
+        Engine.TLC);
   }
 }

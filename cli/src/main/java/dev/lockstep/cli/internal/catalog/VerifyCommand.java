@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
     name = "verify",
     header = "Run all checks of a protocol, and show the results in one table.",
     description = {
-      "This checks the spec with TLC, together with its weak twins and its probes. It compares the"
+      "This checks the spec, together with its weak twins and its probes. It compares the"
           + " code with the spec in both directions. It simulates runs with faults, and validates"
           + " their logs against the spec. Then it uses all of these checks to find the mistakes in"
           + " wrong versions of the code.",

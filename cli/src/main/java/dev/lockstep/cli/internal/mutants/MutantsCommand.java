@@ -63,7 +63,7 @@ import picocli.CommandLine.Parameters;
       "",
       "This changes the spec in one place at a time. For example, it removes a condition, weakens a"
           + " quorum, omits an update, loses a persisted variable in a crash, or removes a fairness"
-          + " condition. TLC then checks each changed spec in the small models. The result shows"
+          + " condition. It then checks each changed spec in the small models. The result shows"
           + " how many mutants each property kills, which mutants survive, and which properties"
           + " kill nothing. The unchanged spec is checked as well, and must hold. If the protocol"
           + " has code, the code is compared with every mutant, too.",
@@ -156,7 +156,7 @@ public final class MutantsCommand implements Callable<Integer> {
       names = "--budget-seconds",
       paramLabel = "SECONDS",
       description =
-          "How long TLC may check a mutant in one model (default: ${DEFAULT-VALUE}). After this"
+          "How long a mutant may be checked in one model (default: ${DEFAULT-VALUE}). After this"
               + " time, the mutant is inconclusive, and counts neither as killed nor as a"
               + " survivor.")
   long timeout = 60;
@@ -165,7 +165,7 @@ public final class MutantsCommand implements Callable<Integer> {
       names = "--budget-states",
       paramLabel = "N",
       description =
-          "How many states TLC may generate for a mutant (default: 20 times as many as for the"
+          "How many states may be generated for a mutant (default: 20 times as many as for the"
               + " unchanged spec, and at least 100,000).")
   Optional<Long> maxStates = Optional.empty();
 

@@ -144,7 +144,7 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(
       names = "--spec-invariants",
       description =
-          "After every step, also check the invariants of the spec with TLC. This is two to four"
+          "After every step, also check the invariants of the spec. This is two to four"
               + " times slower.")
   boolean specInvariants;
 

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.evaluator.internal.search.SampledState;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.CheckException.Place;
@@ -108,7 +109,7 @@ SampleCheck(LoadedSpec spec, ValueConverter values, Explorer explorer) { this.sp
  *
  * @param generated how many states the search has generated
  */
-void compare(List<Value[]> sample, long generated) {
+void compare(List<SampledState> sample, long generated) {
   long steps = LEAST_STEPS + generated / STEPS_PER_SAMPLED_STEP;
   try {
     compareInitial();
@@ -134,14 +135,17 @@ private void compareInitial() {
   }
 }
 
-private int compareSteps(Value[] state) {
+private int compareSteps(SampledState sampled) {
+Value[] state = sampled.state();
   TLCState from = values.toTlc(state);
   requireInvariants(from);
   List<Successor> ours = explorer.successors(state);
   Comparison comparison = new Comparison(from, ours);
   TlcStates.findSuccessor(tool, from, comparison);
   comparison.finish();
-  return ours.size();
+// The explorer's memos are empty, and would hide a fault in those of the search.
+if (!sampled.agreesWith(ours)) { throw EngineErrors.disagreement(spec.module(), "the search took other steps than TLC from " + text(from)); }
+return ours.size();
 }
 
 /** Takes all states that TLC generates, and compares them with ours as a set. */
