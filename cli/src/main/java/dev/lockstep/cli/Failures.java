@@ -1,6 +1,5 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.tlc.internal.EngineErrors;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.CatalogException;
@@ -12,6 +11,7 @@ import dev.lockstep.cli.internal.error.UsageHints;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Tlc;
+import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.trace.TraceException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -128,7 +128,11 @@ final class Failures {
           arguments,
           ExitCode.BAD_INPUT);
     }
-    InputException bug = InputException.of(failure instanceof EngineErrors.Disagreement ? String.valueOf(failure.getMessage()) : "this is a bug of lockstep: " + failure);
+    InputException bug =
+        InputException.of(
+            failure instanceof EngineErrors.Disagreement
+                ? String.valueOf(failure.getMessage())
+                : "this is a bug of lockstep: " + failure);
     if (arguments.contains("--debug")) {
       int code = say(bug, command, arguments, ExitCode.INTERNAL_ERROR);
       failure.printStackTrace(command.getErr());

@@ -1,6 +1,5 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.tlc.Engine;
 import dev.lockstep.cli.internal.catalog.ListCommand;
 import dev.lockstep.cli.internal.catalog.NewCommand;
 import dev.lockstep.cli.internal.catalog.PinCommand;
@@ -30,6 +29,7 @@ import dev.lockstep.cli.internal.validate.WatchCommand;
 import dev.lockstep.cli.internal.warm.Response;
 import dev.lockstep.cli.internal.warm.ValidationClient;
 import dev.lockstep.cli.internal.warm.WarmCommand;
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.Tlc;
 import dev.lockstep.tlc.TlcVersion;
 import java.io.FileDescriptor;
@@ -289,7 +289,7 @@ public final class Main {
     }
     if (parsed.asCommandLineList().stream().noneMatch(CommandLine::isUsageHelpRequested)) {
       chooseTlc(parsed);
-checkEngine(parsed);
+      checkEngine(parsed);
       watch(parsed);
     }
     return new CommandLine.RunLast().execute(parsed);
@@ -318,17 +318,23 @@ checkEngine(parsed);
     try {
       Tlc.use(main.tlc == null ? Tlc.current() : Tlc.in(main.tlc));
     } catch (IllegalArgumentException e) {
-throw refusal(parsed, (main.tlc == null ? "" : "--tlc: ") + e.getMessage());
-}}
+      throw refusal(parsed, (main.tlc == null ? "" : "--tlc: ") + e.getMessage());
+    }
+  }
 
-/** So is a default engine that does not exist. */
-private static void checkEngine(ParseResult parsed) {
-try { Engine.byDefault(); } catch (IllegalArgumentException e) { throw refusal(parsed, String.valueOf(e.getMessage())); }
-}
+  /** So is a default engine that does not exist. */
+  private static void checkEngine(ParseResult parsed) {
+    try {
+      Engine.byDefault();
+    } catch (IllegalArgumentException e) {
+      throw refusal(parsed, String.valueOf(e.getMessage()));
+    }
+  }
 
-private static CommandLine.ExecutionException refusal(ParseResult parsed, String message) {
-return new CommandLine.ExecutionException(parsed.asCommandLineList().getLast(), message, InputException.of(message));
-}
+  private static CommandLine.ExecutionException refusal(ParseResult parsed, String message) {
+    return new CommandLine.ExecutionException(
+        parsed.asCommandLineList().getLast(), message, InputException.of(message));
+  }
 
   private static PrintWriter writer(OutputStream output) {
     // UTF-8 whatever the locale says: the output of a container in locale C is read elsewhere.

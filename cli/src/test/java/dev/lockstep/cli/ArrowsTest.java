@@ -23,9 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * The arrows between rooms and packages. The protocols: {@code conformance -> {impl -> core, kit}}.
  * The tools: {@code cli -> kit -> {core, histories, trace-validation -> spec-engine}} and {@code
- * cli -> prover -> spec-engine -> evaluator}. By themselves: {@code recorder}, which users copy into their own
- * code, and {@code durable -> {impl, recorder}}. Here, because only the tests of the command line
- * see all rooms.
+ * cli -> prover -> spec-engine -> evaluator}. By themselves: {@code recorder}, which users copy
+ * into their own code, and {@code durable -> {impl, recorder}}. Here, because only the tests of the
+ * command line see all rooms.
  */
 class ArrowsTest {
 
@@ -193,10 +193,13 @@ class ArrowsTest {
         .check(CLASSES);
   }
 
-@ParameterizedTest
-@ValueSource(strings = {"prover", "evaluator"})
-void a_room_without_an_api_is_all_internal(String room) {
-classes().that(in(room)).should().resideInAPackage("dev.lockstep." + room + ".internal..")
+  @ParameterizedTest
+  @ValueSource(strings = {"prover", "evaluator"})
+  void a_room_without_an_api_is_all_internal(String room) {
+    classes()
+        .that(in(room))
+        .should()
+        .resideInAPackage("dev.lockstep." + room + ".internal..")
         .check(CLASSES);
   }
 

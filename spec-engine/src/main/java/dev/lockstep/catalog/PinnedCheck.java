@@ -1,20 +1,20 @@
 package dev.lockstep.catalog;
 
-import java.util.Optional;
-import java.time.Duration;
-import dev.lockstep.tlc.internal.EngineErrors;
-import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.Search;
-import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.EngineErrors;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -39,30 +39,47 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
    */
   public static PinnedCheck run(SpecFiles files, Model model, Options options)
       throws SpecException, InterruptedException {
-    Result result = search(files.model(model), model, options, Search.PLAIN, Engine.byDefault()).result();
+    Result result =
+        search(files.model(model), model, options, Search.PLAIN, Engine.byDefault()).result();
     return of(model, result, options.workers() == 1);
   }
 
   /**
    * Searches a model for a result that can be compared with the pinned one. Which violation comes
-   * first, and after how many states, depends on the order of a search, and TLC's is what is pinned.
-   * So TLC decides, within the same budget, where Lockstep's engine ends at a violation otherwise.
+   * first, and after how many states, depends on the order of a search, and TLC's is what is
+   * pinned. So TLC decides, within the same budget, where Lockstep's engine ends at a violation
+   * otherwise.
    *
    * @throws SpecException if it cannot be checked, or not by {@link Engine#LOCKSTEP} alone
    * @throws InterruptedException if the calling thread was interrupted
    */
-  public static EngineResult search(SpecSource source, Model model, Options options, Search search, Engine engine) throws SpecException, InterruptedException {
+  public static EngineResult search(
+      SpecSource source, Model model, Options options, Search search, Engine engine)
+      throws SpecException, InterruptedException {
     long start = System.nanoTime();
     EngineResult found = ModelChecker.search(source, options, search, engine);
-    if (found.engine() == Engine.TLC || model.verdict() != Verdict.VIOLATED || found.result().verdict() != Verdict.VIOLATED
+    if (found.engine() == Engine.TLC
+        || model.verdict() != Verdict.VIOLATED
+        || found.result().verdict() != Verdict.VIOLATED
         || differences(model, found.result(), options.workers() == 1).isEmpty()) {
       return found;
     }
     String reason = "the search did not end at the pinned violation with the pinned counts";
-    if (engine == Engine.LOCKSTEP) { throw EngineErrors.refusal(source.module(), reason); }
+    if (engine == Engine.LOCKSTEP) {
+      throw EngineErrors.refusal(source.module(), reason);
+    }
     long spentSeconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
-    Options rest = options.budget().map(time -> options.withBudget(time.minusSeconds(Math.min(spentSeconds, time.toSeconds())))).orElse(options);
-    return new EngineResult(ModelChecker.search(source, rest, search, Engine.TLC).search(), Engine.TLC, Optional.of(reason));
+    Options rest =
+        options
+            .budget()
+            .map(
+                time ->
+                    options.withBudget(time.minusSeconds(Math.min(spentSeconds, time.toSeconds()))))
+            .orElse(options);
+    return new EngineResult(
+        ModelChecker.search(source, rest, search, Engine.TLC).search(),
+        Engine.TLC,
+        Optional.of(reason));
   }
 
   /**
@@ -76,8 +93,8 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
   }
 
   /**
-   * Returns the verdict on the comparison: it holds if the check says what was expected. A twin that is
-   * refuted as expected therefore holds.
+   * Returns the verdict on the comparison: it holds if the check says what was expected. A twin
+   * that is refuted as expected therefore holds.
    */
   public Verdict verdict() {
     if (result.verdict() == Verdict.INCONCLUSIVE) {

@@ -1,8 +1,8 @@
 package dev.lockstep.tlc;
 
-import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.tlc.internal.Background;
+import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.value.TlaValue;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a model, a spec with a configuration, with Lockstep's {@link Engine} or with TLC. It runs in this JVM with TLC in a
- * class loader that it has alone, so that several models can be checked at the same time; it prints
- * nothing, and what it writes goes to a temporary directory that is deleted afterwards. TLC's known
- * faults are corrected; docs/tlc-patches.md lists them.
+ * Checks a model, a spec with a configuration, with Lockstep's {@link Engine} or with TLC. It runs
+ * in this JVM with TLC in a class loader that it has alone, so that several models can be checked
+ * at the same time; it prints nothing, and what it writes goes to a temporary directory that is
+ * deleted afterwards. TLC's known faults are corrected; docs/tlc-patches.md lists them.
  *
  * <p>With one worker a run is deterministic: the same counterexample and the same counts every
  * time. With more, a model that holds has the same counts, while one that is violated may end at
@@ -228,7 +228,9 @@ public final class ModelChecker {
    * @param budget how long it may take; without one, as long as it takes
    * @param mostStates how many states it may generate, give or take what it generates in {@code
    *     progressEvery}; without a limit, as many as there are
-   * @param fingerprintBytes how much memory the set of known states may take before it goes to disk in TLC; Lockstep's engine takes about half of the heap for all that it keeps, and less in proportion if this is below the default
+   * @param fingerprintBytes how much memory the set of known states may take before it goes to disk
+   *     in TLC; Lockstep's engine takes about half of the heap for all that it keeps, and less in
+   *     proportion if this is below the default
    * @param progress told now and then how it gets on, by the thread that called {@link #check}
    * @param progressEvery how often
    * @param stop asked as often whether to give up; then the result is inconclusive
@@ -427,10 +429,21 @@ public final class ModelChecker {
    * @param reusable given the world if the run left nothing behind in it that cannot be put back
    */
   static Result check(
-      SpecSource source, Options options, Engine engine, TlcWorld world, Consumer<TlcWorld> reusable) throws SpecException, InterruptedException { return search(source, options, Search.PLAIN, engine, world, reusable).result();
+      SpecSource source,
+      Options options,
+      Engine engine,
+      TlcWorld world,
+      Consumer<TlcWorld> reusable)
+      throws SpecException, InterruptedException {
+    return search(source, options, Search.PLAIN, engine, world, reusable).result();
   }
 
-  static EngineResult search(SpecSource source, Options options, Search search, Engine wanted, TlcWorld world,
+  static EngineResult search(
+      SpecSource source,
+      Options options,
+      Search search,
+      Engine wanted,
+      TlcWorld world,
       Consumer<TlcWorld> reusable)
       throws SpecException, InterruptedException {
     long start = System.nanoTime();
@@ -450,11 +463,18 @@ public final class ModelChecker {
                         world.load(
                             bridge(search),
                             List.of(
-                                SpecSource.class, Path.class, int.class, long.class, Search.class, Engine.class),
+                                SpecSource.class,
+                                Path.class,
+                                int.class,
+                                long.class,
+                                Search.class,
+                                Engine.class),
                             source,
                             states.path(),
                             options.workers(),
-                            options.fingerprintBytes(), search, engine),
+                            options.fingerprintBytes(),
+                            search,
+                            engine),
                 () -> spent(options, since(start).minus(LOADING_GRACE)).isPresent());
       } catch (SpecException e) {
         throw TlcWorld.refused(e, () -> reusable.accept(world));
@@ -466,8 +486,8 @@ public final class ModelChecker {
       Run run = loaded.get();
       Attempt attempt = new Attempt(run, options, start, needsTlc);
       Result result = attempt.complete(attempt.await());
-EngineResult found = attempt.attributed(run.with(result));
-Activity.note(activity -> activity.keep(found));
+      EngineResult found = attempt.attributed(run.with(result));
+      Activity.note(activity -> activity.keep(found));
       if ((result.verdict() != Verdict.INCONCLUSIVE || run.cameToItsEnd())
           && attempt.leavesNoThread()) {
         reusable.accept(world);
@@ -495,7 +515,10 @@ Activity.note(activity -> activity.keep(found));
 
   private static EngineResult notBegun(String reason, Duration elapsed, Engine engine) {
     Result none = unfinished(reason, new Progress(0, 0, 0, 0, false, elapsed));
-    return new EngineResult(new SearchResult(none, List.of(), Optional.empty()), engine == Engine.TLC ? Engine.TLC : Engine.LOCKSTEP, Optional.empty());
+    return new EngineResult(
+        new SearchResult(none, List.of(), Optional.empty()),
+        engine == Engine.TLC ? Engine.TLC : Engine.LOCKSTEP,
+        Optional.empty());
   }
 
   /** Says why a run has to end after so much time, if it has to. */
@@ -549,7 +572,7 @@ Activity.note(activity -> activity.keep(found));
     private final Run run;
     private final Options options;
     private final long start;
-private final Optional<String> needsTlc;
+    private final Optional<String> needsTlc;
     private final CountDownLatch done = new CountDownLatch(1);
     private volatile @Nullable Result result;
     private volatile @Nullable Throwable failure;
@@ -561,7 +584,7 @@ private final Optional<String> needsTlc;
     private boolean wasLeft;
 
     Attempt(Run run, Options options, long start, Optional<String> needsTlc) {
-this.needsTlc = needsTlc;
+      this.needsTlc = needsTlc;
       this.run = run;
       this.options = options;
       this.start = start;
@@ -595,11 +618,16 @@ this.needsTlc = needsTlc;
       return outcome();
     }
 
-    EngineResult attributed(SearchResult found) { return new EngineResult(found, run.engine(), needsTlc.isPresent() ? needsTlc : run.fallback()); }
+    EngineResult attributed(SearchResult found) {
+      return new EngineResult(
+          found, run.engine(), needsTlc.isPresent() ? needsTlc : run.fallback());
+    }
 
-private EngineResult preliminary(Result found) { return attributed(new SearchResult(complete(found), List.of(), Optional.empty())); }
+    private EngineResult preliminary(Result found) {
+      return attributed(new SearchResult(complete(found), List.of(), Optional.empty()));
+    }
 
-/** Adds the time, the warnings and what was printed. */
+    /** Adds the time, the warnings and what was printed. */
     Result complete(Result found) {
       List<String> warnings =
           Stream.concat(run.warnings().stream(), found.warnings().stream()).toList();

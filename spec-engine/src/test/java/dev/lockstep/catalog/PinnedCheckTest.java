@@ -1,25 +1,25 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.tlc.ModelChecker.Options;
-import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.Search;
-import dev.lockstep.tlc.EngineResult;
-import dev.lockstep.tlc.Engine;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -66,17 +66,24 @@ final class PinnedCheckTest {
     assertThat(check.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
   }
 
-  @Test void tlc_decides_where_the_counts_at_a_violation_are_not_the_pinned_ones(@TempDir Path folder) throws Exception {
-Files.writeString(folder.resolve("M.tla"), "---- MODULE M ----\nVARIABLE x\nInit == x = 0\nNext == x' = 1\nZero == x = 0\n====");
-SpecSource source = new SpecSource("M", List.of(folder), "M.cfg", "INIT Init NEXT Next INVARIANT Zero");
+  @Test
+  void tlc_decides_where_the_counts_at_a_violation_are_not_the_pinned_ones(@TempDir Path folder)
+      throws Exception {
+    Files.writeString(
+        folder.resolve("M.tla"),
+        "---- MODULE M ----\nVARIABLE x\nInit == x = 0\nNext == x' = 1\nZero == x = 0\n====");
+    SpecSource source =
+        new SpecSource("M", List.of(folder), "M.cfg", "INIT Init NEXT Next INVARIANT Zero");
 
-EngineResult found = PinnedCheck.search(source, twin("Zero"), Options.deterministic(), Search.PLAIN, Engine.AUTO);
+    EngineResult found =
+        PinnedCheck.search(
+            source, twin("Zero"), Options.deterministic(), Search.PLAIN, Engine.AUTO);
 
-assertThat(found.engine()).isEqualTo(Engine.TLC);
-assertThat(found.fallback().orElseThrow()).contains("pinned counts");
-}
+    assertThat(found.engine()).isEqualTo(Engine.TLC);
+    assertThat(found.fallback().orElseThrow()).contains("pinned counts");
+  }
 
-private static Model holds() {
+  private static Model holds() {
     return model(Verdict.HOLDS, Optional.empty());
   }
 

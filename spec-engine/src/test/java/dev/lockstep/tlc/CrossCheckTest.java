@@ -2,19 +2,14 @@ package dev.lockstep.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import dev.lockstep.tlc.ModelChecker.Options;
+
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.internal.EngineErrors;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A fault of Lockstep's engine is reported as one, and is no verdict. */
 final class CrossCheckTest extends SmallModels {
@@ -32,7 +27,10 @@ final class CrossCheckTest extends SmallModels {
       %s
       """;
 
-@Test void a_right_translation_passes() throws Exception { assertThat(planted(9, 9, 9, "").verdict()).isEqualTo(Verdict.HOLDS); }
+  @Test
+  void a_right_translation_passes() throws Exception {
+    assertThat(planted(9, 9, 9, "").verdict()).isEqualTo(Verdict.HOLDS);
+  }
 
   @ParameterizedTest
   @CsvSource(
@@ -54,13 +52,27 @@ final class CrossCheckTest extends SmallModels {
           9 | 9 | 9 | WrongBound == x < 2              | the constraints differ
           2 | 9 | 1 | WrongBound == x < 9              | state 2 of a counterexample is outside
           """)
-void a_planted_fault_is_found(int invariant, int step, int bound, String fault, String message) {
- assertThatThrownBy(() -> planted(invariant, step, bound, fault)).isInstanceOf(EngineErrors.Disagreement.class).hasMessageContainingAll(message, "a bug in Lockstep", "LOCKSTEP_ENGINE=tlc");
-}
+  void a_planted_fault_is_found(int invariant, int step, int bound, String fault, String message) {
+    assertThatThrownBy(() -> planted(invariant, step, bound, fault))
+        .isInstanceOf(EngineErrors.Disagreement.class)
+        .hasMessageContainingAll(message, "a bug in Lockstep", "LOCKSTEP_ENGINE=tlc");
+  }
 
-private Result planted(int invariant, int step, int bound, String fault) throws SpecException {
-  SpecSource source = source(MODEL.formatted(invariant, step, bound, fault), "INIT Init NEXT Next INVARIANT Inv PROPERTY Steps CONSTRAINT Bound");
-  TlcWorld world = TlcWorld.take();
-  try { return (Result) world.load("internal.exhaustive.PlantedFault", List.of(SpecSource.class, Path.class), source, directory); } finally { world.giveBack(); }
-}
+  private Result planted(int invariant, int step, int bound, String fault) throws SpecException {
+    SpecSource source =
+        source(
+            MODEL.formatted(invariant, step, bound, fault),
+            "INIT Init NEXT Next INVARIANT Inv PROPERTY Steps CONSTRAINT Bound");
+    TlcWorld world = TlcWorld.take();
+    try {
+      return (Result)
+          world.load(
+              "internal.exhaustive.PlantedFault",
+              List.of(SpecSource.class, Path.class),
+              source,
+              directory);
+    } finally {
+      world.giveBack();
+    }
+  }
 }

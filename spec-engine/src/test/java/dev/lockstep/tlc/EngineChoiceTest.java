@@ -3,37 +3,47 @@ package dev.lockstep.tlc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.internal.EngineErrors;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which engine answers, and that the answer looks the same. */
 final class EngineChoiceTest extends SmallModels {
 
-private static final String STEPS = "INIT Init NEXT Next ";
-private static final String COUNTER = "VARIABLE x\nInit == x = 0\nUp == x < 4 /\\ x' = x + 1\n";
+  private static final String STEPS = "INIT Init NEXT Next ";
+  private static final String COUNTER = "VARIABLE x\nInit == x = 0\nUp == x < 4 /\\ x' = x + 1\n";
 
-@ParameterizedTest
-@MethodSource("dev.lockstep.tlc.SearchFixture#violated")
-@ValueSource(strings = {STEPS + "INVARIANT Rare", "SPECIFICATION Fair PROPERTY Returns"})
-void both_engines_give_the_same_result(String config) throws Exception { same(SearchFixture.grid(directory, 3, config)); }
+  @ParameterizedTest
+  @MethodSource("dev.lockstep.tlc.SearchFixture#violated")
+  @ValueSource(strings = {STEPS + "INVARIANT Rare", "SPECIFICATION Fair PROPERTY Returns"})
+  void both_engines_give_the_same_result(String config) throws Exception {
+    same(SearchFixture.grid(directory, 3, config));
+  }
 
-@Test void a_false_assumption_is_the_same_violation() throws Exception {
- assertThat(same(SearchFixture.grid(directory, 0, STEPS)).property()).contains("Positive");
-}
+  @Test
+  void a_false_assumption_is_the_same_violation() throws Exception {
+    assertThat(same(SearchFixture.grid(directory, 0, STEPS)).property()).contains("Positive");
+  }
 
-@ParameterizedTest
-@ValueSource(strings = {"Next == Up /\\ (x = 2 => [<<1>> EXCEPT ![x].a = 1] = <<1>>) /\\ (x = 3 => UNCHANGED x)\nInv == x < 9", "Next == Up /\\ [[a |-> x] EXCEPT ![1] = 1].a = x\nInv == x < 3", "Next == Up\nInv == x = 0 => [[a |-> x] EXCEPT ![1] = 1].a = x"})
-void the_warnings_are_those_of_tlc(String rest) throws Exception { same(source(COUNTER + rest, STEPS + "INVARIANT Inv")); }
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Next == Up /\\ (x = 2 => [<<1>> EXCEPT ![x].a = 1] = <<1>>) /\\ (x = 3 => UNCHANGED x)\n"
+            + "Inv == x < 9",
+        "Next == Up /\\ [[a |-> x] EXCEPT ![1] = 1].a = x\nInv == x < 3",
+        "Next == Up\nInv == x = 0 => [[a |-> x] EXCEPT ![1] = 1].a = x"
+      })
+  void the_warnings_are_those_of_tlc(String rest) throws Exception {
+    same(source(COUNTER + rest, STEPS + "INVARIANT Inv"));
+  }
 
   @ParameterizedTest
   @CsvSource(
@@ -45,66 +55,96 @@ void the_warnings_are_those_of_tlc(String rest) throws Exception { same(source(C
           It == Fails           | NEXT Up CONSTRAINT It
           It == [][Fails]_x     | NEXT Up PROPERTY It
           """)
-void an_error_that_tlc_confirms_needs_no_second_search(String it, String config) {
-  SpecSource source = source(COUNTER + "Fails == <<1, 1>>[x + 1] = 1\n" + it, "INIT Init " + config);
+  void an_error_that_tlc_confirms_needs_no_second_search(String it, String config) {
+    SpecSource source =
+        source(COUNTER + "Fails == <<1, 1>>[x + 1] = 1\n" + it, "INIT Init " + config);
 
-  CheckException ours = catchThrowableOfType(CheckException.class, () -> search(source, Engine.LOCKSTEP));
-  CheckException tlc = catchThrowableOfType(CheckException.class, () -> search(source, Engine.TLC));
+    CheckException ours =
+        catchThrowableOfType(CheckException.class, () -> search(source, Engine.LOCKSTEP));
+    CheckException tlc =
+        catchThrowableOfType(CheckException.class, () -> search(source, Engine.TLC));
 
-  assertThat(ours).hasMessage(tlc.getMessage());
-  assertThat(ours.run()).isEqualTo(tlc.run());
-  assertThat(ours.evaluating()).isEqualTo(tlc.evaluating());
-}
+    assertThat(ours).hasMessage(tlc.getMessage());
+    assertThat(ours.run()).isEqualTo(tlc.run());
+    assertThat(ours.evaluating()).isEqualTo(tlc.evaluating());
+  }
 
-@Test void what_is_unsupported_goes_to_tlc_or_is_refused() throws Exception {
-  SpecSource source = source(COUNTER + "ASSUME PrintT(7)\nNext == Up /\\ (x = 2 => PrintT(x))", STEPS);
+  @Test
+  void what_is_unsupported_goes_to_tlc_or_is_refused() throws Exception {
+    SpecSource source =
+        source(COUNTER + "ASSUME PrintT(7)\nNext == Up /\\ (x = 2 => PrintT(x))", STEPS);
 
-  EngineResult found = search(source, Engine.AUTO);
+    EngineResult found = search(source, Engine.AUTO);
 
-  assertThat(found.engine()).isEqualTo(Engine.TLC);
-  assertThat(found.fallback().orElseThrow()).contains("PrintT");
-  assertThat(found.result().distinct()).isEqualTo(5);
-  assertThat(found.result().printed().texts()).containsExactly("7", "2");
-  assertThatThrownBy(() -> search(source, Engine.LOCKSTEP)).isInstanceOf(SpecException.class).hasMessageContaining(found.fallback().orElseThrow());
-}
+    assertThat(found.engine()).isEqualTo(Engine.TLC);
+    assertThat(found.fallback().orElseThrow()).contains("PrintT");
+    assertThat(found.result().distinct()).isEqualTo(5);
+    assertThat(found.result().printed().texts()).containsExactly("7", "2");
+    assertThatThrownBy(() -> search(source, Engine.LOCKSTEP))
+        .isInstanceOf(SpecException.class)
+        .hasMessageContaining(found.fallback().orElseThrow());
+  }
 
-@Test void a_register_that_an_assumption_sets_reaches_tlc() throws Exception {
-  SpecSource source = source(COUNTER + "ASSUME TLCSet(1, 2)\nNext == x < TLCGet(1) /\\ Up", STEPS);
+  @Test
+  void a_register_that_an_assumption_sets_reaches_tlc() throws Exception {
+    SpecSource source =
+        source(COUNTER + "ASSUME TLCSet(1, 2)\nNext == x < TLCGet(1) /\\ Up", STEPS);
 
-  assertThat(search(source, Engine.AUTO).result().distinct()).isEqualTo(3);
-}
+    assertThat(search(source, Engine.AUTO).result().distinct()).isEqualTo(3);
+  }
 
-@Test void a_recursion_without_end_is_for_tlc_to_report() {
-  SpecSource source = source(COUNTER + "RECURSIVE F(_)\nF(n) == 1 + F(n)\nNext == x' = F(x)", STEPS);
+  @Test
+  void a_recursion_without_end_is_for_tlc_to_report() {
+    SpecSource source =
+        source(COUNTER + "RECURSIVE F(_)\nF(n) == 1 + F(n)\nNext == x' = F(x)", STEPS);
 
-  assertThatThrownBy(() -> search(source, Engine.AUTO)).hasMessageContaining("recurses without end");
-}
+    assertThatThrownBy(() -> search(source, Engine.AUTO))
+        .hasMessageContaining("recurses without end");
+  }
 
-@Test void coverage_is_counted_by_tlc() throws Exception {
-  SpecSource source = source(COUNTER, "INIT Init NEXT Up");
-  Search counting = new Search.Exhaustive(true, Optional.empty());
+  @Test
+  void coverage_is_counted_by_tlc() throws Exception {
+    SpecSource source = source(COUNTER, "INIT Init NEXT Up");
+    Search counting = new Search.Exhaustive(true, Optional.empty());
 
-  assertThat(ModelChecker.search(source, Options.deterministic(), counting, Engine.AUTO).fallback()).contains("only TLC counts the steps of each action");
-  assertThatThrownBy(() -> ModelChecker.search(source, Options.deterministic(), counting, Engine.LOCKSTEP)).hasMessageContaining("only TLC counts");
-}
+    assertThat(
+            ModelChecker.search(source, Options.deterministic(), counting, Engine.AUTO).fallback())
+        .contains("only TLC counts the steps of each action");
+    assertThatThrownBy(
+            () -> ModelChecker.search(source, Options.deterministic(), counting, Engine.LOCKSTEP))
+        .hasMessageContaining("only TLC counts");
+  }
 
-@Test void a_spent_budget_is_no_reason_to_fall_back_or_to_drop_the_world() throws Exception {
-  List<TlcWorld> reusable = new ArrayList<>();
+  @Test
+  void a_spent_budget_is_no_reason_to_fall_back_or_to_drop_the_world() throws Exception {
+    List<TlcWorld> reusable = new ArrayList<>();
 
-  EngineResult found = ModelChecker.search(source(COUNTER + "Next == x' = x + 1", STEPS), Options.deterministic().withMostStates(10), Search.PLAIN, Engine.AUTO, TlcWorld.take(), reusable::add);
+    EngineResult found =
+        ModelChecker.search(
+            source(COUNTER + "Next == x' = x + 1", STEPS),
+            Options.deterministic().withMostStates(10),
+            Search.PLAIN,
+            Engine.AUTO,
+            TlcWorld.take(),
+            reusable::add);
 
-  assertThat(found.engine()).isEqualTo(Engine.LOCKSTEP);
-  assertThat(found.result().reason()).isEqualTo("the budget of 10 states ran out");
-  assertThat(reusable).singleElement().matches(TlcWorld::restore);
-}
+    assertThat(found.engine()).isEqualTo(Engine.LOCKSTEP);
+    assertThat(found.result().reason()).isEqualTo("the budget of 10 states ran out");
+    assertThat(reusable).singleElement().matches(TlcWorld::restore);
+  }
 
-private static Result same(SpecSource source) throws Exception {
-  EngineResult ours = search(source, Engine.LOCKSTEP);
-  EngineResult tlc = search(source, Engine.TLC);
-  assertThat(List.of(ours.engine(), tlc.engine())).containsExactly(Engine.LOCKSTEP, Engine.TLC);
-  assertThat(ours.result()).usingRecursiveComparison().ignoringFields("elapsed").isEqualTo(tlc.result());
-  return ours.result();
-}
+  private static Result same(SpecSource source) throws Exception {
+    EngineResult ours = search(source, Engine.LOCKSTEP);
+    EngineResult tlc = search(source, Engine.TLC);
+    assertThat(List.of(ours.engine(), tlc.engine())).containsExactly(Engine.LOCKSTEP, Engine.TLC);
+    assertThat(ours.result())
+        .usingRecursiveComparison()
+        .ignoringFields("elapsed")
+        .isEqualTo(tlc.result());
+    return ours.result();
+  }
 
-private static EngineResult search(SpecSource source, Engine engine) throws Exception { return ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine); }
+  private static EngineResult search(SpecSource source, Engine engine) throws Exception {
+    return ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine);
+  }
 }

@@ -29,11 +29,16 @@ abstract class SmallModels {
   }
 
   Result check(SpecSource source) throws Exception {
-    return check(source, engine()); }
+    return check(source, engine());
+  }
 
-static Result check(SpecSource source, Engine engine) throws Exception { return ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine).result(); }
+  static Result check(SpecSource source, Engine engine) throws Exception {
+    return ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine).result();
+  }
 
-Engine engine() { return Engine.byDefault(); }
+  Engine engine() {
+    return Engine.byDefault();
+  }
 
   /** Asserts that a model holds, and returns how many states it has. */
   final long holds(String body, String config) throws Exception {

@@ -27,9 +27,12 @@ class TlcFaultsTest extends SmallModels {
 
   private static final String STEPS = "INIT Init NEXT Next ";
 
-  @Override Engine engine() { return Engine.TLC; }
+  @Override
+  Engine engine() {
+    return Engine.TLC;
+  }
 
-@Test
+  @Test
   @Patch("CopiedFunction")
   void printing_a_function_does_not_change_it() throws Exception {
     areTrue("LET f == (2 :> 20 @@ 1 :> 10) IN PrintT(f) /\\ f[1] = 10");

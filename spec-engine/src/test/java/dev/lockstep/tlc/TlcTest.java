@@ -38,7 +38,9 @@ class TlcTest {
       assertThat(check(source, own))
           .usingRecursiveComparison()
           .ignoringFields("elapsed")
-          .isEqualTo(ModelChecker.search(source, Options.deterministic(), Search.PLAIN, Engine.TLC).result());
+          .isEqualTo(
+              ModelChecker.search(source, Options.deterministic(), Search.PLAIN, Engine.TLC)
+                  .result());
       assertThat(own.restore()).isTrue();
     }
   }

@@ -84,7 +84,9 @@ class TlcWorldTest {
       List<TlcWorld> reusable = new ArrayList<>();
       assertThatExceptionOfType(SpecException.class)
           .isThrownBy(
-              () -> ModelChecker.check(source, Options.deterministic(), Engine.AUTO, used, reusable::add));
+              () ->
+                  ModelChecker.check(
+                      source, Options.deterministic(), Engine.AUTO, used, reusable::add));
       assertThat(reusable).as(source.config()).containsExactly(used);
       assertThat(used.restore()).isTrue();
     }
@@ -112,11 +114,12 @@ class TlcWorldTest {
 
   private record Checked(Protocol protocol, Model model, Engine engine) {
 
-Result in(TlcWorld world) throws Exception {
+    Result in(TlcWorld world) throws Exception {
       try (SpecFiles files = Catalog.load().extract(protocol)) {
         List<TlcWorld> reusable = new ArrayList<>();
         Result result =
-            ModelChecker.check(files.model(model), Options.deterministic(), engine, world, reusable::add);
+            ModelChecker.check(
+                files.model(model), Options.deterministic(), engine, world, reusable::add);
         assertThat(reusable).as("after %s", result).containsExactly(world);
         assertThat(world.restore()).as("%s leaves nothing behind", model.name()).isTrue();
         return result;
@@ -130,7 +133,7 @@ Result in(TlcWorld world) throws Exception {
       for (Model model : protocol.models()) {
         if (model.total().orElse(Integer.MAX_VALUE) < SMALL) {
           small.add(new Checked(protocol, model, Engine.AUTO));
-small.add(new Checked(protocol, model, Engine.TLC));
+          small.add(new Checked(protocol, model, Engine.TLC));
         }
       }
     }

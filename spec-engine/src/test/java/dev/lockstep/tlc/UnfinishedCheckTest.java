@@ -1,7 +1,5 @@
 package dev.lockstep.tlc;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Result;
@@ -11,6 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A violation stays one if what comes after it does not end. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -46,8 +46,12 @@ class UnfinishedCheckTest extends SmallModels {
     assertThat(result.warnings()).singleElement().asString().contains("ALIAS Shown takes more");
   }
 
-  @ParameterizedTest @EnumSource(names = {"AUTO", "TLC"}) void a_run_has_its_last_state_if_tlc_cannot_find_the_step_again(Engine engine) throws Exception { SpecSource source = source(COUNTER + "Next == x >= 0 /\\ \\E a \\in 1 .. 2 : x' = 1 \\div (2 - a)", STEPS);
-Result result = check(source, engine);
+  @ParameterizedTest
+  @EnumSource(names = {"AUTO", "TLC"})
+  void a_run_has_its_last_state_if_tlc_cannot_find_the_step_again(Engine engine) throws Exception {
+    SpecSource source =
+        source(COUNTER + "Next == x >= 0 /\\ \\E a \\in 1 .. 2 : x' = 1 \\div (2 - a)", STEPS);
+    Result result = check(source, engine);
 
     assertThat(result.property()).contains("Small");
     assertThat(result.trace())

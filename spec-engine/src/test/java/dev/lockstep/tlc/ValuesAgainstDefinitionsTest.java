@@ -1,13 +1,12 @@
 package dev.lockstep.tlc;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.RandomExpressions.Expression;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * TLC's values of random expressions against the definitions.
@@ -20,7 +19,8 @@ final class ValuesAgainstDefinitionsTest extends SmallModels {
   private static final long SEED = Long.getLong("lockstep.values.seed", 20262);
   private static final int EXPRESSIONS = 50;
 
-  @ParameterizedTest @EnumSource(names = {"AUTO", "TLC"})
+  @ParameterizedTest
+  @EnumSource(names = {"AUTO", "TLC"})
   void equal_values_are_one_element_and_one_state_in_whatever_form(Engine engine) throws Exception {
     for (long seed = SEED; seed < SEED + TRIES; seed++) {
       RandomExpressions random = new RandomExpressions(new Random(seed));

@@ -2,7 +2,6 @@ package dev.lockstep.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.value.TlaValue;
 import java.nio.file.Files;
@@ -55,7 +54,6 @@ class WholeLettersTest {
     String config =
         "INIT Init NEXT Next INVARIANT Fine CONSTANT Wide = " + ConfigValue.text(TlaValue.of("Ł"));
     return SmallModels.check(
-        new SpecSource("Letters", List.of(directory), "Letters.cfg", config),
-        Engine.TLC);
+        new SpecSource("Letters", List.of(directory), "Letters.cfg", config), Engine.TLC);
   }
 }

@@ -1,8 +1,8 @@
 package dev.lockstep.emit;
 
-import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceEvent;
@@ -78,7 +78,11 @@ public final class CrossCheck {
     emission.write(directory);
     ModelChecker.Result tlc =
         ModelChecker.search(
-            emission.source(directory), ModelChecker.Options.deterministic().withBudget(budget), Search.PLAIN, Engine.TLC).result();
+                emission.source(directory),
+                ModelChecker.Options.deterministic().withBudget(budget),
+                Search.PLAIN,
+                Engine.TLC)
+            .result();
     return switch (tlc.verdict()) {
       case VIOLATED -> accepted(emission, tlc);
       case HOLDS -> result(Verdict.VIOLATED, Optional.empty(), emission, tlc);

@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine;
 
-import dev.lockstep.tlc.engine.internal.exhaustive.FallbackCheck;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.Search;
@@ -8,6 +7,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.exhaustive.CancellableChecker;
 import dev.lockstep.tlc.engine.internal.exhaustive.ExhaustiveCheck;
+import dev.lockstep.tlc.engine.internal.exhaustive.FallbackCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -42,8 +42,11 @@ public final class CheckRun extends ExhaustiveCheck {
       Search search,
       Engine engine)
       throws SpecException {
-    CheckRun tlc = new CheckRun(source, directory, workers, fingerprintBytes, (Search.Exhaustive) search);
-return engine == Engine.TLC ? tlc : new FallbackCheck(tlc, engine, directory, workers, fingerprintBytes);
+    CheckRun tlc =
+        new CheckRun(source, directory, workers, fingerprintBytes, (Search.Exhaustive) search);
+    return engine == Engine.TLC
+        ? tlc
+        : new FallbackCheck(tlc, engine, directory, workers, fingerprintBytes);
   }
 
   @Override

@@ -1,8 +1,5 @@
 package dev.lockstep.cli.internal.check;
 
-import java.util.concurrent.ConcurrentHashMap;
-import dev.lockstep.tlc.Engine;
-import dev.lockstep.tlc.EngineResult;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.Catalog;
@@ -23,11 +20,12 @@ import dev.lockstep.cli.internal.output.Warnings;
 import dev.lockstep.cli.internal.shutdown.Interruption;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.tlc.CheckException;
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.Search;
-import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
@@ -42,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -66,7 +65,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "With PROTOCOL, this checks the models of a protocol of the catalog. A model holds if it"
-+ " has exactly the expected verdict and the recorded numbers of states. So a twin or a"
+          + " has exactly the expected verdict and the recorded numbers of states. So a twin or a"
           + " probe, which must violate a property, holds if this violation is found. With"
           + " --model, its counterexample is shown, too.",
       "",
@@ -108,10 +107,10 @@ public final class CheckCommand implements Callable<Integer> {
       paramLabel = "N",
       description = {
         "The number of threads (default: one for each processor). If one model is checked, these"
-            + " are the workers of its search. For a model that must violate a property, the default is"
-            + " one worker, because only then the counterexample and the numbers of states are"
-            + " always the same. If several models are checked, this is the number of models that"
-            + " are checked at the same time."
+            + " are the workers of its search. For a model that must violate a property, the"
+            + " default is one worker, because only then the counterexample and the numbers of"
+            + " states are always the same. If several models are checked, this is the number of"
+            + " models that are checked at the same time."
       })
   Optional<Integer> workers = Optional.empty();
 
@@ -128,18 +127,23 @@ public final class CheckCommand implements Callable<Integer> {
               + " 3).")
   boolean strict;
 
-  @Option(names = "--engine", paramLabel = "NAME", description = "auto: Lockstep's engine, and TLC for what that cannot decide; lockstep: refuse such a model; tlc: TLC alone (default: LOCKSTEP_ENGINE, or else auto).")
-Optional<Engine> engine = Optional.empty();
+  @Option(
+      names = "--engine",
+      paramLabel = "NAME",
+      description =
+          "auto: Lockstep's engine, and TLC for what that cannot decide; lockstep: refuse such a"
+              + " model; tlc: TLC alone (default: LOCKSTEP_ENGINE, or else auto).")
+  Optional<Engine> engine = Optional.empty();
 
-@Mixin SearchOptions searching = new SearchOptions();
+  @Mixin SearchOptions searching = new SearchOptions();
 
   @Mixin CheckFiles written = new CheckFiles();
 
   @SuppressWarnings("NullAway.Init") // set when a verb runs
   private Interruption interruption;
 
-/** Which engine has checked each of several models, by its name. */
-private final Map<String, EngineResult> engines = new ConcurrentHashMap<>();
+  /** Which engine has checked each of several models, by its name. */
+  private final Map<String, EngineResult> engines = new ConcurrentHashMap<>();
 
   @Override
   public Integer call() throws Exception {
@@ -188,7 +192,7 @@ private final Map<String, EngineResult> engines = new ConcurrentHashMap<>();
       throws SpecException, InterruptedException {
     CheckCommand check = new CheckCommand();
     check.output = output;
-check.engine = Optional.of(Engine.TLC);
+    check.engine = Optional.of(Engine.TLC);
     check.workers = Optional.of(jobs);
     check.interruption = interruption;
     return check.checkAtOnce(files, models, checked -> {});
@@ -239,7 +243,11 @@ check.engine = Optional.of(Engine.TLC);
    * @param verdict what a result means for the verb
    */
   private EngineResult search(
-      String name, SpecSource source, int threads, Optional<Model> pinned, Function<Result, Verdict> verdict)
+      String name,
+      SpecSource source,
+      int threads,
+      Optional<Model> pinned,
+      Function<Result, Verdict> verdict)
       throws InputException, SpecException, InterruptedException {
     try (Progress line = output.progress()) {
       Search search = searching.search(budgetSeconds.isPresent(), output);
@@ -251,8 +259,11 @@ check.engine = Optional.of(Engine.TLC);
           .phases()
           .ifEndedEarly((cause, members) -> endedEarly(name, check, verdict, cause, members));
       long total = pinned.isPresent() ? pinned.get().total().orElse(0) : 0;
-Options options = options(threads).withProgress(p -> line.show(p.generated(), total, text(p)));
-return pinned.isPresent() ? PinnedCheck.search(source, pinned.get(), options, search, engine()) : ModelChecker.search(source, options, search, engine());
+      Options options =
+          options(threads).withProgress(p -> line.show(p.generated(), total, text(p)));
+      return pinned.isPresent()
+          ? PinnedCheck.search(source, pinned.get(), options, search, engine())
+          : ModelChecker.search(source, options, search, engine());
     } catch (CheckException e) {
       throw shown(name, e, source);
     } finally {
@@ -268,17 +279,19 @@ return pinned.isPresent() ? PinnedCheck.search(source, pinned.get(), options, se
       String cause,
       ObjectNode members) {
     members.put("reason", output.phases().where(cause));
-    Optional<EngineResult> found = check.kept(EngineResult.class).filter(kept -> kept.result().violation().isPresent());
+    Optional<EngineResult> found =
+        check.kept(EngineResult.class).filter(kept -> kept.result().violation().isPresent());
     if (found.isEmpty()) {
       return;
     }
     output.phases().found(verdict.apply(found.get().result()));
     if (output.isJson()) {
       CheckJson.addResult(members, found.get().result());
-CheckJson.addEngine(members, found.get());
+      CheckJson.addEngine(members, found.get());
     } else {
       output.line(
-          "%s  %s".formatted(output.style().strong(name), new CheckText(output).verdict(found.get())));
+          "%s  %s"
+              .formatted(output.style().strong(name), new CheckText(output).verdict(found.get())));
     }
   }
 
@@ -286,7 +299,7 @@ CheckJson.addEngine(members, found.get());
   private void finish(SpecSource source, EngineResult found, ObjectNode document) {
     if (output.isJson()) {
       CheckJson.addEngine(document, found);
-new SearchReport(found.search()).addTo(document);
+      new SearchReport(found.search()).addTo(document);
       output.print(document);
     } else {
       new SearchReport(found.search()).show(output);
@@ -308,9 +321,11 @@ new SearchReport(found.search()).addTo(document);
     return failure;
   }
 
-  private static EngineResult with(EngineResult found, Result result) { return new EngineResult(found.search().with(result), found.engine(), found.fallback()); }
+  private static EngineResult with(EngineResult found, Result result) {
+    return new EngineResult(found.search().with(result), found.engine(), found.fallback());
+  }
 
-private Result strictly(Result result) {
+  private Result strictly(Result result) {
     return strict && result.verdict() == Verdict.HOLDS && !result.warnings().isEmpty()
         ? result.inconclusive(Warnings.STRICT)
         : result;
@@ -337,7 +352,8 @@ private Result strictly(Result result) {
     int threads = workers.orElseGet(() -> chosen.verdict() == Verdict.HOLDS ? processors() : 1);
     Function<Result, PinnedCheck> pinned =
         result -> PinnedCheck.of(chosen, result, threads == 1 && searching.repeats());
-    EngineResult found = search(
+    EngineResult found =
+        search(
             chosen.name(),
             source,
             threads,
@@ -403,8 +419,8 @@ private Result strictly(Result result) {
     members.put("protocol", checked.name());
     for (PinnedCheck check : checks) {
       ObjectNode entry = members.withArray("models").addObject();
-CheckJson.add(entry, check, /* withTrace= */ false);
-CheckJson.addEngine(entry, engineOf(check));
+      CheckJson.add(entry, check, /* withTrace= */ false);
+      CheckJson.addEngine(entry, engineOf(check));
     }
   }
 
@@ -471,18 +487,21 @@ CheckJson.addEngine(entry, engineOf(check));
   private PinnedCheck named(SpecFiles files, Model model, Options options)
       throws SpecException, InterruptedException {
     try {
-      EngineResult found = PinnedCheck.search(files.model(model), model, options, Search.PLAIN, engine());
-engines.put(model.name(), found);
-return PinnedCheck.of(model, found.result(), /* deterministic= */ true);
+      EngineResult found =
+          PinnedCheck.search(files.model(model), model, options, Search.PLAIN, engine());
+      engines.put(model.name(), found);
+      return PinnedCheck.of(model, found.result(), /* deterministic= */ true);
     } catch (SpecException e) {
       throw new SpecException(
           e.file(), e.line(), e.column(), "model " + model.name() + ": " + e.getMessage(), e);
     }
   }
 
-  private EngineResult engineOf(PinnedCheck check) { return Objects.requireNonNull(engines.get(check.model().name())); }
+  private EngineResult engineOf(PinnedCheck check) {
+    return Objects.requireNonNull(engines.get(check.model().name()));
+  }
 
-private static List<Model> largestFirst(List<Model> models) {
+  private static List<Model> largestFirst(List<Model> models) {
     return models.stream()
         .sorted(Comparator.comparingLong((Model m) -> m.total().orElse(0)).reversed())
         .toList();
@@ -502,7 +521,8 @@ private static List<Model> largestFirst(List<Model> models) {
                 checked.title(),
                 checked.chapterNumber(),
                 checked.chapter()));
-    Table table = new Table("", "model", "expected", "found", "distinct", "total", "time", "engine");
+    Table table =
+        new Table("", "model", "expected", "found", "distinct", "total", "time", "engine");
     for (PinnedCheck check : checks) {
       Result result = check.result();
       table.row(
@@ -512,7 +532,8 @@ private static List<Model> largestFirst(List<Model> models) {
           property(result.verdict(), result.property()),
           result.distinct(),
           result.generated(),
-          Output.duration(result.elapsed()), engineOf(check).engine().toString());
+          Output.duration(result.elapsed()),
+          engineOf(check).engine().toString());
     }
     output.table(0, table);
     for (PinnedCheck check : checks) {
@@ -523,8 +544,10 @@ private static List<Model> largestFirst(List<Model> models) {
         output.line(
             "%s: %s".formatted(check.model().name(), style.unsure(check.result().reason())));
       }
-      if (engineOf(check).fallback().isPresent()) { output.line("%s: %s".formatted(check.model().name(), CheckText.engine(engineOf(check)))); }
-Warnings.print(output, check.model().name() + ": ", check.result().warnings());
+      if (engineOf(check).fallback().isPresent()) {
+        output.line("%s: %s".formatted(check.model().name(), CheckText.engine(engineOf(check))));
+      }
+      Warnings.print(output, check.model().name() + ": ", check.result().warnings());
     }
   }
 
@@ -564,9 +587,11 @@ Warnings.print(output, check.model().name() + ": ", check.result().warnings());
     return property.orElseGet(() -> Output.word(verdict));
   }
 
-  private Engine engine() { return engine.orElseGet(Engine::byDefault); }
+  private Engine engine() {
+    return engine.orElseGet(Engine::byDefault);
+  }
 
-private Options options(int threads) {
+  private Options options(int threads) {
     Options options = Options.deterministic().withWorkers(threads).withStop(interruption::isAsked);
     return budgetSeconds.map(Duration::ofSeconds).map(options::withBudget).orElse(options);
   }

@@ -1,6 +1,5 @@
 package dev.lockstep.cli.internal.check;
 
-import dev.lockstep.tlc.EngineResult;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.Model;
@@ -8,6 +7,7 @@ import dev.lockstep.catalog.PinnedCheck;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.ValueJson;
 import dev.lockstep.tlc.CheckException;
+import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Result;
 import java.util.List;
@@ -71,11 +71,11 @@ final class CheckJson {
   }
 
   static void addEngine(ObjectNode document, EngineResult found) {
-document.put("engine", found.engine().toString());
-found.fallback().ifPresent(reason -> document.put("fallback", reason));
-}
+    document.put("engine", found.engine().toString());
+    found.fallback().ifPresent(reason -> document.put("fallback", reason));
+  }
 
-static void addResult(ObjectNode document, Result result) {
+  static void addResult(ObjectNode document, Result result) {
     result
         .violation()
         .ifPresent(

@@ -1,6 +1,5 @@
 package dev.lockstep.cli.internal.check;
 
-import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.catalog.Diagram;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.TextStyle;
@@ -9,11 +8,11 @@ import dev.lockstep.diagram.ChangeTable;
 import dev.lockstep.diagram.SequenceDiagram;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.tlc.CheckException;
+import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
-import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SearchResult.Simulated;
 import dev.lockstep.tlc.Verdict;
 import java.util.List;
@@ -36,7 +35,7 @@ final class CheckText {
   }
 
   /** Returns the verdict with its reason, the counts and the engine. */
-String verdict(EngineResult found) {
+  String verdict(EngineResult found) {
     Result result = found.result();
     TextStyle style = output.style();
     String verdict =
@@ -58,12 +57,16 @@ String verdict(EngineResult found) {
             among,
             Output.number(result.generated()),
             result.depth(),
-            Output.duration(result.elapsed()), engine(found)); }
+            Output.duration(result.elapsed()),
+            engine(found));
+  }
 
-/** Names the engine, with the reason of a fallback. */
-static String engine(EngineResult found) {
-return "engine " + found.engine() + found.fallback().map(reason -> " (" + Warnings.escaped(reason) + ")").orElse("");
-}
+  /** Names the engine, with the reason of a fallback. */
+  static String engine(EngineResult found) {
+    return "engine "
+        + found.engine()
+        + found.fallback().map(reason -> " (" + Warnings.escaped(reason) + ")").orElse("");
+  }
 
   private static String violation(ModelChecker.Violation violation) {
     String what =

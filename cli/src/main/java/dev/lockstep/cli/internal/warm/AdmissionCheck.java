@@ -32,7 +32,8 @@ final class AdmissionCheck {
 
   private static final List<String> SETTINGS =
       List.of(
-          Tlc.VARIABLE, Engine.VARIABLE,
+          Tlc.VARIABLE,
+          Engine.VARIABLE,
           "LOCKSTEP_JAVA_OPTS",
           "JAVA_TOOL_OPTIONS",
           "JDK_JAVA_OPTIONS",

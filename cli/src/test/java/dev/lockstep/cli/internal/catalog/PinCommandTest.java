@@ -155,7 +155,8 @@ class PinCommandTest {
     CommandRun run = pin("tally");
 
     assertThat(run.exitCode()).isEqualTo(ExitCode.VIOLATED);
-    assertThat(run.out()).contains("not written: the check says violated (Tiny), expected is holds");
+    assertThat(run.out())
+        .contains("not written: the check says violated (Tiny), expected is holds");
     assertThat(models).content().isEqualTo(before);
   }
 

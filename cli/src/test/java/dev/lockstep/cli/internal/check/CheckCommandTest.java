@@ -45,24 +45,31 @@ class CheckCommandTest {
         .contains("as expected: holds, 34 distinct of 94 states");
   }
 
-  @Test void a_verdict_names_its_engine_and_the_reason_of_a_fallback() {
-assertThat(problem("--engine=auto").out()).contains("; engine lockstep\n");
-assertThat(problem("--engine=tlc").out()).contains("; engine tlc\n");
-assertThat(problem("--engine=auto --coverage").out()).contains("; engine tlc (only TLC counts");
-assertThat(problem("--engine=auto --format=json").json().path("engine").asText()).isEqualTo("lockstep");
-assertThat(problem("--engine=auto --coverage --format=json").json().path("fallback").asText()).startsWith("only TLC counts");
-}
+  @Test
+  void a_verdict_names_its_engine_and_the_reason_of_a_fallback() {
+    assertThat(problem("--engine=auto").out()).contains("; engine lockstep\n");
+    assertThat(problem("--engine=tlc").out()).contains("; engine tlc\n");
+    assertThat(problem("--engine=auto --coverage").out()).contains("; engine tlc (only TLC counts");
+    assertThat(problem("--engine=auto --format=json").json().path("engine").asText())
+        .isEqualTo("lockstep");
+    assertThat(problem("--engine=auto --coverage --format=json").json().path("fallback").asText())
+        .startsWith("only TLC counts");
+  }
 
-@Test void the_engine_lockstep_refuses_what_needs_tlc() {
-CommandRun run = problem("--engine=lockstep --coverage");
+  @Test
+  void the_engine_lockstep_refuses_what_needs_tlc() {
+    CommandRun run = problem("--engine=lockstep --coverage");
 
-assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-assertThat(run.err()).contains("only TLC counts", "auto or tlc");
-}
+    assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.err()).contains("only TLC counts", "auto or tlc");
+  }
 
-private static CommandRun problem(String options) { return CommandRun.of(("check two-phase-commit --model problem " + options).split(" ")); }
+  private static CommandRun problem(String options) {
+    return CommandRun.of(("check two-phase-commit --model problem " + options).split(" "));
+  }
 
-@Test void a_probe_that_is_refuted_as_expected_holds_and_its_run_is_shown() {
+  @Test
+  void a_probe_that_is_refuted_as_expected_holds_and_its_run_is_shown() {
     CommandRun run = CommandRun.of("check", "two-phase-commit", "--model", "probe-blocked");
 
     assertThat(run.exitCode()).isEqualTo(ExitCode.OK);

@@ -49,12 +49,14 @@ public final class PrintBuffer extends BufferedWriter {
   }
 
   /** Forgets what was printed since {@link #printed} returned {@code earlier}. */
-public synchronized void rewind(Printed earlier) {
- while (texts.size() > earlier.texts().size()) { characters -= texts.removeLast().length(); }
- leftOut = earlier.leftOut();
-}
+  public synchronized void rewind(Printed earlier) {
+    while (texts.size() > earlier.texts().size()) {
+      characters -= texts.removeLast().length();
+    }
+    leftOut = earlier.leftOut();
+  }
 
-/** Returns what was printed so far. */
+  /** Returns what was printed so far. */
   public synchronized Printed printed() {
     return new Printed(texts, leftOut);
   }

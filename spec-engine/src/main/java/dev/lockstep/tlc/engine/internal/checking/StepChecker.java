@@ -91,8 +91,10 @@ public final class StepChecker {
     IdThread.setCurrentState(before);
     try {
       Optional<Violation> assumption = falseAssumption();
-if (assumption.isPresent()) { throw new Finding(assumption.get(), null, null); }
-initialStates(sink);
+      if (assumption.isPresent()) {
+        throw new Finding(assumption.get(), null, null);
+      }
+      initialStates(sink);
     } finally {
       IdThread.resetCurrentState();
     }
@@ -111,7 +113,7 @@ initialStates(sink);
   }
 
   /** Returns the first assumption that is false, if one is. */
-public Optional<Violation> falseAssumption() throws SpecException {
+  public Optional<Violation> falseAssumption() throws SpecException {
     ExprNode[] assumptions = tool.getAssumptions();
     for (int i = 0; i < assumptions.length; i++) {
       ExprNode assumption = assumptions[i];
@@ -127,8 +129,10 @@ public Optional<Violation> falseAssumption() throws SpecException {
                 traced -> traced.isValid(assumption));
       }
       if (!holds) {
-        return Optional.of(new ViolatedProperties(tool).assumption(assumption.toString())); } }
-return Optional.empty();
+        return Optional.of(new ViolatedProperties(tool).assumption(assumption.toString()));
+      }
+    }
+    return Optional.empty();
   }
 
   private void initial(TLCState state, BiConsumer<TLCState, Boolean> sink) {

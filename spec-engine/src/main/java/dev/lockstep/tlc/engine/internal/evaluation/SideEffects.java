@@ -94,9 +94,11 @@ public final class SideEffects {
   }
 
   /** Says whether anything is used that has its value only in a search by TLC. */
-public boolean needsChecker() { return writes != null || exits != null || reads != null || draws != null; }
+  public boolean needsChecker() {
+    return writes != null || exits != null || reads != null || draws != null;
+  }
 
-/** Returns where a random value is drawn. */
+  /** Returns where a random value is drawn. */
   public Optional<Use> draws() {
     return Optional.ofNullable(draws);
   }

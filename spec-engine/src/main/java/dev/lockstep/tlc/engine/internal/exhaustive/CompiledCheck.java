@@ -1,89 +1,40 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
-import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.tlc.CheckException;
-import dev.lockstep.tlc.CheckException.Place;
+import dev.lockstep.evaluator.internal.search.Explorer;
+import dev.lockstep.evaluator.internal.search.Model;
+import dev.lockstep.evaluator.internal.search.Outcome;
+import dev.lockstep.evaluator.internal.search.Search;
+import dev.lockstep.evaluator.internal.search.SearchOptions;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
-import dev.lockstep.tlc.ModelChecker.Kind;
-import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.ModelChecker.Violation;
-import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.TlcExit;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
-import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
-import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
-import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
-import dev.lockstep.tlc.engine.internal.evaluation.Alias;
+import dev.lockstep.tlc.engine.internal.compilation.Translator;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
-import dev.lockstep.value.TlaValue;
-import java.io.IOException;
+import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tlc2.TLCGlobals;
-import tlc2.output.EC;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
-import tlc2.tool.fp.FPSetConfiguration;
-import tlc2.tool.fp.MSBDiskFPSet;
 import tlc2.tool.impl.FastTool;
 import tlc2.value.RandomEnumerableValues;
 import util.ToolIO;
-
-import dev.lockstep.evaluator.internal.search.Search;
-import dev.lockstep.evaluator.internal.search.Model;
-import dev.lockstep.evaluator.internal.search.Outcome;
-import dev.lockstep.evaluator.internal.search.SearchOptions;
-import dev.lockstep.evaluator.internal.search.Explorer;
-import dev.lockstep.evaluator.internal.search.Successor;
-import dev.lockstep.evaluator.internal.value.Value;
-import dev.lockstep.evaluator.internal.value.Functions;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
-import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
-import dev.lockstep.tlc.engine.internal.compilation.Translator;
-import dev.lockstep.tlc.engine.internal.compilation.Scope;
-import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
-import dev.lockstep.tlc.Engine;
-import dev.lockstep.tlc.internal.EngineErrors;
-import tlc2.tool.Action;
-import tlc2.tool.INextStateFunctor;
-import tla2sany.semantic.ExprNode;
-import tla2sany.semantic.SemanticNode;
-import tlc2.value.IMVPerm;
-import tlc2.value.IValue;
-import tlc2.value.impl.ModelValue;
-import java.util.Arrays;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.function.Predicate;
-import tlc2.util.Vect;
-import tlc2.util.IdThread;
 
 /**
  * One run of Lockstep's engine, cross-checked by TLC's evaluator. Where TLC's search has to answer
@@ -91,162 +42,220 @@ import tlc2.util.IdThread;
  */
 final class CompiledCheck implements ModelChecker.Run {
 
-/** The rest is for the garbage collector, whose old generation has two thirds of the heap. */
-private static final double SHARE_OF_HEAP = 0.45;
+  /** The rest is for the garbage collector, whose old generation has two thirds of the heap. */
+  private static final double SHARE_OF_HEAP = 0.45;
 
-/** About what TLC's classes and a parsed spec take. */
-private static final long RESERVED_BYTES = 16 << 20;
+  /** About what TLC's classes and a parsed spec take. */
+  private static final long RESERVED_BYTES = 16 << 20;
 
-private static final long LEAST_BYTES = 2 << 20;
+  private static final long LEAST_BYTES = 2 << 20;
 
-private final LoadedSpec spec;
-private final Counterexamples counterexamples;
-private final Path directory;
-private final int workers;
-private final long memoryBytes;
+  private final LoadedSpec spec;
+  private final Counterexamples counterexamples;
+  private final Path directory;
+  private final int workers;
+  private final long memoryBytes;
 
-/** Dropped at the end, since TLC may need its memory. */
-private volatile @Nullable Search running;
-private volatile Progress counts = new Progress(0, 0, 0, 0, false, Duration.ZERO);
-private volatile boolean checksLiveness;
-private volatile boolean stoppedWhenAsked;
-private boolean cancelled;
-private @Nullable Thread thread;
+  /** Dropped at the end, since TLC may need its memory. */
+  private volatile @Nullable Search running;
 
-CompiledCheck(LoadedSpec spec, PrintBuffer printed, Path directory, int workers, long fingerprintBytes) {
-  this.spec = spec;
-  this.counterexamples = new Counterexamples(spec, printed);
-  this.directory = directory;
-  this.workers = workers;
-  // Callers who run several checks at a time ask for a part of the default.
-  double part = Math.min(1, (double) fingerprintBytes / ModelChecker.Options.deterministic().fingerprintBytes());
-  long heapBytes = Runtime.getRuntime().maxMemory() - RESERVED_BYTES;
-  this.memoryBytes = Math.max(LEAST_BYTES, (long) (heapBytes * SHARE_OF_HEAP * part));
-}
+  private volatile Progress counts = new Progress(0, 0, 0, 0, false, Duration.ZERO);
+  private volatile boolean checksLiveness;
+  private volatile boolean stoppedWhenAsked;
+  private boolean cancelled;
+  private @Nullable Thread thread;
 
-@Override public Result check() throws SpecException {
-  FastTool tool = spec.tool();
-  if (spec.variables().isEmpty() || tool.getInitStateSpec().size() == 0 || tool.getActions().length == 0) {
-    throw EvaluationException.error("the model has no steps to search");
+  CompiledCheck(
+      LoadedSpec spec, PrintBuffer printed, Path directory, int workers, long fingerprintBytes) {
+    this.spec = spec;
+    this.counterexamples = new Counterexamples(spec, printed);
+    this.directory = directory;
+    this.workers = workers;
+    // Callers who run several checks at a time ask for a part of the default.
+    double part =
+        Math.min(
+            1, (double) fingerprintBytes / ModelChecker.Options.deterministic().fingerprintBytes());
+    long heapBytes = Runtime.getRuntime().maxMemory() - RESERVED_BYTES;
+    this.memoryBytes = Math.max(LEAST_BYTES, (long) (heapBytes * SHARE_OF_HEAP * part));
   }
-  ToolIO.out = new TlcWarnings(OutputStream.nullOutputStream(), spec.diagnosis()::warn);
-  RandomEnumerableValues.setSeed(0);
-  Optional<Violation> assumption = falseAssumption();
-  if (assumption.isPresent()) {
-    return Counterexamples.result(assumption.get(), List.of(), OptionalInt.empty(), new Progress(0, 0, 0, 1, false, Duration.ZERO));
-  }
-  // What TLC evaluates from now on, it evaluates to confirm and to explain.
-  TlcCompatibility.printTo(new PrintBuffer());
-  enter();
-  try {
-    Translator translator = new Translator(tool);
-    return check(translator, ModelTranslation.of(spec, translator));
-  } finally {
-    leave();
-  }
-}
 
-/** Checks a translation of the spec. */
-Result check(Translator translator, Model model) throws SpecException {
-  long graphBytes = memoryBytes / 3;
-  try (TemporalCheck temporal = TemporalCheck.of(spec, translator, model, directory, graphBytes)) {
-    Search search = temporal == null ? new Search(model, new SearchOptions(workers, memoryBytes, directory))
-      : new Search(model, new SearchOptions(workers, memoryBytes - graphBytes, directory), temporal.observers());
-    Outcome outcome = run(search);
-    Replay replay = new Replay(spec, translator.values());
-    if (search.hasInitialWarning()) { replay.repeatInitialWarnings(search.progress().initialGenerated()); }
-    replay.repeatWarnings(search.warned());
-    if (outcome instanceof Outcome.Violated violated) { return violated(violated, replay); }
-    if (outcome instanceof Outcome.Failed failed) { return failed(failed, replay); }
-    if (temporal != null) {
-      checksLiveness = true;
-      Optional<TemporalCheck.Counterexample> lasso = temporal.check(workers);
-      if (lasso.isPresent()) { return violated(lasso.get(), replay); }
+  @Override
+  public Result check() throws SpecException {
+    FastTool tool = spec.tool();
+    if (spec.variables().isEmpty()
+        || tool.getInitStateSpec().size() == 0
+        || tool.getActions().length == 0) {
+      throw EvaluationException.error("the model has no steps to search");
     }
-    new SampleCheck(spec, translator.values(), new Explorer(model)).compare(search.sample(), counts.generated());
-    LivenessUnderReduction.afterwards(spec);
-    LivenessUnderReduction.warnOfNoState(spec, counts);
-    return StepChecker.nothing(counts);
+    ToolIO.out = new TlcWarnings(OutputStream.nullOutputStream(), spec.diagnosis()::warn);
+    RandomEnumerableValues.setSeed(0);
+    Optional<Violation> assumption = falseAssumption();
+    if (assumption.isPresent()) {
+      return Counterexamples.result(
+          assumption.get(),
+          List.of(),
+          OptionalInt.empty(),
+          new Progress(0, 0, 0, 1, false, Duration.ZERO));
+    }
+    // What TLC evaluates from now on, it evaluates to confirm and to explain.
+    TlcCompatibility.printTo(new PrintBuffer());
+    enter();
+    try {
+      Translator translator = new Translator(tool);
+      return check(translator, ModelTranslation.of(spec, translator));
+    } finally {
+      leave();
+    }
   }
-}
 
-/** Assumptions are evaluated once, so nothing is gained by compiling them. */
-private Optional<Violation> falseAssumption() {
-  try {
-    return new StepChecker(spec).falseAssumption();
-  } catch (SpecException e) {
-    throw EvaluationException.error("an assumption has no value outside of TLC's search");
+  /** Checks a translation of the spec. */
+  Result check(Translator translator, Model model) throws SpecException {
+    long graphBytes = memoryBytes / 3;
+    try (TemporalCheck temporal =
+        TemporalCheck.of(spec, translator, model, directory, graphBytes)) {
+      Search search =
+          temporal == null
+              ? new Search(model, new SearchOptions(workers, memoryBytes, directory))
+              : new Search(
+                  model,
+                  new SearchOptions(workers, memoryBytes - graphBytes, directory),
+                  temporal.observers());
+      Outcome outcome = run(search);
+      Replay replay = new Replay(spec, translator.values());
+      if (search.hasInitialWarning()) {
+        replay.repeatInitialWarnings(search.progress().initialGenerated());
+      }
+      replay.repeatWarnings(search.warned());
+      if (outcome instanceof Outcome.Violated violated) {
+        return violated(violated, replay);
+      }
+      if (outcome instanceof Outcome.Failed failed) {
+        return failed(failed, replay);
+      }
+      if (temporal != null) {
+        checksLiveness = true;
+        Optional<TemporalCheck.Counterexample> lasso = temporal.check(workers);
+        if (lasso.isPresent()) {
+          return violated(lasso.get(), replay);
+        }
+      }
+      new SampleCheck(spec, translator.values(), new Explorer(model))
+          .compare(search.sample(), counts.generated());
+      LivenessUnderReduction.afterwards(spec);
+      LivenessUnderReduction.warnOfNoState(spec, counts);
+      return StepChecker.nothing(counts);
+    }
   }
-}
 
-/** Returns the outcome of a search that is complete, or has found a violation or an error. */
-private Outcome run(Search search) {
-  running = search;
-  Outcome outcome = search.run();
-  counts = progress();
-  if (outcome instanceof Outcome.Exhausted exhausted) {
-    throw EvaluationException.error(exhausted.resource() == Outcome.Resource.MEMORY ? "memory ran out" : "the disk failed: " + exhausted.detail());
+  /** Assumptions are evaluated once, so nothing is gained by compiling them. */
+  private Optional<Violation> falseAssumption() {
+    try {
+      return new StepChecker(spec).falseAssumption();
+    } catch (SpecException e) {
+      throw EvaluationException.error("an assumption has no value outside of TLC's search");
+    }
   }
-  if (outcome instanceof Outcome.Cancelled || outcome instanceof Outcome.Stopped) {
-    stoppedWhenAsked = true;
-    throw EvaluationException.error("the search was ended early");
+
+  /** Returns the outcome of a search that is complete, or has found a violation or an error. */
+  private Outcome run(Search search) {
+    running = search;
+    Outcome outcome = search.run();
+    counts = progress();
+    if (outcome instanceof Outcome.Exhausted exhausted) {
+      throw EvaluationException.error(
+          exhausted.resource() == Outcome.Resource.MEMORY
+              ? "memory ran out"
+              : "the disk failed: " + exhausted.detail());
+    }
+    if (outcome instanceof Outcome.Cancelled || outcome instanceof Outcome.Stopped) {
+      stoppedWhenAsked = true;
+      throw EvaluationException.error("the search was ended early");
+    }
+    return outcome;
   }
-  return outcome;
-}
 
-private Result violated(Outcome.Violated found, Replay replay) throws SpecException {
-  List<TLCStateInfo> run = replay.run(found.run(), /* mayLeaveModel= */ found.kind() != Outcome.Kind.DEADLOCK);
-  List<TLCState> states = Counterexamples.states(run);
-  Violation violation = replay.violation(found, states);
-  new SafetyConjuncts(spec).confirm(states);
-  return counterexamples.violated(violation, run, OptionalInt.empty(), counts);
-}
+  private Result violated(Outcome.Violated found, Replay replay) throws SpecException {
+    List<TLCStateInfo> run =
+        replay.run(found.run(), /* mayLeaveModel= */ found.kind() != Outcome.Kind.DEADLOCK);
+    List<TLCState> states = Counterexamples.states(run);
+    Violation violation = replay.violation(found, states);
+    new SafetyConjuncts(spec).confirm(states);
+    return counterexamples.violated(violation, run, OptionalInt.empty(), counts);
+  }
 
-private Result violated(TemporalCheck.Counterexample lasso, Replay replay) {
-  List<TLCStateInfo> run = replay.run(lasso.states(), /* mayLeaveModel= */ false);
-  return counterexamples.violated(lasso.violation(), run, OptionalInt.of(lasso.loopsBackTo()), counts);
-}
+  private Result violated(TemporalCheck.Counterexample lasso, Replay replay) {
+    List<TLCStateInfo> run = replay.run(lasso.states(), /* mayLeaveModel= */ false);
+    return counterexamples.violated(
+        lasso.violation(), run, OptionalInt.of(lasso.loopsBackTo()), counts);
+  }
 
-/** An error that TLC's evaluator has at the same place needs no second search. */
-private Result failed(Outcome.Failed found, Replay replay) throws SpecException {
-  if (found.cause().isUnsupported() || found.run().isEmpty()) { throw found.cause(); }
-  List<TLCStateInfo> run = replay.run(found.run(), /* mayLeaveModel= */ false);
-  Replay.Failure failure = replay.failure(run.getLast().state).orElseThrow(found::cause);
-  List<String> errors = List.of(failure.message());
-  // What needs TLC's checker, as TLCGet does, fails here although the spec is right.
-  if (EvaluationFailure.isOfMemory(errors) || new SideEffects(spec).needsChecker()) { throw found.cause(); }
-  if (failure.successor() != null) { run.add(counterexamples.shown(failure.successor()).orElseThrow(found::cause)); }
-  return counterexamples.assertion(errors, counterexamples.failure(errors, run, "", failure.cause()), run, counts);
-}
+  /** An error that TLC's evaluator has at the same place needs no second search. */
+  private Result failed(Outcome.Failed found, Replay replay) throws SpecException {
+    if (found.cause().isUnsupported() || found.run().isEmpty()) {
+      throw found.cause();
+    }
+    List<TLCStateInfo> run = replay.run(found.run(), /* mayLeaveModel= */ false);
+    Replay.Failure failure = replay.failure(run.getLast().state).orElseThrow(found::cause);
+    List<String> errors = List.of(failure.message());
+    // What needs TLC's checker, as TLCGet does, fails here although the spec is right.
+    if (EvaluationFailure.isOfMemory(errors) || new SideEffects(spec).needsChecker()) {
+      throw found.cause();
+    }
+    if (failure.successor() != null) {
+      run.add(counterexamples.shown(failure.successor()).orElseThrow(found::cause));
+    }
+    return counterexamples.assertion(
+        errors, counterexamples.failure(errors, run, "", failure.cause()), run, counts);
+  }
 
-@Override public Progress progress() {
-  Search search = running;
-  if (search == null) { return counts; }
-  var now = search.progress();
-  return new Progress(now.generated(), now.distinct(), now.queued(), now.depth(), checksLiveness, Duration.ZERO);
-}
+  @Override
+  public Progress progress() {
+    Search search = running;
+    if (search == null) {
+      return counts;
+    }
+    var now = search.progress();
+    return new Progress(
+        now.generated(), now.distinct(), now.queued(), now.depth(), checksLiveness, Duration.ZERO);
+  }
 
-@Override public synchronized void cancel() {
-  cancelled = true;
-  Search search = running;
-  if (search != null) { search.cancel(); }
-  if (thread != null) { thread.interrupt(); }
-}
+  @Override
+  public synchronized void cancel() {
+    cancelled = true;
+    Search search = running;
+    if (search != null) {
+      search.cancel();
+    }
+    if (thread != null) {
+      thread.interrupt();
+    }
+  }
 
-private synchronized void enter() {
-  thread = Thread.currentThread();
-  if (cancelled) { thread.interrupt(); }
-}
+  private synchronized void enter() {
+    thread = Thread.currentThread();
+    if (cancelled) {
+      thread.interrupt();
+    }
+  }
 
-private synchronized void leave() {
-  thread = null;
-  running = null;
-  Thread.interrupted();
-}
+  private synchronized void leave() {
+    thread = null;
+    running = null;
+    Thread.interrupted();
+  }
 
-@Override public Optional<Result> found() { return counterexamples.unexplained(); }
+  @Override
+  public Optional<Result> found() {
+    return counterexamples.unexplained();
+  }
 
-@Override public boolean cameToItsEnd() { return stoppedWhenAsked; }
+  @Override
+  public boolean cameToItsEnd() {
+    return stoppedWhenAsked;
+  }
 
-@Override public Engine engine() { return Engine.LOCKSTEP; }
+  @Override
+  public Engine engine() {
+    return Engine.LOCKSTEP;
+  }
 }

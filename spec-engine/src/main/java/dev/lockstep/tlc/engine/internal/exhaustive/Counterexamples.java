@@ -3,55 +3,34 @@ package dev.lockstep.tlc.engine.internal.exhaustive;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.CheckException.Place;
-import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Kind;
-import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.ModelChecker.Violation;
-import dev.lockstep.tlc.Search;
-import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.TlcExit;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
-import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
-import dev.lockstep.tlc.engine.internal.checking.StepChecker;
-import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
 import dev.lockstep.tlc.engine.internal.evaluation.Alias;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.value.TlaValue;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tlc2.TLCGlobals;
-import tlc2.output.EC;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
-import tlc2.tool.fp.FPSetConfiguration;
-import tlc2.tool.fp.MSBDiskFPSet;
-import tlc2.tool.impl.FastTool;
-import tlc2.value.RandomEnumerableValues;
-import util.ToolIO;
 
 /** Makes a result or an error of the run at whose end a search has stopped, for both engines. */
 final class Counterexamples {
@@ -59,45 +38,70 @@ final class Counterexamples {
   /** TLC's name of an action, as in {@code <TMCommit line 3, col 5 to …>}. */
   private static final Pattern ACTION = Pattern.compile("<(\\w[\\w!]*)(?:\\(.*\\))? line ");
 
+  private final LoadedSpec spec;
+  private final PrintBuffer printBuffer;
+  private volatile @Nullable Result unexplained;
 
-private final LoadedSpec spec;
-private final PrintBuffer printBuffer;
-private volatile @Nullable Result unexplained;
+  Counterexamples(LoadedSpec spec, PrintBuffer printBuffer) {
+    this.spec = spec;
+    this.printBuffer = printBuffer;
+  }
 
-Counterexamples(LoadedSpec spec, PrintBuffer printBuffer) { this.spec = spec; this.printBuffer = printBuffer; }
+  /** Returns the violation whose actions are being named; may be called by any thread. */
+  Optional<Result> unexplained() {
+    return Optional.ofNullable(unexplained);
+  }
 
-/** Returns the violation whose actions are being named; may be called by any thread. */
-Optional<Result> unexplained() { return Optional.ofNullable(unexplained); }
-
-Result violated(Violation violation, List<TLCStateInfo> run, OptionalInt loop, Progress counts) {
+  Result violated(Violation violation, List<TLCStateInfo> run, OptionalInt loop, Progress counts) {
     List<TraceStep> plain = plain(run);
     loop.ifPresent(index -> LivenessUnderReduction.comesBack(spec, index + 1, plain.size()));
     unexplained = result(violation, plain, loop, counts);
     return result(violation, explained(plain, run, loop), loop, counts);
-}
+  }
 
-static Result result(Violation violation, List<TraceStep> trace, OptionalInt loop, Progress counts) {
-    return new Result(Verdict.VIOLATED, Optional.of(violation), trace, loop, "", counts.generated(), counts.distinct(), counts.depth(), Duration.ZERO);
-}
+  static Result result(
+      Violation violation, List<TraceStep> trace, OptionalInt loop, Progress counts) {
+    return new Result(
+        Verdict.VIOLATED,
+        Optional.of(violation),
+        trace,
+        loop,
+        "",
+        counts.generated(),
+        counts.distinct(),
+        counts.depth(),
+        Duration.ZERO);
+  }
 
-/** Returns the violation if the failure is a false {@code Assert}, and else throws it. */
-Result assertion(List<String> errors, SpecException failure, List<TLCStateInfo> run, Progress counts) throws SpecException {
+  /** Returns the violation if the failure is a false {@code Assert}, and else throws it. */
+  Result assertion(
+      List<String> errors, SpecException failure, List<TLCStateInfo> run, Progress counts)
+      throws SpecException {
     Optional<String> asserted = EvaluationFailure.asserted(errors);
     if (asserted.isPresent() && failure instanceof CheckException known) {
       new SafetyConjuncts(spec).confirm(states(run));
       String place = new Place(known.file(), known.line(), known.column()).toString();
-      return result(new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place), known.run(), OptionalInt.empty(), counts);
+      return result(
+          new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place),
+          known.run(),
+          OptionalInt.empty(),
+          counts);
     }
     throw failure;
-}
+  }
 
-/**
- * Returns the error for what cannot be evaluated at the end of a run.
- *
- * @param callStack TLC's list of the expressions that it was evaluating; empty if it has made none
- */
-CheckException failure(List<String> errors, List<TLCStateInfo> reached, String callStack, @Nullable Throwable cause) {
-List<TLCStateInfo> run = new ArrayList<>(reached);
+  /**
+   * Returns the error for what cannot be evaluated at the end of a run.
+   *
+   * @param callStack TLC's list of the expressions that it was evaluating; empty if it has made
+   *     none
+   */
+  CheckException failure(
+      List<String> errors,
+      List<TLCStateInfo> reached,
+      String callStack,
+      @Nullable Throwable cause) {
+    List<TLCStateInfo> run = new ArrayList<>(reached);
     // The last may lack what could not be evaluated.
     run.removeIf(info -> !TlcCompatibility.state(info).allAssigned());
     List<Place> evaluating = EvaluationFailure.places(spec.diagnosis(), callStack);
@@ -126,8 +130,9 @@ List<TLCStateInfo> run = new ArrayList<>(reached);
         printBuffer.printed());
   }
 
-
-static List<TLCState> states(List<TLCStateInfo> run) { return run.stream().map(TlcCompatibility::state).toList(); }
+  static List<TLCState> states(List<TLCStateInfo> run) {
+    return run.stream().map(TlcCompatibility::state).toList();
+  }
 
   /** Returns a run as TLC has printed it: of an action it knows only the name, or not even that. */
   List<TraceStep> plain(List<TLCStateInfo> printed) {

@@ -1,14 +1,10 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.tlc.CheckException;
-import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
@@ -24,24 +20,17 @@ import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
-import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
-import dev.lockstep.tlc.engine.internal.evaluation.Alias;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
-import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tlc2.TLCGlobals;
 import tlc2.output.EC;
@@ -65,7 +54,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
   private final long fingerprintBytes;
   private final PrintBuffer printed;
   private final SearchExtensions extensions;
-private final Counterexamples counterexamples;
+  private final Counterexamples counterexamples;
   private final MessageRecorder recorder = new MessageRecorder();
   private volatile @Nullable CancellableChecker model;
   private volatile boolean cancelled;
@@ -85,18 +74,22 @@ private final Counterexamples counterexamples;
     LivenessUnderReduction.prepare(spec);
     this.extensions = new SearchExtensions(spec, source, plan, workers, printed);
     this.tool = spec.tool();
-this.counterexamples = new Counterexamples(spec, printed);
+    this.counterexamples = new Counterexamples(spec, printed);
     this.metaDirectory =
         extensions.checkpointer().map(Checkpointer::directory).orElse(metaDirectory);
     this.workers = extensions.checkpointer().map(Checkpointer::workers).orElse(workers);
     this.fingerprintBytes = fingerprintBytes;
   }
 
-  LoadedSpec spec() {return spec;}
+  LoadedSpec spec() {
+    return spec;
+  }
 
-PrintBuffer printBuffer() {return printed;}
+  PrintBuffer printBuffer() {
+    return printed;
+  }
 
-/** Returns a checker of the class that TLC knows by its name. */
+  /** Returns a checker of the class that TLC knows by its name. */
   protected abstract CancellableChecker newChecker(CancellableChecker.Setup setup)
       throws IOException;
 
@@ -120,7 +113,7 @@ PrintBuffer printBuffer() {return printed;}
     TLCGlobals.chkptDuration = 0;
     RandomEnumerableValues.setSeed(0);
     TlcCompatibility.printTo(printed);
-TlcCompatibility.listen(recorder);
+    TlcCompatibility.listen(recorder);
     ToolIO.out = new TlcWarnings(OutputStream.nullOutputStream(), spec.diagnosis()::warn);
     TlcExit.onExit(this::cancel);
     try {
@@ -227,7 +220,11 @@ TlcCompatibility.listen(recorder);
         .map(
             violation ->
                 checked.hasPrintedError()
-                    ? Counterexamples.result(violation, counterexamples.plain(checked.whole(recorder.states())), OptionalInt.empty(), progress())
+                    ? Counterexamples.result(
+                        violation,
+                        counterexamples.plain(checked.whole(recorder.states())),
+                        OptionalInt.empty(),
+                        progress())
                     : StepChecker.withoutRun(violation, progress()));
   }
 

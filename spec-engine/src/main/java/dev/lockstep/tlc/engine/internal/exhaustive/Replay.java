@@ -1,228 +1,212 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
-import tlc2.tool.EvalException;
-import util.Assert;
-import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.tlc.CheckException;
-import dev.lockstep.tlc.CheckException.Place;
-import dev.lockstep.tlc.ModelChecker;
-import dev.lockstep.tlc.ModelChecker.Kind;
-import dev.lockstep.tlc.ModelChecker.Printed;
-import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.ModelChecker.TraceStep;
+import dev.lockstep.evaluator.internal.search.Outcome;
+import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ModelChecker.Violation;
-import dev.lockstep.tlc.SearchResult;
-import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.TlcExit;
-import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
-import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
-import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
-import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
-import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
-import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
-import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
-import dev.lockstep.tlc.engine.internal.evaluation.Alias;
+import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
-import dev.lockstep.value.TlaValue;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import java.time.Duration;
+import dev.lockstep.tlc.internal.EngineErrors;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tlc2.TLCGlobals;
-import tlc2.output.EC;
+import tlc2.tool.Action;
+import tlc2.tool.EvalException;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
-import tlc2.tool.fp.FPSetConfiguration;
-import tlc2.tool.fp.MSBDiskFPSet;
 import tlc2.tool.impl.FastTool;
-import tlc2.value.RandomEnumerableValues;
-import util.ToolIO;
-
-import dev.lockstep.evaluator.internal.search.Search;
-import dev.lockstep.evaluator.internal.search.Model;
-import dev.lockstep.evaluator.internal.search.Outcome;
-import dev.lockstep.evaluator.internal.search.SearchOptions;
-import dev.lockstep.evaluator.internal.search.Explorer;
-import dev.lockstep.evaluator.internal.search.Successor;
-import dev.lockstep.evaluator.internal.value.Value;
-import dev.lockstep.evaluator.internal.value.Functions;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
-import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
-import dev.lockstep.tlc.engine.internal.compilation.Translator;
-import dev.lockstep.tlc.engine.internal.compilation.Scope;
-import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
-import dev.lockstep.tlc.Engine;
-import dev.lockstep.tlc.internal.EngineErrors;
-import tlc2.tool.Action;
-import tlc2.tool.INextStateFunctor;
-import tla2sany.semantic.ExprNode;
-import tla2sany.semantic.SemanticNode;
-import tlc2.value.IMVPerm;
-import tlc2.value.IValue;
-import tlc2.value.impl.ModelValue;
-import java.util.Arrays;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.function.Predicate;
 import tlc2.util.Vect;
-import tlc2.util.IdThread;
+import util.Assert;
 
 /** TLC's evaluator confirms a run that Lockstep's engine has found, and what happens at its end. */
 final class Replay {
 
-/**
- * An error of evaluation, as TLC's checker reports it.
- *
- * @param successor the state in which a property has no value; null if an action has none
- */
-record Failure(String message, RuntimeException cause, @Nullable TLCState successor) {}
+  /**
+   * An error of evaluation, as TLC's checker reports it.
+   *
+   * @param successor the state in which a property has no value; null if an action has none
+   */
+  record Failure(String message, RuntimeException cause, @Nullable TLCState successor) {}
 
-private final LoadedSpec spec;
-private final FastTool tool;
-private final ValueConverter values;
+  private final LoadedSpec spec;
+  private final FastTool tool;
+  private final ValueConverter values;
 
-Replay(LoadedSpec spec, ValueConverter values) { this.spec = spec; this.tool = spec.tool(); this.values = values; }
+  Replay(LoadedSpec spec, ValueConverter values) {
+    this.spec = spec;
+    this.tool = spec.tool();
+    this.values = values;
+  }
 
-/**
- * Returns the run as TLC generates it.
- *
- * @param mayLeaveModel whether its last state may be outside of the constraints
- */
-List<TLCStateInfo> run(List<Value[]> states, boolean mayLeaveModel) {
-  List<TLCStateInfo> run = new ArrayList<>();
-  TLCState before = null;
-  try {
+  /**
+   * Returns the run as TLC generates it.
+   *
+   * @param mayLeaveModel whether its last state may be outside of the constraints
+   */
+  List<TLCStateInfo> run(List<Value[]> states, boolean mayLeaveModel) {
+    List<TLCStateInfo> run = new ArrayList<>();
+    TLCState before = null;
+    try {
+      for (Value[] state : states) {
+        Predicate<TLCState> isSame =
+            generated -> Value.sequence(values.fromTlc(generated)).is(Value.sequence(state));
+        Optional<TLCStateInfo> step =
+            before == null
+                ? initial(values.toTlc(state), isSame)
+                : TlcStates.findSuccessor(tool, before, isSame);
+        if (step.isEmpty()) {
+          throw disagreement(
+              "TLC does not generate state %d of a counterexample".formatted(run.size() + 1));
+        }
+        run.add(step.get());
+        TLCState reached = step.get().state;
+        spec.settled(reached);
+        boolean isInModel =
+            tool.isInModel(reached) && (before == null || tool.isInActions(before, reached));
+        if (!isInModel && !(mayLeaveModel && run.size() == states.size())) {
+          throw disagreement(
+              "for TLC, state %d of a counterexample is outside of the constraints"
+                  .formatted(run.size()));
+        }
+        before = reached;
+      }
+    } catch (RuntimeException e) {
+      throw TlcStates.failure(e);
+    }
+    return run;
+  }
+
+  /** Asks the predicate first, since there may be millions of initial states. */
+  private Optional<TLCStateInfo> initial(TLCState state, Predicate<TLCState> isSame) {
+    return isSurelyInitial(state)
+        ? Optional.of(new TLCStateInfo(state))
+        : TlcStates.findInitial(tool, isSame);
+  }
+
+  private boolean isSurelyInitial(TLCState state) {
+    Vect<Action> conjuncts = tool.getInitStateSpec();
+    try {
+      for (int i = 0; i < conjuncts.size(); i++) {
+        if (!tool.isValid(conjuncts.elementAt(i), state)) {
+          return false;
+        }
+      }
+      return true;
+    } catch (RuntimeException e) {
+      // x = 1 \/ x = "one" generates two states, but cannot be evaluated in the second.
+      return false;
+    }
+  }
+
+  /** Returns what is violated at the end of a run, by its name in the configuration. */
+  Violation violation(Outcome.Violated found, List<TLCState> run) {
+    TLCState last = run.getLast();
+    int index = found.index();
+    ViolatedProperties properties = new ViolatedProperties(tool);
+    try {
+      return switch (found.kind()) {
+        case INVARIANT ->
+            unless(
+                tool.isValid(tool.getInvariants()[index], last),
+                properties.invariant(tool.getInvNames()[index], last));
+        case IMPLIED_INIT ->
+            unless(
+                tool.isValid(tool.getImpliedInits()[index], last),
+                properties.firstState(tool.getImpliedInitNames()[index], last));
+        case IMPLIED_ACTION -> {
+          TLCState before = run.get(run.size() - 2);
+          yield unless(
+              tool.isValid(tool.getImpliedActions()[index], before, last),
+              properties.step(tool.getImpliedActNames()[index], before, last));
+        }
+        case DEADLOCK ->
+            unless(
+                TlcStates.findSuccessor(tool, last, any -> true).isPresent(),
+                ViolatedProperties.deadlock());
+      };
+    } catch (RuntimeException e) {
+      throw TlcStates.failure(e);
+    }
+  }
+
+  private Violation unless(boolean holds, Violation violation) {
+    if (holds) {
+      throw disagreement("TLC does not confirm the counterexample for " + violation.property());
+    }
+    return violation;
+  }
+
+  /** Has TLC generate and check so many initial states, so that it warns in its own words. */
+  void repeatInitialWarnings(long states) {
+    AtomicLong left = new AtomicLong(states);
+    try {
+      TlcStates.findInitial(
+          tool,
+          state -> {
+            tool.isInModel(state);
+            state.fingerPrint();
+            return !Stream.of(tool.getInvariants(), tool.getImpliedInits())
+                    .flatMap(Stream::of)
+                    .allMatch(property -> tool.isValid(property, state))
+                || left.decrementAndGet() <= 0;
+          });
+    } catch (RuntimeException e) {
+      throw TlcStates.failure(e);
+    }
+  }
+
+  /** Does the same with the steps from some states. */
+  void repeatWarnings(List<Value[]> states) {
     for (Value[] state : states) {
-      Predicate<TLCState> isSame = generated -> Value.sequence(values.fromTlc(generated)).is(Value.sequence(state));
-      Optional<TLCStateInfo> step = before == null ? initial(values.toTlc(state), isSame) : TlcStates.findSuccessor(tool, before, isSame);
-      if (step.isEmpty()) { throw disagreement("TLC does not generate state %d of a counterexample".formatted(run.size() + 1)); }
-      run.add(step.get());
-      TLCState reached = step.get().state;
-      spec.settled(reached);
-      boolean isInModel = tool.isInModel(reached) && (before == null || tool.isInActions(before, reached));
-      if (!isInModel && !(mayLeaveModel && run.size() == states.size())) {
-        throw disagreement("for TLC, state %d of a counterexample is outside of the constraints".formatted(run.size()));
+      failure(values.toTlc(state));
+    }
+  }
+
+  /** Returns the error at which TLC's checker would stop among the steps from a state, if any. */
+  Optional<Failure> failure(TLCState from) {
+    List<Failure> failures = new ArrayList<>();
+    try {
+      TlcStates.findSuccessor(tool, from, to -> stopsAt(from, to, failures));
+    } catch (Assert.TLCRuntimeException | EvalException e) {
+      failures.add(new Failure(String.valueOf(e.getMessage()), e, null));
+    } catch (RuntimeException e) {
+      // TLC's checker has words of its own for these.
+      return Optional.empty();
+    }
+    return failures.stream().findFirst();
+  }
+
+  private boolean stopsAt(TLCState from, TLCState to, List<Failure> failures) {
+    if (tool.isInModel(to) && tool.isInActions(from, to)) {
+      // That evaluates what the state holds as a formula.
+      to.fingerPrint();
+    }
+    String property = "";
+    try {
+      for (int i = 0; i < tool.getInvariants().length; i++) {
+        property = "invariant " + tool.getInvNames()[i];
+        if (!tool.isValid(tool.getInvariants()[i], to)) {
+          return true;
+        }
       }
-      before = reached;
-    }
-  } catch (RuntimeException e) { throw TlcStates.failure(e); }
-  return run;
-}
-
-/** Asks the predicate first, since there may be millions of initial states. */
-private Optional<TLCStateInfo> initial(TLCState state, Predicate<TLCState> isSame) {
-  return isSurelyInitial(state) ? Optional.of(new TLCStateInfo(state)) : TlcStates.findInitial(tool, isSame);
-}
-
-private boolean isSurelyInitial(TLCState state) {
-  Vect<Action> conjuncts = tool.getInitStateSpec();
-  try {
-    for (int i = 0; i < conjuncts.size(); i++) {
-      if (!tool.isValid(conjuncts.elementAt(i), state)) { return false; }
-    }
-    return true;
-  } catch (RuntimeException e) {
-    // x = 1 \/ x = "one" generates two states, but cannot be evaluated in the second.
-    return false;
-  }
-}
-
-/** Returns what is violated at the end of a run, by its name in the configuration. */
-Violation violation(Outcome.Violated found, List<TLCState> run) {
-  TLCState last = run.getLast();
-  int index = found.index();
-  ViolatedProperties properties = new ViolatedProperties(tool);
-  try {
-    return switch (found.kind()) {
-      case INVARIANT -> unless(tool.isValid(tool.getInvariants()[index], last), properties.invariant(tool.getInvNames()[index], last));
-      case IMPLIED_INIT -> unless(tool.isValid(tool.getImpliedInits()[index], last), properties.firstState(tool.getImpliedInitNames()[index], last));
-      case IMPLIED_ACTION -> {
-        TLCState before = run.get(run.size() - 2);
-        yield unless(tool.isValid(tool.getImpliedActions()[index], before, last), properties.step(tool.getImpliedActNames()[index], before, last));
+      for (int i = 0; i < tool.getImpliedActions().length; i++) {
+        property = "action property " + tool.getImpliedActNames()[i];
+        if (!tool.isValid(tool.getImpliedActions()[i], from, to)) {
+          return true;
+        }
       }
-      case DEADLOCK -> unless(TlcStates.findSuccessor(tool, last, any -> true).isPresent(), ViolatedProperties.deadlock());
-    };
-  } catch (RuntimeException e) { throw TlcStates.failure(e); }
-}
-
-private Violation unless(boolean holds, Violation violation) {
-  if (holds) { throw disagreement("TLC does not confirm the counterexample for " + violation.property()); }
-  return violation;
-}
-
-/** Has TLC generate and check so many initial states, so that it warns in its own words. */
-void repeatInitialWarnings(long states) {
-  AtomicLong left = new AtomicLong(states);
-  try {
-    TlcStates.findInitial(tool, state -> {
-      tool.isInModel(state);
-      state.fingerPrint();
-      return !Stream.of(tool.getInvariants(), tool.getImpliedInits()).flatMap(Stream::of).allMatch(property -> tool.isValid(property, state)) || left.decrementAndGet() <= 0;
-    });
-  } catch (RuntimeException e) { throw TlcStates.failure(e); }
-}
-
-/** Does the same with the steps from some states. */
-void repeatWarnings(List<Value[]> states) {
-  for (Value[] state : states) { failure(values.toTlc(state)); }
-}
-
-/** Returns the error at which TLC's checker would stop among the steps from a state, if any. */
-Optional<Failure> failure(TLCState from) {
-  List<Failure> failures = new ArrayList<>();
-  try {
-    TlcStates.findSuccessor(tool, from, to -> stopsAt(from, to, failures));
-  } catch (Assert.TLCRuntimeException | EvalException e) {
-    failures.add(new Failure(String.valueOf(e.getMessage()), e, null));
-  } catch (RuntimeException e) {
-    // TLC's checker has words of its own for these.
-    return Optional.empty();
-  }
-  return failures.stream().findFirst();
-}
-
-private boolean stopsAt(TLCState from, TLCState to, List<Failure> failures) {
-  if (tool.isInModel(to) && tool.isInActions(from, to)) {
-    // That evaluates what the state holds as a formula.
-    to.fingerPrint();
-  }
-  String property = "";
-  try {
-    for (int i = 0; i < tool.getInvariants().length; i++) {
-      property = "invariant " + tool.getInvNames()[i];
-      if (!tool.isValid(tool.getInvariants()[i], to)) { return true; }
+      return false;
+    } catch (Assert.TLCRuntimeException | EvalException e) {
+      failures.add(new Failure("Evaluating " + property + " failed.\n" + e.getMessage(), e, to));
+      return true;
     }
-    for (int i = 0; i < tool.getImpliedActions().length; i++) {
-      property = "action property " + tool.getImpliedActNames()[i];
-      if (!tool.isValid(tool.getImpliedActions()[i], from, to)) { return true; }
-    }
-    return false;
-  } catch (Assert.TLCRuntimeException | EvalException e) {
-    failures.add(new Failure("Evaluating " + property + " failed.\n" + e.getMessage(), e, to));
-    return true;
   }
-}
 
-private RuntimeException disagreement(String difference) { return EngineErrors.disagreement(spec.module(), difference); }
+  private RuntimeException disagreement(String difference) {
+    return EngineErrors.disagreement(spec.module(), difference);
+  }
 }

@@ -1,89 +1,24 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.evaluator.internal.search.Explorer;
 import dev.lockstep.evaluator.internal.search.SampledState;
-import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.tlc.CheckException;
-import dev.lockstep.tlc.CheckException.Place;
-import dev.lockstep.tlc.ModelChecker;
-import dev.lockstep.tlc.ModelChecker.Kind;
-import dev.lockstep.tlc.ModelChecker.Printed;
-import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.ModelChecker.TraceStep;
-import dev.lockstep.tlc.ModelChecker.Violation;
-import dev.lockstep.tlc.SearchResult;
-import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.TlcExit;
-import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
-import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
-import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
-import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
-import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
-import dev.lockstep.tlc.engine.internal.checking.StepChecker;
-import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
-import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
-import dev.lockstep.tlc.engine.internal.evaluation.Alias;
+import dev.lockstep.evaluator.internal.search.Successor;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
-import dev.lockstep.value.TlaValue;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
+import dev.lockstep.tlc.internal.EngineErrors;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tlc2.TLCGlobals;
-import tlc2.output.EC;
+import tlc2.tool.Action;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
-import tlc2.tool.fp.FPSetConfiguration;
-import tlc2.tool.fp.MSBDiskFPSet;
 import tlc2.tool.impl.FastTool;
-import tlc2.value.RandomEnumerableValues;
-import util.ToolIO;
-
-import dev.lockstep.evaluator.internal.search.Search;
-import dev.lockstep.evaluator.internal.search.Model;
-import dev.lockstep.evaluator.internal.search.Outcome;
-import dev.lockstep.evaluator.internal.search.SearchOptions;
-import dev.lockstep.evaluator.internal.search.Explorer;
-import dev.lockstep.evaluator.internal.search.Successor;
-import dev.lockstep.evaluator.internal.value.Value;
-import dev.lockstep.evaluator.internal.value.Functions;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
-import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
-import dev.lockstep.tlc.engine.internal.compilation.Translator;
-import dev.lockstep.tlc.engine.internal.compilation.Scope;
-import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
-import dev.lockstep.tlc.Engine;
-import dev.lockstep.tlc.internal.EngineErrors;
-import tlc2.tool.Action;
-import tlc2.tool.INextStateFunctor;
-import tla2sany.semantic.ExprNode;
-import tla2sany.semantic.SemanticNode;
-import tlc2.value.IMVPerm;
-import tlc2.value.IValue;
-import tlc2.value.impl.ModelValue;
-import java.util.Arrays;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.function.Predicate;
-import tlc2.util.Vect;
-import tlc2.util.IdThread;
 
 /**
  * TLC's evaluator recomputes a sample of a search that found nothing. Its size depends on the
@@ -91,117 +26,160 @@ import tlc2.util.IdThread;
  */
 final class SampleCheck {
 
-private static final int LEAST_STATES = 3;
-private static final int LEAST_STEPS = 16;
+  private static final int LEAST_STATES = 3;
+  private static final int LEAST_STEPS = 16;
 
-/** Before the JIT has compiled it, TLC takes as long for a step as we do for some hundred. */
-private static final int STEPS_PER_SAMPLED_STEP = 20_000;
+  /** Before the JIT has compiled it, TLC takes as long for a step as we do for some hundred. */
+  private static final int STEPS_PER_SAMPLED_STEP = 20_000;
 
-private final LoadedSpec spec;
-private final FastTool tool;
-private final ValueConverter values;
-private final Explorer explorer;
+  private final LoadedSpec spec;
+  private final FastTool tool;
+  private final ValueConverter values;
+  private final Explorer explorer;
 
-SampleCheck(LoadedSpec spec, ValueConverter values, Explorer explorer) { this.spec = spec; this.tool = spec.tool(); this.values = values; this.explorer = explorer; }
+  SampleCheck(LoadedSpec spec, ValueConverter values, Explorer explorer) {
+    this.spec = spec;
+    this.tool = spec.tool();
+    this.values = values;
+    this.explorer = explorer;
+  }
 
-/**
- * Compares the initial states, and the steps from the first states of the sample.
- *
- * @param generated how many states the search has generated
- */
-void compare(List<SampledState> sample, long generated) {
-  long steps = LEAST_STEPS + generated / STEPS_PER_SAMPLED_STEP;
-  try {
-    compareInitial();
-    for (int i = 0; i < sample.size() && (i < LEAST_STATES || steps > 0); i++) {
-      EvaluationException.throwIfInterrupted();
-      steps -= 1 + compareSteps(sample.get(i));
+  /**
+   * Compares the initial states, and the steps from the first states of the sample.
+   *
+   * @param generated how many states the search has generated
+   */
+  void compare(List<SampledState> sample, long generated) {
+    long steps = LEAST_STEPS + generated / STEPS_PER_SAMPLED_STEP;
+    try {
+      compareInitial();
+      for (int i = 0; i < sample.size() && (i < LEAST_STATES || steps > 0); i++) {
+        EvaluationException.throwIfInterrupted();
+        steps -= 1 + compareSteps(sample.get(i));
+      }
+    } catch (RuntimeException e) {
+      throw TlcStates.failure(e);
     }
-  } catch (RuntimeException e) { throw TlcStates.failure(e); }
-}
+  }
 
-/** Of many initial states, the engines need not generate the same ones first. */
-private void compareInitial() {
-  List<Successor> ours = explorer.initialStates(LEAST_STEPS + 1);
-  if (ours.size() <= LEAST_STEPS) {
-    Comparison comparison = new Comparison(null, ours);
-    TlcStates.findInitial(tool, comparison);
+  /** Of many initial states, the engines need not generate the same ones first. */
+  private void compareInitial() {
+    List<Successor> ours = explorer.initialStates(LEAST_STEPS + 1);
+    if (ours.size() <= LEAST_STEPS) {
+      Comparison comparison = new Comparison(null, ours);
+      TlcStates.findInitial(tool, comparison);
+      comparison.finish();
+      return;
+    }
+    for (Successor initial : ours.subList(0, LEAST_STATES)) {
+      List<TLCStateInfo> run =
+          new Replay(spec, values)
+              .run(List.<Value[]>of(initial.state()), /* mayLeaveModel= */ true);
+      compareStep(null, run.getFirst().state, initial);
+    }
+  }
+
+  private int compareSteps(SampledState sampled) {
+    Value[] state = sampled.state();
+    TLCState from = values.toTlc(state);
+    requireInvariants(from);
+    List<Successor> ours = explorer.successors(state);
+    Comparison comparison = new Comparison(from, ours);
+    TlcStates.findSuccessor(tool, from, comparison);
     comparison.finish();
-    return;
-  }
-  for (Successor initial : ours.subList(0, LEAST_STATES)) {
-    List<TLCStateInfo> run = new Replay(spec, values).run(List.<Value[]>of(initial.state()), /* mayLeaveModel= */ true);
-    compareStep(null, run.getFirst().state, initial);
-  }
-}
-
-private int compareSteps(SampledState sampled) {
-Value[] state = sampled.state();
-  TLCState from = values.toTlc(state);
-  requireInvariants(from);
-  List<Successor> ours = explorer.successors(state);
-  Comparison comparison = new Comparison(from, ours);
-  TlcStates.findSuccessor(tool, from, comparison);
-  comparison.finish();
-// The explorer's memos are empty, and would hide a fault in those of the search.
-if (!sampled.agreesWith(ours)) { throw EngineErrors.disagreement(spec.module(), "the search took other steps than TLC from " + text(from)); }
-return ours.size();
-}
-
-/** Takes all states that TLC generates, and compares them with ours as a set. */
-private final class Comparison implements Predicate<TLCState> {
-  private final @Nullable TLCState from;
-  private final Map<Long, Successor> unmatched = new LinkedHashMap<>();
-  private final Set<Long> matched = new HashSet<>();
-
-  Comparison(@Nullable TLCState from, List<Successor> ours) {
-    this.from = from;
-    for (Successor successor : ours) { unmatched.put(Value.sequence(successor.state()).hash(), successor); }
-  }
-
-  @Override public boolean test(TLCState to) {
-    long state = Value.sequence(values.fromTlc(to)).hash();
-    if (matched.add(state)) {
-      Successor ours = unmatched.remove(state);
-      if (ours == null) { throw disagreement("only TLC generates", from, to); }
-      compareStep(from, to, ours);
+    // The explorer's memos are empty, and would hide a fault in those of the search.
+    if (!sampled.agreesWith(ours)) {
+      throw EngineErrors.disagreement(
+          spec.module(), "the search took other steps than TLC from " + text(from));
     }
-    return false;
+    return ours.size();
   }
 
-  void finish() {
-    if (!unmatched.isEmpty()) { throw disagreement("TLC does not generate", from, values.toTlc(unmatched.values().iterator().next().state())); }
+  /** Takes all states that TLC generates, and compares them with ours as a set. */
+  private final class Comparison implements Predicate<TLCState> {
+    private final @Nullable TLCState from;
+    private final Map<Long, Successor> unmatched = new LinkedHashMap<>();
+    private final Set<Long> matched = new HashSet<>();
+
+    Comparison(@Nullable TLCState from, List<Successor> ours) {
+      this.from = from;
+      for (Successor successor : ours) {
+        unmatched.put(Value.sequence(successor.state()).hash(), successor);
+      }
+    }
+
+    @Override
+    public boolean test(TLCState to) {
+      long state = Value.sequence(values.fromTlc(to)).hash();
+      if (matched.add(state)) {
+        Successor ours = unmatched.remove(state);
+        if (ours == null) {
+          throw disagreement("only TLC generates", from, to);
+        }
+        compareStep(from, to, ours);
+      }
+      return false;
+    }
+
+    void finish() {
+      if (!unmatched.isEmpty()) {
+        throw disagreement(
+            "TLC does not generate",
+            from,
+            values.toTlc(unmatched.values().iterator().next().state()));
+      }
+    }
   }
-}
 
-private void compareStep(@Nullable TLCState from, TLCState to, Successor ours) {
-  boolean isInModel = tool.isInModel(to) && (from == null || tool.isInActions(from, to));
-  if (isInModel != ours.isInModel()) { throw disagreement("the constraints differ for", from, to); }
-  if (!isInModel) { requireInvariants(to); }
-  if (from == null) {
-    // Under a view or a symmetry, the search may never have asked this state.
-    if (firstFalse(tool.getImpliedInits(), to, TLCState.Empty) != ours.violatedProperty()) { throw disagreement("a property differs for", null, to); }
-    return;
+  private void compareStep(@Nullable TLCState from, TLCState to, Successor ours) {
+    boolean isInModel = tool.isInModel(to) && (from == null || tool.isInActions(from, to));
+    if (isInModel != ours.isInModel()) {
+      throw disagreement("the constraints differ for", from, to);
+    }
+    if (!isInModel) {
+      requireInvariants(to);
+    }
+    if (from == null) {
+      // Under a view or a symmetry, the search may never have asked this state.
+      if (firstFalse(tool.getImpliedInits(), to, TLCState.Empty) != ours.violatedProperty()) {
+        throw disagreement("a property differs for", null, to);
+      }
+      return;
+    }
+    int violated = firstFalse(tool.getImpliedActions(), from, to);
+    if (violated >= 0) {
+      throw disagreement(
+          "for TLC, " + tool.getImpliedActNames()[violated] + " is false of", from, to);
+    }
   }
-  int violated = firstFalse(tool.getImpliedActions(), from, to);
-  if (violated >= 0) { throw disagreement("for TLC, " + tool.getImpliedActNames()[violated] + " is false of", from, to); }
-}
 
-private void requireInvariants(TLCState state) {
-  int violated = firstFalse(tool.getInvariants(), state, TLCState.Empty);
-  if (violated >= 0) {
-    throw EngineErrors.disagreement(spec.module(), "for TLC, " + tool.getInvNames()[violated] + " is false in the state " + text(state));
+  private void requireInvariants(TLCState state) {
+    int violated = firstFalse(tool.getInvariants(), state, TLCState.Empty);
+    if (violated >= 0) {
+      throw EngineErrors.disagreement(
+          spec.module(),
+          "for TLC, " + tool.getInvNames()[violated] + " is false in the state " + text(state));
+    }
   }
-}
 
-private int firstFalse(Action[] properties, TLCState state, TLCState next) {
-  for (int i = 0; i < properties.length; i++) { if (!tool.isValid(properties[i], state, next)) { return i; } }
-  return -1;
-}
+  private int firstFalse(Action[] properties, TLCState state, TLCState next) {
+    for (int i = 0; i < properties.length; i++) {
+      if (!tool.isValid(properties[i], state, next)) {
+        return i;
+      }
+    }
+    return -1;
+  }
 
-private RuntimeException disagreement(String what, @Nullable TLCState from, TLCState to) {
-  return EngineErrors.disagreement(spec.module(), what + (from == null ? " the initial state " : " the step from " + text(from) + " to ") + text(to));
-}
+  private RuntimeException disagreement(String what, @Nullable TLCState from, TLCState to) {
+    return EngineErrors.disagreement(
+        spec.module(),
+        what
+            + (from == null ? " the initial state " : " the step from " + text(from) + " to ")
+            + text(to));
+  }
 
-private static String text(TLCState state) { return state.toString().strip().replaceAll("\\s+", " "); }
+  private static String text(TLCState state) {
+    return state.toString().strip().replaceAll("\\s+", " ");
+  }
 }

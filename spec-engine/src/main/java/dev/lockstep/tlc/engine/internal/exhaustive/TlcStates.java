@@ -1,88 +1,16 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.tlc.CheckException;
-import dev.lockstep.tlc.CheckException.Place;
-import dev.lockstep.tlc.ModelChecker;
-import dev.lockstep.tlc.ModelChecker.Kind;
-import dev.lockstep.tlc.ModelChecker.Printed;
-import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.ModelChecker.TraceStep;
-import dev.lockstep.tlc.ModelChecker.Violation;
-import dev.lockstep.tlc.SearchResult;
-import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.TlcExit;
-import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
-import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
-import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
-import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
-import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
-import dev.lockstep.tlc.engine.internal.checking.StepChecker;
-import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
-import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
-import dev.lockstep.tlc.engine.internal.evaluation.Alias;
-import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
-import dev.lockstep.value.TlaValue;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import tlc2.TLCGlobals;
-import tlc2.output.EC;
-import tlc2.tool.TLCState;
-import tlc2.tool.TLCStateInfo;
-import tlc2.tool.fp.FPSetConfiguration;
-import tlc2.tool.fp.MSBDiskFPSet;
-import tlc2.tool.impl.FastTool;
-import tlc2.value.RandomEnumerableValues;
-import util.ToolIO;
-
-import dev.lockstep.evaluator.internal.search.Search;
-import dev.lockstep.evaluator.internal.search.Model;
-import dev.lockstep.evaluator.internal.search.Outcome;
-import dev.lockstep.evaluator.internal.search.SearchOptions;
-import dev.lockstep.evaluator.internal.search.Explorer;
-import dev.lockstep.evaluator.internal.search.Successor;
-import dev.lockstep.evaluator.internal.value.Value;
-import dev.lockstep.evaluator.internal.value.Functions;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
-import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
-import dev.lockstep.tlc.engine.internal.compilation.Translator;
-import dev.lockstep.tlc.engine.internal.compilation.Scope;
-import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
-import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.internal.EngineErrors;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tlc2.tool.Action;
 import tlc2.tool.INextStateFunctor;
-import tla2sany.semantic.ExprNode;
-import tla2sany.semantic.SemanticNode;
-import tlc2.value.IMVPerm;
-import tlc2.value.IValue;
-import tlc2.value.impl.ModelValue;
-import java.util.Arrays;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.function.Predicate;
-import tlc2.util.Vect;
-import tlc2.util.IdThread;
+import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateInfo;
+import tlc2.tool.impl.FastTool;
 
 /**
  * Has TLC generate states one by one, in its order, until one is accepted. Those after it are not
@@ -90,47 +18,74 @@ import tlc2.util.IdThread;
  */
 final class TlcStates implements INextStateFunctor {
 
-/** TLC has no other way out of an enumeration. */
-private static final class Accepted extends RuntimeException {
-  private static final long serialVersionUID = 1L;
+  /** TLC has no other way out of an enumeration. */
+  private static final class Accepted extends RuntimeException {
+    private static final long serialVersionUID = 1L;
 
-  Accepted() { super(null, null, false, false); }
-}
-
-private final Predicate<TLCState> accepts;
-private @Nullable TLCStateInfo accepted;
-
-private TlcStates(Predicate<TLCState> accepts) { this.accepts = accepts; }
-
-static Optional<TLCStateInfo> findInitial(FastTool tool, Predicate<TLCState> accepts) {
-  TlcStates states = new TlcStates(accepts);
-  try { tool.getInitStates(states); return Optional.empty(); } catch (Accepted e) { return Optional.ofNullable(states.accepted); }
-}
-
-static Optional<TLCStateInfo> findSuccessor(FastTool tool, TLCState from, Predicate<TLCState> accepts) {
-  TlcStates states = new TlcStates(accepts);
-  try { tool.getNextStates(states, from); return Optional.empty(); } catch (Accepted e) { return Optional.ofNullable(states.accepted); }
-}
-
-@Override public Object addElement(TLCState state) { return offer(state, null); }
-
-@Override public Object addElement(TLCState from, Action action, TLCState to) { return offer(to, action); }
-
-private Object offer(TLCState state, @Nullable Action action) {
-  if (!state.allAssigned()) { throw EvaluationException.error("a state gives no value to a variable"); }
-  if (accepts.test(state)) {
-    accepted = action == null ? new TLCStateInfo(state) : new TLCStateInfo(state, action.getLocation());
-    throw new Accepted();
+    Accepted() {
+      super(null, null, false, false);
+    }
   }
-  return this;
-}
 
-/**
- * Returns what to throw for an exception during a cross-check. An error of TLC's evaluator is one
- * of the spec, which TLC's own search has to report.
- */
-static RuntimeException failure(RuntimeException thrown) {
-  return thrown instanceof EngineErrors.Disagreement || thrown instanceof EvaluationException ? thrown
-    : EvaluationException.error("TLC's evaluator fails in a cross-check: " + EvaluationFailure.sentence(thrown.toString()));
-}
+  private final Predicate<TLCState> accepts;
+  private @Nullable TLCStateInfo accepted;
+
+  private TlcStates(Predicate<TLCState> accepts) {
+    this.accepts = accepts;
+  }
+
+  static Optional<TLCStateInfo> findInitial(FastTool tool, Predicate<TLCState> accepts) {
+    TlcStates states = new TlcStates(accepts);
+    try {
+      tool.getInitStates(states);
+      return Optional.empty();
+    } catch (Accepted e) {
+      return Optional.ofNullable(states.accepted);
+    }
+  }
+
+  static Optional<TLCStateInfo> findSuccessor(
+      FastTool tool, TLCState from, Predicate<TLCState> accepts) {
+    TlcStates states = new TlcStates(accepts);
+    try {
+      tool.getNextStates(states, from);
+      return Optional.empty();
+    } catch (Accepted e) {
+      return Optional.ofNullable(states.accepted);
+    }
+  }
+
+  @Override
+  public Object addElement(TLCState state) {
+    return offer(state, null);
+  }
+
+  @Override
+  public Object addElement(TLCState from, Action action, TLCState to) {
+    return offer(to, action);
+  }
+
+  private Object offer(TLCState state, @Nullable Action action) {
+    if (!state.allAssigned()) {
+      throw EvaluationException.error("a state gives no value to a variable");
+    }
+    if (accepts.test(state)) {
+      accepted =
+          action == null ? new TLCStateInfo(state) : new TLCStateInfo(state, action.getLocation());
+      throw new Accepted();
+    }
+    return this;
+  }
+
+  /**
+   * Returns what to throw for an exception during a cross-check. An error of TLC's evaluator is one
+   * of the spec, which TLC's own search has to report.
+   */
+  static RuntimeException failure(RuntimeException thrown) {
+    return thrown instanceof EngineErrors.Disagreement || thrown instanceof EvaluationException
+        ? thrown
+        : EvaluationException.error(
+            "TLC's evaluator fails in a cross-check: "
+                + EvaluationFailure.sentence(thrown.toString()));
+  }
 }
