@@ -41,7 +41,7 @@ final class Choice extends Step.Branching {
     EvaluationException.throwIfInterrupted();
     int left = isAssignment ? unassigned - 1 : unassigned;
     boolean stops =
-        factors != null && Sets.productSize(factors.value(frame)) > MAX_LISTED
+        (factors != null && Sets.productSize(factors.value(frame)) > MAX_LISTED)
             ? runUnlisted(factors.value(frame), frame, left)
             : runListed(frame, left);
     frame[slot] = outer;

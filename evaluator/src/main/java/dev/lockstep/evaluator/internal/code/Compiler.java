@@ -23,8 +23,8 @@ final class Compiler {
   final FreeSlots free = new FreeSlots();
   private final Primitives primitives;
   private final MemoBudget budget;
-  private final Map<Term, Node> plainNodes = new IdentityHashMap<>();
-  private final Map<Term, Node> memos = new IdentityHashMap<>();
+  private final IdentityHashMap<Term, Node> plainNodes = new IdentityHashMap<>();
+  private final IdentityHashMap<Term, Node> memos = new IdentityHashMap<>();
 
   Compiler(Terms terms, MemoBudget budget) {
     this.primitives = terms.primitives();

@@ -13,7 +13,7 @@ public final class FreeSlots {
 
   private static final int[] NONE = {};
 
-  private final Map<Term, int[]> ofTerms = new IdentityHashMap<>();
+  private final IdentityHashMap<Term, int[]> ofTerms = new IdentityHashMap<>();
   private final Map<Recursion, int[]> ofRecursions = new HashMap<>();
 
   /** Returns the slots in ascending order. The array must not be changed. */
@@ -71,7 +71,7 @@ public final class FreeSlots {
   }
 
   static int[] union(int[] left, int[] right) {
-    if (left.length == 0 || right.length == 0 || left == right) {
+    if (left.length == 0 || right.length == 0 ) {
       return left.length == 0 ? right : left;
     }
     int[] both = new int[left.length + right.length];

@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
 
 /**

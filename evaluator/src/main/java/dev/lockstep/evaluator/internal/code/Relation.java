@@ -26,9 +26,7 @@ public final class Relation {
    * That overwrites the evaluator's next state, and the sink must not use the evaluator.
    */
   public void forEach(StateSink receiver) {
-    if (sink != receiver) {
-      sink = receiver;
-    }
+    sink = receiver;
     Value[] frame = evaluator.frame;
     Arrays.fill(frame, variables, 2 * variables, null);
     first.run(frame, variables);

@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.term;
 
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 
 /** An operator that somebody else implements. It is thread-safe, and has no side effects. */

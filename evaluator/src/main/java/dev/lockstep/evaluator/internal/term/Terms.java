@@ -102,7 +102,7 @@ public final class Terms {
   }
 
   private static boolean isSameDetail(@Nullable Object one, @Nullable Object two) {
-    return one instanceof Value value && two instanceof Value other
+    return (one instanceof Value value && two instanceof Value other)
         ? value.is(other)
         : Objects.deepEquals(one, two);
   }

@@ -35,7 +35,7 @@ final class ConstantValues {
   private final Terms terms;
   private final LazySets sets;
   private final Set<OpDefNode> definitions;
-  private final Map<IValue, Term> known = new IdentityHashMap<>();
+  private final IdentityHashMap<IValue, Term> known = new IdentityHashMap<>();
 
   ConstantValues(Translator translator, Set<OpDefNode> definitions) {
     this.translator = translator;

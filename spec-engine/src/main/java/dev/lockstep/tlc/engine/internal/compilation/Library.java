@@ -41,7 +41,7 @@ final class Library {
 
   private final Translator translator;
   private final Terms terms;
-  private final Map<OpValue, JavaOperator> operators = new IdentityHashMap<>();
+  private final IdentityHashMap<OpValue, JavaOperator> operators = new IdentityHashMap<>();
 
   Library(Translator translator) {
     this.translator = translator;

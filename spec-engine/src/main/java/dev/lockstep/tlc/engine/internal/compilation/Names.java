@@ -49,7 +49,7 @@ final class Names {
   private final Set<OpDefNode> ofModules = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Map<List<Object>, Term> inlined = new HashMap<>();
   private final Map<List<Object>, Recursion> recursions = new HashMap<>();
-  private final Map<Context, Scope> scopes = new IdentityHashMap<>();
+  private final IdentityHashMap<Context, Scope> scopes = new IdentityHashMap<>();
 
   Names(Translator translator) {
     this.translator = translator;

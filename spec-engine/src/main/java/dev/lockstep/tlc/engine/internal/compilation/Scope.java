@@ -65,7 +65,8 @@ public final class Scope {
     return entry == null ? null : entry.meaning;
   }
 
-  private @Nullable Scope entry(Object symbol, boolean isInsideEnabled) {
+  @SuppressWarnings("ReferenceEquality") // a name is a node of the syntax tree
+private @Nullable Scope entry(Object symbol, boolean isInsideEnabled) {
     for (Scope scope = this; scope != null; scope = scope.outer) {
       if (scope.name == symbol) {
         return scope;

@@ -15,7 +15,7 @@ import util.UniqueString;
 final class Slots {
 
   private final Terms terms;
-  private final Map<Object, Deque<Integer>> unused = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Deque<Integer>> unused = new IdentityHashMap<>();
 
   /** The variables that an ENABLED looks for. As in TLC, those of instances go by their names. */
   private final Map<UniqueString, Integer> witnesses = new LinkedHashMap<>();

@@ -1,0 +1,49 @@
+package dev.lockstep.evaluator.internal.code;
+
+import java.util.Random;
+import dev.lockstep.evaluator.internal.value.Sets;
+import org.junit.jupiter.api.Test;
+import dev.lockstep.evaluator.internal.value.Value;
+import static org.assertj.core.api.Assertions.assertThat;
+
+final class MemoTest {
+  private static final long SEED = Long.getLong("seed", 1);
+
+  private int evaluations;
+
+  private Memo rangeBetweenSlots(long bytes) {
+    Node range =
+        new Node() {
+          @Override
+          Value evaluate(Value[] frame) {
+            evaluations++;
+            return Sets.range(frame[0].asInteger(), frame[1].asInteger());
+          }
+        };
+    return new Memo(range, new int[] {0, 1}, 50, false, new MemoBudget(bytes));
+  }
+
+  private static void ask(Memo memo, int times) {
+    Random random = new Random(SEED);
+    for (int i = 0; i < times; i++) {
+      int low = random.nextInt(20);
+      int high = random.nextInt(20);
+      Value range = memo.value(new Value[] {Value.of(low), Value.of(high)});
+      assertThat(range.is(Sets.range(low, high))).as("seed %d", SEED).isTrue();
+    }
+  }
+
+  @Test
+  void it_grows_until_most_answers_are_remembered() {
+    ask(rangeBetweenSlots(1 << 24), 100_000);
+
+    assertThat(evaluations).isLessThan(20_000);
+  }
+
+  @Test
+  void without_a_budget_it_forgets_and_is_still_right() {
+    ask(rangeBetweenSlots(2_000), 100_000);
+
+    assertThat(evaluations).isGreaterThan(90_000);
+  }
+}
