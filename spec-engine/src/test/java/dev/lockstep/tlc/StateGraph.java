@@ -11,15 +11,40 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A small graph of states, each a value of {@code x}, with an action that may be fair: as a spec,
- * and as the endless runs that it allows by definition.
+ * A small graph of states, each a value of {@code x}, with actions that may be fair: as a spec, and
+ * as the endless runs that it allows by definition.
  */
 final class StateGraph {
 
-  private enum Fairness {
-    NONE,
-    WEAK,
-    STRONG
+  /** Weak or strong fairness of some steps. */
+  private static final class Fairness {
+    final boolean isStrong;
+    final boolean[][] steps;
+
+    Fairness(Random random, boolean[][] all) {
+      this.isStrong = random.nextBoolean();
+      this.steps = new boolean[all.length][all.length];
+      for (int from = 0; from < all.length; from++) {
+        for (int to = 0; to < all.length; to++) {
+          steps[from][to] = all[from][to] && random.nextInt(5) < 3;
+        }
+      }
+    }
+
+    boolean holds(List<Integer> loop) {
+      boolean alwaysEnabled = true;
+      boolean onceEnabled = false;
+      for (int i = 0; i < loop.size(); i++) {
+        boolean[] from = steps[loop.get(i)];
+        if (from[loop.get((i + 1) % loop.size())]) {
+          return true;
+        }
+        boolean enabled = IntStream.range(0, from.length).anyMatch(to -> from[to]);
+        alwaysEnabled &= enabled;
+        onceEnabled |= enabled;
+      }
+      return isStrong ? !onceEnabled : !alwaysEnabled;
+    }
   }
 
   /** An endless run: after the last state it goes on at the index {@code loop}. */
@@ -28,25 +53,24 @@ final class StateGraph {
   private final int size;
   private final boolean[] initial;
   private final boolean[][] steps;
-  private final boolean[][] fair;
   private final boolean[] slow;
-  private final Fairness fairness;
+  private final List<Fairness> fairness = new ArrayList<>();
 
   private StateGraph(Random random, int size) {
     this.size = size;
     this.initial = new boolean[size];
     this.steps = new boolean[size][size];
-    this.fair = new boolean[size][size];
     this.slow = new boolean[size];
-    this.fairness = Fairness.values()[random.nextInt(Fairness.values().length)];
     initial[random.nextInt(size)] = true;
     initial[random.nextInt(size)] = true;
     for (int from = 0; from < size; from++) {
       slow[from] = random.nextBoolean();
       for (int to = 0; to < size; to++) {
         steps[from][to] = from != to && random.nextInt(5) < 3;
-        fair[from][to] = steps[from][to] && random.nextInt(3) > 0;
       }
+    }
+    for (int count = random.nextInt(4); count > 0; count--) {
+      fairness.add(new Fairness(random, steps));
     }
   }
 
@@ -60,17 +84,19 @@ final class StateGraph {
    */
   String module(TemporalFormula property) {
     String fairly =
-        switch (fairness) {
-          case NONE -> "";
-          case WEAK -> " /\\ WF_x(Fair)";
-          case STRONG -> " /\\ SF_x(Fair)";
-        };
+        fairness.stream()
+            .map(
+                fair ->
+                    " /\\ %s_x(Fair({%s}))"
+                        .formatted(
+                            fair.isStrong ? "SF" : "WF", pairs((from, to) -> fair.steps[from][to])))
+            .collect(Collectors.joining());
     return """
     ---- MODULE Graph ----
     EXTENDS Naturals, FiniteSets
     VARIABLE x
     Init == x \\in {%s}
-    Fair == \\E p \\in {%s} : x = p[1] /\\ x' = p[2]
+    Fair(pairs) == \\E p \\in pairs : x = p[1] /\\ x' = p[2]
     Step == \\E p \\in {%s} : x = p[1] /\\ x' = p[2]
     Slow == x \\in {%s} /\\ Cardinality({s \\in SUBSET (1 .. 13) : 1 \\in s}) = 0 /\\ x' = x
     Next == Step \\/ Slow
@@ -80,7 +106,6 @@ final class StateGraph {
     """
         .formatted(
             states(state -> initial[state]),
-            pairs((from, to) -> fair[from][to]),
             pairs((from, to) -> steps[from][to]),
             states(state -> slow[state]),
             fairly,
@@ -133,27 +158,14 @@ final class StateGraph {
   /** Says whether the spec allows a run, by the definitions of {@code [][Next]_x}, WF and SF. */
   boolean allows(Run run) {
     List<Integer> states = run.states();
-    boolean taken = false;
-    boolean alwaysEnabled = true;
-    boolean onceEnabled = false;
     for (int i = 0; i < states.size(); i++) {
       int from = states.get(i);
       int to = states.get(i + 1 < states.size() ? i + 1 : run.loop());
       if (from != to && !steps[from][to]) {
         return false;
       }
-      if (i >= run.loop()) {
-        boolean enabled = IntStream.range(0, size).anyMatch(next -> fair[from][next]);
-        taken |= fair[from][to];
-        alwaysEnabled &= enabled;
-        onceEnabled |= enabled;
-      }
     }
-    return initial[states.getFirst()]
-        && switch (fairness) {
-          case NONE -> true;
-          case WEAK -> taken || !alwaysEnabled;
-          case STRONG -> taken || !onceEnabled;
-        };
+    List<Integer> loop = states.subList(run.loop(), states.size());
+    return initial[states.getFirst()] && fairness.stream().allMatch(fair -> fair.holds(loop));
   }
 }

@@ -1,10 +1,12 @@
 package dev.lockstep.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.StateGraph.Run;
+import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.value.TlaValue;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,9 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * TLC's verdicts on temporal properties against their definitions, in random small models.
+ * Both engines' verdicts on temporal properties against their definitions, in random small models.
  *
  * <p>{@code -Dlockstep.temporal.tries=5000} makes a long run of it.
  */
@@ -98,18 +103,47 @@ final class TemporalPropertiesTest {
       ====
       """;
 
+  /** {@code x} goes round, and {@code rounds} counts how often, up to two. */
+  private static final String RING =
+      """
+      ---- MODULE Ring ----
+      EXTENDS Naturals
+      VARIABLES x, rounds
+      vars == <<x, rounds>>
+      Init == x = 0 /\\ rounds = 0
+      Next == x' = (x + 1) % 3 /\\ rounds' = IF x = 2 /\\ rounds < 2 THEN rounds + 1 ELSE rounds
+      Spec == Init /\\ [][Next]_vars /\\ WF_vars(Next)
+      View == x
+      Small == x < 2
+      Returns == x = 1 ~> x = 0
+      Moves == []<><<x' > x>>_x /\\ SF_x(x = 1 /\\ x' = 2)
+      Settles == <>[](x = 0)
+      Grows == <>[][x' > x]_x
+      Counts == <>(rounds > 0)
+      OneStep == <><<Next>>_vars
+      Ranges == \\A n \\in 0 .. x : <>(x = n)
+      Divides == []<>(2 \\div (2 - x) > 0)
+      Compares == SF_x(x' = "one" /\\ x = 3)
+      ====
+      """;
+
   @TempDir private Path directory;
 
-  @Test
-  void hold_if_no_run_can_break_them() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void hold_if_no_run_can_break_them(Engine engine) throws Exception {
     for (String property : List.of("Constant", "Never", "Negated", "NegatedLeadsTo", "Either")) {
-      assertThat(anyway("PROPERTY " + property).verdict()).as(property).isEqualTo(Verdict.HOLDS);
+      assertThat(anyway(engine, "PROPERTY " + property).verdict())
+          .as(property)
+          .isEqualTo(Verdict.HOLDS);
     }
   }
 
-  @Test
-  void are_left_out_with_a_warning_if_tlc_has_nothing_to_check_of_them() throws Exception {
-    Result result = anyway("PROPERTY Either INVARIANT Small");
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void are_left_out_with_a_warning_if_tlc_has_nothing_to_check_of_them(Engine engine)
+      throws Exception {
+    Result result = anyway(engine, "PROPERTY Either INVARIANT Small");
 
     assertThat(result.property()).contains("Small");
     assertThat(result.warnings())
@@ -118,43 +152,44 @@ final class TemporalPropertiesTest {
         .startsWith("no run can break Either: what it says is true of every run");
   }
 
-  private Result anyway(String config) throws Exception {
+  private Result anyway(Engine engine, String config) throws Exception {
     SpecSource source =
         TestSpecs.source(directory, "Anyway", TRUE_ANYWAY, "SPECIFICATION Spec " + config);
-    return ModelChecker.check(source, Options.deterministic());
+    return check(source, engine, 1);
   }
 
   @Test
   void come_with_a_warning_if_the_run_that_tlc_shows_does_not_break_them() throws Exception {
     SpecSource source =
         TestSpecs.source(directory, "Loops", TWO_LOOPS, "SPECIFICATION Spec PROPERTY Leaves");
-    Result result = ModelChecker.check(source, Options.deterministic());
+    Result result = check(source, Engine.TLC, 1);
 
     assertThat(result.property()).contains("Leaves");
     assertThat(result.warnings()).singleElement().asString().startsWith(OTHER_RUN);
   }
 
-  @Test
-  void fall_whichever_initial_state_comes_first() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void fall_whichever_initial_state_comes_first(Engine engine) throws Exception {
     SpecSource source =
         TestSpecs.source(directory, "Last", LAST, "SPECIFICATION Spec PROPERTY OnlyOnce");
 
-    assertThat(ModelChecker.check(source, Options.deterministic()).property()).contains("OnlyOnce");
+    assertThat(check(source, engine, 1).property()).contains("OnlyOnce");
   }
 
-  @Test
-  void fall_with_several_workers_as_with_one() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void fall_with_several_workers_as_with_one(Engine engine) throws Exception {
     SpecSource source =
         TestSpecs.source(directory, "Late", LATE, "SPECIFICATION Spec PROPERTY OnlyOnce");
     for (int round = 0; round < 8; round++) {
-      assertThat(ModelChecker.check(source, Options.deterministic().withWorkers(4)).property())
-          .as("round %d", round)
-          .contains("OnlyOnce");
+      assertThat(check(source, engine, 4).property()).as("round %d", round).contains("OnlyOnce");
     }
   }
 
-  @Test
-  void fall_if_and_only_if_a_run_breaks_their_definition() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void fall_if_and_only_if_a_run_breaks_their_definition(Engine engine) throws Exception {
     for (int i = 0; i < TRIES; i++) {
       Random random = new Random(SEED + i);
       StateGraph graph = StateGraph.random(random, STATES);
@@ -167,7 +202,7 @@ final class TemporalPropertiesTest {
               "SPECIFICATION Spec PROPERTY Property CHECK_DEADLOCK FALSE");
       Optional<Run> breaks = graph.find(LONGEST, run -> !property.holds(run));
       for (int workers : new int[] {1, 4}) {
-        Result result = ModelChecker.check(source, Options.deterministic().withWorkers(workers));
+        Result result = check(source, engine, workers);
         String about =
             "-Dlockstep.temporal.seed=%d, %d workers%n%s"
                 .formatted(SEED + i, workers, graph.module(property));
@@ -183,13 +218,81 @@ final class TemporalPropertiesTest {
           assertThat(property.holds(run))
               .as("the property in %s of %s", run, about)
               .isEqualTo(
-                  result.warnings().stream().anyMatch(warning -> warning.startsWith(OTHER_RUN)));
+                  engine == Engine.TLC
+                      && result.warnings().stream()
+                          .anyMatch(warning -> warning.startsWith(OTHER_RUN)));
           if (property.holds(run)) {
             assertThat(breaks).as("a run that breaks the property of %s", about).isPresent();
           }
         }
       }
     }
+  }
+
+  @Test
+  void come_with_a_run_that_breaks_them_where_tlc_shows_another() throws Exception {
+    SpecSource source =
+        TestSpecs.source(directory, "Loops", TWO_LOOPS, "SPECIFICATION Spec PROPERTY Leaves");
+    Result result = check(source, Engine.LOCKSTEP, 1);
+
+    assertThat(run(result).states().subList(run(result).loop(), result.trace().size()))
+        .contains(0, 2);
+    assertThat(result.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void are_named_by_the_first_that_the_run_breaks(Engine engine) throws Exception {
+    Result result = check(ring("Returns Moves Grows Settles"), engine, 1);
+
+    assertThat(result.property()).contains("Grows");
+    assertThat(run(result)).isEqualTo(new Run(List.of(0, 1, 2, 0, 1, 2, 0, 1, 2), 6));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void hold_with_a_warning_if_no_fair_run_stays_within_a_constraint(Engine engine)
+      throws Exception {
+    Result result = check(ring("Settles CONSTRAINT Small"), engine, 1);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.warnings()).singleElement().asString().containsIgnoringCase("constraint");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void fall_by_a_loop_that_closes_only_up_to_the_view(Engine engine) throws Exception {
+    Result result = check(ring("Settles VIEW View"), engine, 1);
+
+    assertThat(run(result)).isEqualTo(new Run(List.of(0, 1, 2), 0));
+    assertThat(result.warnings()).anyMatch(warning -> warning.contains("step 1 up to the VIEW"));
+  }
+
+  @Test
+  void are_left_to_tlc_if_they_tell_states_with_one_view_apart() {
+    assertThatThrownBy(() -> check(ring("Counts VIEW View"), Engine.LOCKSTEP, 1))
+        .hasMessageContaining("a VIEW that hides");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"OneStep", "Ranges", "Divides", "Compares"})
+  void have_no_verdict_where_tlc_has_none(String property) {
+    assertThatThrownBy(() -> check(ring(property), Engine.TLC, 1))
+        .isInstanceOf(SpecException.class);
+    assertThatThrownBy(() -> check(ring(property), Engine.LOCKSTEP, 1))
+        .hasMessageContaining(EngineErrors.REFUSAL);
+  }
+
+  private SpecSource ring(String properties) throws Exception {
+    return TestSpecs.source(directory, "Ring", RING, "SPECIFICATION Spec PROPERTY " + properties);
+  }
+
+  private static Result check(SpecSource source, Engine engine, int workers) throws Exception {
+    EngineResult found =
+        ModelChecker.search(
+            source, Options.deterministic().withWorkers(workers), Search.PLAIN, engine);
+    assertThat(found.engine()).isEqualTo(engine);
+    return found.result();
   }
 
   private static Run run(Result result) {
