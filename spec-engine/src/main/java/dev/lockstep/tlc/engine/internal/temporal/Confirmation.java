@@ -13,7 +13,6 @@ import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.temporal.FormulaTranslator.Origin;
 import dev.lockstep.tlc.internal.EngineErrors;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
@@ -76,19 +75,29 @@ final class Confirmation {
   }
 
   private boolean isStep(TLCState from, Value[] to) {
-    if (Arrays.equals(values.fromTlc(from), to)) {
+    if (isSame(from, to)) {
       return true;
     }
     for (Action action : tool.getActions()) {
       StateVec successors = tool.getNextStates(action, from);
       for (int i = 0; i < successors.size(); i++) {
         TLCState next = successors.elementAt(i);
-        if (Arrays.equals(values.fromTlc(next), to)) {
+        if (isSame(next, to)) {
           return tool.isInModel(next) && tool.isInActions(from, next);
         }
       }
     }
     return false;
+  }
+
+  private boolean isSame(TLCState theirs, Value[] ours) {
+    Value[] converted = values.fromTlc(theirs);
+    for (int i = 0; i < ours.length; i++) {
+      if (!ours[i].is(converted[i])) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private RuntimeException disagreement(String difference) {
