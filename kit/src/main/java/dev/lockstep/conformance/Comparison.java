@@ -10,6 +10,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.CrossChecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -247,6 +248,8 @@ public final class Comparison<M> {
         tally.leftOut(step.action().name());
         missing++;
       } else {
+        // The verdict rests on the steps of the spec, so TLC recomputes them.
+        CrossChecked.always(spec).successors(encoding.state(expansion.source().world()));
         return Optional.of(finder.explain(expansion, mismatch));
       }
     }

@@ -6,6 +6,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.EngineErrors;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -121,6 +122,8 @@ public final class Exploration<M> {
             queue.add(next);
           }
         }
+      } catch (EngineErrors.Disagreement notOfTheCode) {
+        throw notOfTheCode;
       } catch (RuntimeException e) {
         return report(
             Verdict.VIOLATED,

@@ -9,6 +9,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Scenario;
@@ -118,6 +119,8 @@ public final class Replay<M> {
     List<Transition<M>> transitions;
     try {
       transitions = cluster.transitions(world);
+    } catch (EngineErrors.Disagreement notOfTheCode) {
+      throw notOfTheCode;
     } catch (RuntimeException e) {
       return failed(action, before, "the code fails: " + e);
     }

@@ -9,6 +9,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.internal.EngineErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -127,6 +128,8 @@ final class StepMatcher<M> {
         mismatches.add(new Mismatch.NotAFunction<>());
       }
       return transitions;
+    } catch (EngineErrors.Disagreement notOfTheCode) {
+      throw notOfTheCode;
     } catch (RuntimeException e) {
       mismatches.add(new Mismatch.CodeFailed<>(e));
       return List.of();

@@ -5,6 +5,7 @@ import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.LoadedModel;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.World;
+import dev.lockstep.tlc.internal.EngineErrors;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -144,6 +145,8 @@ public final class Effects {
     List<Transition<M>> wrong;
     try {
       wrong = code.transitions(world);
+    } catch (EngineErrors.Disagreement notOfTheCode) {
+      throw notOfTheCode;
     } catch (RuntimeException e) {
       // The right code does not throw.
       return false;

@@ -6,6 +6,7 @@ import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.World;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.simulation.RunResult.Ending;
+import dev.lockstep.tlc.internal.EngineErrors;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -229,6 +230,8 @@ final class Run<M> {
   Optional<Transition<M>> apply(Event<M> event) {
     try {
       return cluster.apply(world, event);
+    } catch (EngineErrors.Disagreement notOfTheCode) {
+      throw notOfTheCode;
     } catch (RuntimeException e) {
       if (violation.isEmpty()) {
         violate(Violation.NO_EXCEPTION, event + " threw " + e);

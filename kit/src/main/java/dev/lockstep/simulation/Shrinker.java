@@ -8,6 +8,7 @@ import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.World;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.evidence.DeltaDebugging;
+import dev.lockstep.tlc.internal.EngineErrors;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -119,6 +120,8 @@ public final class Shrinker<M> {
     try {
       cluster.apply(world, event);
       return false;
+    } catch (EngineErrors.Disagreement notOfTheCode) {
+      throw notOfTheCode;
     } catch (RuntimeException thrown) {
       return true;
     }

@@ -4,8 +4,9 @@ import dev.lockstep.value.TlaValue;
 import java.util.List;
 
 /**
- * Which instances of actions are wanted. TLC evaluates nothing of the others, so that a filter that
- * knows the name and the arguments makes a step cheap.
+ * Which instances of actions are wanted. Nothing of the others is evaluated, so that a filter that
+ * knows the name and the arguments makes a step cheap. It may be asked more than once about an
+ * instance, and has to give the same answer.
  */
 public interface ActionFilter {
 

@@ -18,20 +18,34 @@ import java.util.function.Predicate;
 public interface Spec extends AutoCloseable {
 
   /**
-   * Loads a spec.
+   * Loads a spec for the {@linkplain Engine#byDefault default engine}.
    *
    * @throws SpecException if a module is missing or does not parse, or the configuration does not
    *     fit it; with file, line and column where TLC knows them
    */
   static Spec load(SpecSource source) throws SpecException {
+    return load(source, Engine.byDefault());
+  }
+
+  /**
+   * Loads a spec for an engine. The answers are the same with each. {@link Engine#AUTO} turns to
+   * Lockstep's evaluator after some hundred questions, {@link Engine#LOCKSTEP} at once. With both,
+   * TLC answers what that cannot, and recomputes a sample of the answers and each false predicate;
+   * if it differs, the question throws {@link IllegalStateException}. A TLC other than the bundled
+   * one answers alone.
+   *
+   * @throws SpecException as {@link #load(SpecSource)} does
+   */
+  static Spec load(SpecSource source, Engine engine) throws SpecException {
     TlcWorld world = TlcWorld.take();
     try {
       return (Spec)
           world.load(
               "SpecEngine",
-              List.of(SpecSource.class, Runnable.class),
+              List.of(SpecSource.class, Runnable.class, Engine.class),
               source,
-              (Runnable) world::giveBack);
+              (Runnable) world::giveBack,
+              world.isBundled() ? engine : Engine.TLC);
     } catch (SpecException e) {
       throw TlcWorld.refused(e, world::giveBack);
     }

@@ -30,11 +30,10 @@ public interface SpecState {
 
   /**
    * Returns TLC's 64-bit fingerprints of the values, one for each variable in the order of {@link
-   * Spec#variables}. They say what the values are, whatever view or symmetry there is. What was
-   * computed is kept with the state.
+   * Spec#variables}. They say what the values are, whatever view or symmetry there is.
    *
    * @param near a state of the same spec that shares values with this one, such as the one before
-   *     it: its fingerprints are taken over where it does
+   *     it: its fingerprints may be taken over where it does
    */
   long[] fingerprints(SpecState near);
 

@@ -300,12 +300,12 @@ class StepsAgainstTlcTest {
     if (!inner.isEmpty()) {
       TestSpecs.write(directory, "Inner", inner);
     }
-    try (Spec spec = Spec.load(TestSpecs.source(directory, name, text, config))) {
+    try (Spec spec = Spec.load(TestSpecs.source(directory, name, text, config), Engine.LOCKSTEP)) {
       Method targets =
           spec.getClass()
               .getClassLoader()
               .loadClass("dev.lockstep.tlc.engine.TlcOwnSteps")
-              .getMethod("targets", SpecState.class);
+              .getMethod("targets", Spec.class, SpecState.class);
       int steps = 0;
       for (SpecState state : TestSpecs.reachable(spec, 120)) {
         Set<SpecState> ours = new HashSet<>();
@@ -316,7 +316,7 @@ class StepsAgainstTlcTest {
           assertThat(spec.actions()).containsKey(step.action().name());
           steps++;
         }
-        assertThat(ours).isEqualTo(new HashSet<>((List<?>) targets.invoke(null, state)));
+        assertThat(ours).isEqualTo(new HashSet<>((List<?>) targets.invoke(null, spec, state)));
         checkFilters(spec, state);
       }
       assertThat(steps).isPositive();

@@ -9,6 +9,7 @@ import dev.lockstep.search.Search;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.CrossChecked;
 import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceEvent;
@@ -46,7 +47,7 @@ final class Stops {
   /** Creates what explains a run that begins now, and may take {@code budget} in all. */
   Stops(Spec spec, Observations observations, Search search, Duration budget) {
     this.search = search;
-    this.diagnosis = new Diagnosis(spec, observations);
+    this.diagnosis = new Diagnosis(CrossChecked.always(spec), observations);
     this.budget = budget;
   }
 

@@ -4,6 +4,7 @@ import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Atoms;
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.Exercise;
 import dev.lockstep.tlc.Interchangeable;
 import dev.lockstep.tlc.Part;
@@ -22,28 +23,27 @@ import dev.lockstep.tlc.engine.internal.evaluation.ActionBounds;
 import dev.lockstep.tlc.engine.internal.evaluation.ActionProperty;
 import dev.lockstep.tlc.engine.internal.evaluation.EvaluationLock;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.NamedFormulas;
 import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
 import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
 import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
 import dev.lockstep.tlc.engine.internal.explanation.Explainer;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.engine.internal.mutation.Mutator;
+import dev.lockstep.tlc.engine.internal.questions.CompiledSpec;
 import dev.lockstep.tlc.engine.internal.reads.ReadAnalysis;
 import dev.lockstep.tlc.engine.internal.symmetry.AtomTable;
 import dev.lockstep.tlc.engine.internal.symmetry.SymmetryDetection;
 import dev.lockstep.tlc.engine.internal.syntax.Outliner;
 import dev.lockstep.value.TlaValue;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
@@ -55,8 +55,9 @@ import tlc2.value.IValue;
 import tlc2.value.impl.BoolValue;
 
 /**
- * A spec inside the class loader that it shares with its copy of TLC. It hands each question to the
- * package whose job that is. Safe for use by several threads, as {@link LoadedSpec} is.
+ * A spec that TLC evaluates, inside the class loader that it shares with its copy of TLC. It hands
+ * each question to the package whose job that is. Safe for use by several threads, as {@link
+ * LoadedSpec} is.
  */
 public final class SpecEngine implements Spec {
 
@@ -69,7 +70,8 @@ public final class SpecEngine implements Spec {
   private final ActionBounds bounds;
   private final Explainer explainer;
   private @Nullable ActionParts parts;
-  private final Map<String, OpDefNode> definitions = new HashMap<>();
+  private final NamedFormulas formulas;
+  private final List<String> invariants;
   private final Runnable onClose;
 
   private SpecEngine(LoadedSpec spec, Runnable onClose) {
@@ -82,9 +84,9 @@ public final class SpecEngine implements Spec {
     this.lock = spec.lock();
     this.bounds = new ActionBounds(tool, next);
     this.explainer = new Explainer(tool, values, next);
-    for (OpDefNode definition : tool.getSpecProcessor().getRootModule().getOpDefs()) {
-      definitions.put(definition.getName().toString(), definition);
-    }
+    this.formulas = new NamedFormulas(tool);
+    // A property can have several parts of the form []P, which TLC gives one name.
+    this.invariants = Stream.of(tool.getInvNames()).distinct().toList();
   }
 
   /**
@@ -93,9 +95,17 @@ public final class SpecEngine implements Spec {
    * @param onClose run once when the spec is closed; from then on another one may be loaded here
    */
   public static Spec load(SpecSource source, Runnable onClose) throws SpecException {
+    return load(source, onClose, Engine.TLC);
+  }
+
+  /** Loads a spec for an engine, which has to be TLC unless this is the bundled one. */
+  public static Spec load(SpecSource source, Runnable onClose, Engine engine) throws SpecException {
     LoadedSpec spec = LoadedSpec.forQuestions(source);
     new SafetyConjuncts(spec).refuseAny();
-    return new SpecEngine(spec, onClose);
+    SpecEngine reference = new SpecEngine(spec, onClose);
+    return engine == Engine.TLC
+        ? reference
+        : CompiledSpec.of(reference, spec, reference.formulas, engine);
   }
 
   @Override
@@ -160,8 +170,7 @@ public final class SpecEngine implements Spec {
   @Override
   public List<String> invariants() {
     lock.checkOpen();
-    // A property can have several parts of the form []P, which TLC gives one name.
-    return Stream.of(tool.getInvNames()).distinct().toList();
+    return invariants;
   }
 
   @Override
@@ -258,7 +267,7 @@ public final class SpecEngine implements Spec {
   public boolean holds(String name, SpecState state) throws SpecException {
     return lock.ask(
         () -> {
-          List<Action> parts = partsOfProperty(name);
+          List<Action> parts = formulas.partsOfProperty(name);
           if (!parts.isEmpty()) {
             return areValid(name, parts, spec.own(state).state());
           }
@@ -273,14 +282,14 @@ public final class SpecEngine implements Spec {
   @Override
   public boolean isActionProperty(String name) {
     lock.checkOpen();
-    return actionProperty(name).isPresent();
+    return formulas.actionProperty(name).isPresent();
   }
 
   @Override
   public boolean holds(String name, SpecState from, SpecState to) throws SpecException {
     TLCState before = spec.own(from).state();
     TLCState after = spec.own(to).state();
-    Optional<ActionProperty> found = actionProperty(name);
+    Optional<ActionProperty> found = formulas.actionProperty(name);
     if (found.isEmpty()) {
       return Spec.super.holds(name, from, to);
     }
@@ -294,23 +303,6 @@ public final class SpecEngine implements Spec {
                 name, e, tool, traced -> property.holds(traced, before, after));
           }
         });
-  }
-
-  private Optional<ActionProperty> actionProperty(String name) {
-    return Optional.ofNullable(definitions.get(name))
-        .flatMap(definition -> ActionProperty.of(tool, definition));
-  }
-
-  /** Returns what a temporal property says about single states; TLC checks it as an invariant. */
-  private List<Action> partsOfProperty(String name) {
-    SymbolNode definition = definitions.get(name);
-    if (definition != null && definition.getLevel() < LevelConstants.TemporalLevel) {
-      return List.of();
-    }
-    return IntStream.range(0, tool.getInvNames().length)
-        .filter(i -> tool.getInvNames()[i].equals(name))
-        .mapToObj(i -> tool.getInvariants()[i])
-        .toList();
   }
 
   private boolean areValid(String name, List<Action> parts, TLCState state) throws SpecException {
@@ -327,7 +319,7 @@ public final class SpecEngine implements Spec {
   }
 
   private IValue evaluated(String name, TLCState state) throws SpecException {
-    SymbolNode definition = definitions.get(name);
+    SymbolNode definition = formulas.definitions().get(name);
     if (definition == null || definition.getArity() != 0) {
       throw new IllegalArgumentException(
           "module %s has no definition %s without parameters".formatted(module(), name));
@@ -397,7 +389,7 @@ public final class SpecEngine implements Spec {
   public Interchangeable interchangeable() {
     lock.checkOpen();
     return new SymmetryDetection(
-            tool, values, spec.modelValues(), definitions, spec.constants().values())
+            tool, values, spec.modelValues(), formulas.definitions(), spec.constants().values())
         .find();
   }
 

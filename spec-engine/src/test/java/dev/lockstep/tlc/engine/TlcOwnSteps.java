@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.engine.internal.evaluation.EngineState;
@@ -19,8 +20,9 @@ public final class TlcOwnSteps {
   private TlcOwnSteps() {}
 
   /** Returns the targets by TLC's own splitting of the next-state relation. */
-  public static List<SpecState> targets(SpecState from) throws SpecException {
-    EngineState state = (EngineState) from;
+  public static List<SpecState> targets(Spec spec, SpecState from) throws SpecException {
+    EngineState state =
+        from instanceof EngineState.Source other ? other.reference() : (EngineState) from;
     LoadedSpec engine = state.spec();
     FastTool tool = engine.tool();
     List<SpecState> targets = new ArrayList<>();
@@ -34,7 +36,7 @@ public final class TlcOwnSteps {
               engine.slots()[slot].toString(),
               engine.values().fromTlc(target.lookup(engine.slots()[slot])));
         }
-        targets.add(engine.state(values));
+        targets.add(spec.state(values));
       }
     }
     return targets;

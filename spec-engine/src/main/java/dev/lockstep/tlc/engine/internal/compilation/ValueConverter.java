@@ -27,7 +27,7 @@ import tlc2.value.impl.ValueEnumeration;
 import util.UniqueString;
 
 /** Turns the values and states of TLC into the evaluator's, and back. Thread-safe. */
-public final class ValueConverter implements Function<String, Value> {
+public class ValueConverter implements Function<String, Value> {
 
   /** Beyond these, equal strings are equal but not one object, so that a long log frees them. */
   private static final int MAX_SHARED_ATOMS = 20_000;
@@ -88,7 +88,7 @@ public final class ValueConverter implements Function<String, Value> {
     return values;
   }
 
-  private Value convert(tlc2.value.impl.Value value) {
+  protected Value convert(tlc2.value.impl.Value value) {
     if (value instanceof IntValue integer) {
       return Value.of(integer.val);
     } else if (value instanceof StringValue string) {

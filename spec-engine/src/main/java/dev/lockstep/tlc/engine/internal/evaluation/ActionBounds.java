@@ -33,10 +33,8 @@ public final class ActionBounds {
         (label, leaf) -> {
           if (!leaf.bounds().isEmpty()) {
             actions.add(label);
-            List<SemanticNode> rest = new ArrayList<>(leaf.conjuncts());
-            rest.removeAll(leaf.bounds());
             unbounded.put(
-                leaf, new Action(next.conjunction(rest), Context.Empty, leaf.action().getOpDef()));
+                leaf, new Action(next.unbounded(leaf), Context.Empty, leaf.action().getOpDef()));
           }
         });
   }

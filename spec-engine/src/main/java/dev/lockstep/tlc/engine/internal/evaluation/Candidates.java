@@ -42,10 +42,10 @@ import tlc2.value.impl.ValueEnumeration;
  * from the sketch, so that the size of the set does not matter: it can be {@code Nat}, {@code
  * SUBSET S} or {@code [S -> T]}. Only what the sketch leaves open is enumerated.
  */
-final class Candidates {
+public final class Candidates {
 
   /** The set has no end, or is none, and the sketch does not say which element is meant. */
-  static final class NotEnumerable extends Exception {
+  public static final class NotEnumerable extends Exception {
     private static final long serialVersionUID = 1L;
 
     NotEnumerable() {
@@ -58,7 +58,7 @@ final class Candidates {
   private final boolean near;
 
   /** Creates what finds all candidates. */
-  Candidates(TlcValues values) {
+  public Candidates(TlcValues values) {
     this(values, Integer.MAX_VALUE, /* near= */ false);
   }
 
@@ -75,7 +75,7 @@ final class Candidates {
   }
 
   /** Returns elements of {@code set}, among them all that fit; one may come twice. */
-  ValueEnumeration in(Value set, Sketch sketch) throws NotEnumerable {
+  public ValueEnumeration in(Value set, Sketch sketch) throws NotEnumerable {
     if (width == Integer.MAX_VALUE) {
       return sketch instanceof Sketch.Any ? all(set) : built(set, sketch);
     }

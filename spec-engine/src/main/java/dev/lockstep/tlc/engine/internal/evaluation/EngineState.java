@@ -13,6 +13,11 @@ import tlc2.value.IValue;
 /** A state of TLC whose values are all listed and in order, so that threads may share it. */
 public final class EngineState implements SpecState {
 
+  /** A state in another form, which is converted when TLC is asked about it. */
+  public interface Source {
+    EngineState reference();
+  }
+
   private final LoadedSpec spec;
   private final TLCState state;
 
@@ -88,7 +93,8 @@ public final class EngineState implements SpecState {
     return known.clone();
   }
 
-  private long content() {
+  /** Returns the fingerprint of all values, without view and symmetry. */
+  public long content() {
     long fingerprint = content;
     if (fingerprint == 0) {
       spec.checkOpen();

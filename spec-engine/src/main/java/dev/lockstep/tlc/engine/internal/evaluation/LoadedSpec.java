@@ -216,7 +216,7 @@ public final class LoadedSpec {
     return slots;
   }
 
-  int slot(String variable) {
+  public int slot(String variable) {
     Integer slot = slotOf.get(variable);
     if (slot == null) {
       throw new IllegalArgumentException(
@@ -363,7 +363,8 @@ public final class LoadedSpec {
   /** Returns a state of this spec as one of the engine's. */
   public EngineState own(SpecState state) {
     lock.checkOpen();
-    if (state instanceof EngineState own && own.spec() == this) {
+    SpecState given = state instanceof EngineState.Source source ? source.reference() : state;
+    if (given instanceof EngineState own && own.spec() == this) {
       return own;
     }
     throw new IllegalArgumentException("a state of another spec");

@@ -176,6 +176,28 @@ public final class NextRelation {
     return rootName.equals(name);
   }
 
+  /** Returns the name of the relation itself. */
+  public String rootName() {
+    return rootName;
+  }
+
+  /** Returns the context of the root. */
+  public Context rootContext() {
+    return rootContext;
+  }
+
+  /** Returns the name with a number. */
+  public String nameOf(int number) {
+    return names.get(number);
+  }
+
+  /** Returns the action of a leaf without its bounds. */
+  public OpApplNode unbounded(Leaf leaf) {
+    List<SemanticNode> rest = new ArrayList<>(leaf.conjuncts());
+    rest.removeAll(leaf.bounds());
+    return conjunction(rest);
+  }
+
   /** Returns the number that {@code name} has in the tree, or -1. */
   public int numberOf(String name) {
     return numbers.getOrDefault(name, -1);
@@ -372,7 +394,7 @@ public final class NextRelation {
   }
 
   /** Returns the conjunction of formulas that are bound in one context. */
-  OpApplNode conjunction(List<? extends SemanticNode> formulas) {
+  private OpApplNode conjunction(List<? extends SemanticNode> formulas) {
     return new OpApplNode(
         CONJUNCTION,
         formulas.toArray(ExprOrOpArgNode[]::new),
@@ -496,7 +518,12 @@ public final class NextRelation {
       public TlaValue get(int index) {
         TlaValue known = evaluated[index];
         if (known == null) {
-          known = argument(expressions.get(index), index < bound.length ? bound[index] : null);
+          known =
+              argument(
+                  expressions.get(index),
+                  index < bound.length ? bound[index] : null,
+                  context,
+                  state);
           evaluated[index] = known;
         }
         return known;
@@ -507,23 +534,26 @@ public final class NextRelation {
         return evaluated.length;
       }
     }
-
-    private TlaValue argument(ExprOrOpArgNode expression, @Nullable Object value) {
-      try {
-        if (value instanceof Value known && isPlain(known)) {
-          return values.fromTlc(known);
-        }
-        if (expression instanceof ExprNode) {
-          return values.fromTlc(tool.eval(expression, context, state));
-        }
-      } catch (RuntimeException | StackOverflowError e) {
-        // The text below has to do: TLC may never evaluate this argument either.
-      }
-      return new TlaValue.ModelValue(SourceText.of(expression));
-    }
   }
 
-  private boolean rootIsNamed() {
+  /** Returns an argument for a label: its value, which may be known, or else its text. */
+  public TlaValue argument(
+      ExprOrOpArgNode expression, @Nullable Object value, Context context, TLCState state) {
+    try {
+      if (value instanceof Value known && isPlain(known)) {
+        return values.fromTlc(known);
+      }
+      if (expression instanceof ExprNode) {
+        return values.fromTlc(tool.eval(expression, context, state));
+      }
+    } catch (RuntimeException | StackOverflowError e) {
+      // The text below has to do: TLC may never evaluate this argument either.
+    }
+    return new TlaValue.ModelValue(SourceText.of(expression));
+  }
+
+  /** Says whether the relation itself is the first of the calls of each step. */
+  public boolean rootIsNamed() {
     Action next = tool.getNextStateSpec();
     return next.getOpDef() != null;
   }
@@ -533,25 +563,57 @@ public final class NextRelation {
   }
 
   /** Visits the leaves in {@code state} whose way contains a call that {@code filter} wants. */
-  @SuppressWarnings("ReferenceEquality")
-  public // there is one ALL, and it needs no asking
-  void walk(TLCState state, ActionFilter filter, Visitor visitor) throws SpecException {
-    if (root == null) {
-      return;
+  public void walk(TLCState state, ActionFilter filter, Visitor visitor) throws SpecException {
+    if (root != null) {
+      Selection selection = select(filter);
+      new Walk(state, selection, visitor)
+          .enter(root, rootContext, new Path(state), selection.isAll());
     }
-    Path path = new Path(state);
-    if (filter == ActionFilter.ALL) {
-      new Walk(state, filter, new BitSet(), visitor).enter(root, rootContext, path, true);
-      return;
-    }
-    BitSet wanted = new BitSet(names.size());
-    for (int i = 0; i < names.size(); i++) {
-      if (filter.wantsName(names.get(i))) {
-        wanted.set(i);
+  }
+
+  /** Prepares a filter for the walks of one thread. */
+  public Selection select(ActionFilter filter) {
+    return new Selection(filter);
+  }
+
+  /** What a filter wants of the tree. */
+  public final class Selection {
+    private final ActionFilter filter;
+    private final BitSet wanted = new BitSet();
+    private final boolean isAll;
+    private final @Nullable BindingConstraints demands;
+
+    @SuppressWarnings("ReferenceEquality") // there is one ALL, and it needs no asking
+    private Selection(ActionFilter filter) {
+      this.filter = filter;
+      for (int i = 0; filter != ActionFilter.ALL && i < names.size(); i++) {
+        if (filter.wantsName(names.get(i))) {
+          wanted.set(i);
+        }
       }
+      this.isAll = filter.wantsName(rootName) && filter.wants(rootName, List.of());
+      this.demands =
+          hasSketches(filter, wanted) ? new BindingConstraints(tool, filter, names, wanted) : null;
     }
-    boolean all = filter.wantsName(rootName) && filter.wants(rootName, List.of());
-    new Walk(state, filter, wanted, visitor).enter(root, rootContext, path, all);
+
+    public ActionFilter filter() {
+      return filter;
+    }
+
+    /** Returns the numbers of the names that may be wanted. */
+    public BitSet wanted() {
+      return wanted;
+    }
+
+    /** Says whether the relation itself is wanted, and so every step. */
+    public boolean isAll() {
+      return isAll;
+    }
+
+    /** Returns what bound names have to be for a wanted call to be met below a quantifier. */
+    public Map<SymbolNode, Sketch> demands(Exists exists) {
+      return demands == null ? Map.of() : demands.in(exists);
+    }
   }
 
   private boolean hasSketches(ActionFilter filter, BitSet wanted) {
@@ -568,16 +630,15 @@ public final class NextRelation {
     private final ActionFilter filter;
     private final BitSet wanted;
     private final Visitor visitor;
-    private final @Nullable BindingConstraints demands;
+    private final Selection selection;
     private final @Nullable Sample sample;
 
-    Walk(TLCState state, ActionFilter filter, BitSet wanted, Visitor visitor) {
+    Walk(TLCState state, Selection selection, Visitor visitor) {
       this.state = state;
-      this.filter = filter;
-      this.wanted = wanted;
+      this.selection = selection;
+      this.filter = selection.filter();
+      this.wanted = selection.wanted();
       this.visitor = visitor;
-      this.demands =
-          hasSketches(filter, wanted) ? new BindingConstraints(tool, filter, names, wanted) : null;
       this.sample = filter instanceof Sample some ? some : null;
     }
 
@@ -620,7 +681,7 @@ public final class NextRelation {
     private IContextEnumerator bindings(Exists exists, Context context, Path path, boolean taken)
         throws SpecException {
       OpApplNode quantifier = exists.quantifier();
-      Map<SymbolNode, Sketch> demanded = taken || demands == null ? Map.of() : demands.in(exists);
+      Map<SymbolNode, Sketch> demanded = taken ? Map.of() : selection.demands(exists);
       try {
         return bindings(quantifier, demanded, context);
       } catch (RuntimeException | StackOverflowError e) {

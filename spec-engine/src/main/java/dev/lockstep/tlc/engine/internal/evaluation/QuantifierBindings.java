@@ -25,7 +25,7 @@ import tlc2.value.impl.ValueEnumeration;
  * The bindings of a quantifier, in TLC's order, without those that {@link BindingConstraints} rule
  * out.
  */
-final class QuantifierBindings {
+public final class QuantifierBindings {
 
   private QuantifierBindings() {}
 
@@ -72,7 +72,7 @@ final class QuantifierBindings {
   }
 
   /** What is no tuple as long as the tuple of names is left for TLC to refuse. */
-  private static boolean hasOtherLength(Value domain, int length) {
+  public static boolean hasOtherLength(Value domain, int length) {
     if (domain instanceof SetEnumValue listed) {
       for (int i = 0; i < listed.elems.size(); i++) {
         if (listed.elems.elementAt(i).size() != length) {

@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
@@ -16,6 +18,9 @@ import dev.lockstep.tlc.engine.internal.checking.StepChecker.Finding;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.InstallationHints;
+import dev.lockstep.tlc.engine.internal.questions.DualState;
+import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.evaluation.Attempts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,9 +40,12 @@ import tlc2.tool.TLCState;
 import tlc2.value.RandomEnumerableValues;
 
 /**
- * Random behaviours of a model, evaluated by TLC. TLC's own simulator gives each worker a
- * generator, so that what a seed finds depends on which worker is faster. Here behaviours have
- * numbers, each has a generator of its own, and the finding is that of the lowest number.
+ * Random behaviours of a model. TLC's own simulator gives each worker a generator, so that what a
+ * seed finds depends on which worker is faster. Here behaviours have numbers, each has a generator
+ * of its own, and the finding is that of the lowest number.
+ *
+ * <p>A behaviour is the same with both evaluators. TLC repeats those in which Lockstep's finds
+ * something or fails, and a sample of the others.
  */
 public abstract class RandomSimulation implements ModelChecker.Run {
 
@@ -55,11 +63,14 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   private final LongAdder ended = new LongAdder();
   private final LongAdder generated = new LongAdder();
   private final AtomicInteger depth = new AtomicInteger();
+  private final Engine engine;
+  private final Attempts attempts = new Attempts();
+  private final @Nullable CompiledBehaviours compiled;
   private volatile @Nullable Found found;
   private volatile boolean cancelled;
 
   /** Loads the model. */
-  protected RandomSimulation(SpecSource source, Search.Simulation plan, int workers)
+  protected RandomSimulation(SpecSource source, Search.Simulation plan, int workers, Engine engine)
       throws SpecException {
     this.printed = new PrintBuffer();
     TlcCompatibility.printTo(printed);
@@ -71,6 +82,34 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     this.steps = new StepChecker(spec);
     this.coverage = new ActionCoverage(spec);
     this.simulator = SimulatorAdapter.install(spec.tool(), plan, this.workers);
+    this.engine = engine;
+    this.compiled = engine == Engine.TLC ? null : compile(spec, plan, attempts);
+    refuseFallback();
+  }
+
+  private static @Nullable CompiledBehaviours compile(
+      LoadedSpec spec, Search.Simulation plan, Attempts attempts) {
+    SideEffects uses = new SideEffects(spec);
+    Optional<SideEffects.Use> effect = uses.writes().or(uses::reads).or(uses::draws);
+    if (plan.coverage()) {
+      attempts.giveUp("only TLC counts the steps of each action");
+    } else if (effect.isPresent()) {
+      attempts.giveUp("the spec uses " + effect.get().name());
+    } else {
+      try {
+        return new CompiledBehaviours(spec);
+      } catch (EvaluationException e) {
+        attempts.giveUp(String.valueOf(e.getMessage()));
+      }
+    }
+    return null;
+  }
+
+  private void refuseFallback() throws SpecException {
+    Optional<String> reason = attempts.fallback();
+    if (engine == Engine.LOCKSTEP && reason.isPresent()) {
+      throw EngineErrors.refusal(spec.module(), reason.get());
+    }
   }
 
   /** Returns a thread of the class that TLC knows by its name. */
@@ -115,6 +154,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
         case OutOfMemoryError ignored ->
             StepChecker.nothing(progress()).inconclusive("memory ran out");
         case SpecException exception -> throw exception;
+        case EngineErrors.Disagreement disagreement -> throw disagreement;
         case null, default -> throw new IllegalStateException(cause);
       };
     }
@@ -184,35 +224,108 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   }
 
   /** Goes through behaviours; returns whether it went on until there were no more. */
-  private boolean work() {
-    while (true) {
-      long number = begun.incrementAndGet();
-      if (number > plan.behaviours().orElse(Long.MAX_VALUE) || simulator.isStopped()) {
-        return true;
-      }
-      BehaviourThread.begin(number);
-      SplittableRandom random =
-          new SplittableRandom(new SplittableRandom(plan.seed()).nextLong() + number);
-      RandomEnumerableValues.get().setSeed(random.nextLong());
-      RandomBehaviour behaviour =
-          new RandomBehaviour(
-              spec, steps, coverage, random, initial.get(random.nextInt(initial.size())));
-      try {
-        do {
-          if (isNeedless(number)) {
-            return false;
-          }
-        } while (behaviour.states().size() < plan.depth()
-            && !simulator.isStopped()
-            && behaviour.grow(generated));
+  private boolean work() throws SpecException {
+    try {
+      while (true) {
+        long number = begun.incrementAndGet();
+        if (number > plan.behaviours().orElse(Long.MAX_VALUE) || simulator.isStopped()) {
+          return true;
+        }
+        if (!follow(number)) {
+          return false;
+        }
         ended.increment();
-      } catch (SpecException | RuntimeException | StackOverflowError e) {
-        note(new Found(number, behaviour, Finding.of(e)));
+      }
+    } catch (SpecException | RuntimeException e) {
+      cancel();
+      throw e;
+    }
+  }
+
+  /** Follows a behaviour; returns whether it came to its end without a finding. */
+  private boolean follow(long number) throws SpecException {
+    if (compiled == null || attempts.isGivenUp()) {
+      return followWithTlc(number, null);
+    }
+    SplittableRandom random = generator(number);
+    TLCState first = initial.get(random.nextInt(initial.size()));
+    CompiledBehaviours.Outcome ours;
+    try {
+      attempts.begin();
+      ours = compiled.follow(first, random, plan.depth(), generated, () -> isNeedless(number));
+    } catch (EvaluationException | StackOverflowError e) {
+      if (!followWithTlc(number, null)) {
         return false;
-      } finally {
-        depth.accumulateAndGet(behaviour.states().size(), Math::max);
+      }
+      attempts.failed(e);
+      refuseFallback();
+      return true;
+    }
+    if (!isNeedless(number) && (ours.isViolated() || Attempts.isSampled(number))) {
+      return followWithTlc(number, ours);
+    }
+    depth.accumulateAndGet(ours.length(), Math::max);
+    return !isNeedless(number);
+  }
+
+  /** Returns the generator of a behaviour, and prepares this thread's part of TLC for it. */
+  private SplittableRandom generator(long number) {
+    BehaviourThread.begin(number);
+    SplittableRandom random =
+        new SplittableRandom(new SplittableRandom(plan.seed()).nextLong() + number);
+    RandomEnumerableValues.get().setSeed(random.nextLong());
+    return random;
+  }
+
+  /**
+   * Follows a behaviour with TLC.
+   *
+   * @param ours how it has ended with Lockstep's evaluator, if it has; then its steps are counted
+   */
+  private boolean followWithTlc(long number, CompiledBehaviours.@Nullable Outcome ours) {
+    SplittableRandom random = generator(number);
+    RandomBehaviour behaviour =
+        new RandomBehaviour(
+            spec, steps, coverage, random, initial.get(random.nextInt(initial.size())));
+    LongAdder counted = ours == null ? generated : new LongAdder();
+    Finding finding = null;
+    try {
+      do {
+        if (isNeedless(number)) {
+          return false;
+        }
+      } while (behaviour.states().size() < plan.depth()
+          && !simulator.isStopped()
+          && behaviour.grow(counted));
+    } catch (SpecException | RuntimeException | StackOverflowError e) {
+      finding = Finding.of(e);
+    } finally {
+      depth.accumulateAndGet(behaviour.states().size(), Math::max);
+    }
+    // An error of TLC is the answer, as it is without Lockstep's evaluator.
+    if (ours != null && compiled != null && (finding == null || finding.getCause() == null)) {
+      List<TLCState> states = behaviour.states();
+      DualState last = compiled.state(states.getLast());
+      if (!ours.equals(
+          new CompiledBehaviours.Outcome(last, states.size(), counted.sum(), finding != null))) {
+        throw EngineErrors.disagreement(
+            spec.module(), "behaviour %d of the seed %d".formatted(number, plan.seed()));
       }
     }
+    if (finding != null) {
+      note(new Found(number, behaviour, finding));
+    }
+    return finding == null;
+  }
+
+  @Override
+  public Engine engine() {
+    return compiled == null || attempts.isGivenUp() ? Engine.TLC : Engine.LOCKSTEP;
+  }
+
+  @Override
+  public Optional<String> fallback() {
+    return attempts.isGivenUp() ? attempts.fallback() : Optional.empty();
   }
 
   private boolean isNeedless(long number) {

@@ -1,0 +1,88 @@
+package dev.lockstep.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.testing.ProtocolTest;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.internal.CrossChecked;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/** A {@link Spec} gives the same answers with Lockstep's evaluator as with TLC's. */
+final class EvaluatorsTest {
+
+  private static final long SEED = 1;
+  private static final int STEPS = 60;
+
+  @ProtocolTest(having = ProtocolTest.Having.SPEC)
+  void both_evaluators_agree_along_a_random_walk(String name) throws Exception {
+    Protocol protocol = Catalog.load().protocol(name);
+    Model model = protocol.compared().stream().findFirst().orElse(protocol.models().getFirst());
+    try (SpecFiles files = Catalog.load().extract(protocol);
+        Spec ours = Spec.load(files.model(model), Engine.LOCKSTEP);
+        Spec tlc = Spec.load(files.model(model), Engine.TLC)) {
+      List<String> properties =
+          Configuration.of(files.model(model)).names(Configuration.PROPERTY).stream()
+              .filter(tlc::isActionProperty)
+              .toList();
+      List<List<Object>> found = walk(ours, properties);
+      List<List<Object>> expected = walk(tlc, properties);
+
+      for (int step = 0; step < STEPS; step++) {
+        assertThat(found.get(step))
+            .as("step %d, seed %d", step, SEED)
+            .isEqualTo(expected.get(step));
+      }
+      assertThat(((CrossChecked) ours).fallbacks()).isEmpty();
+    }
+  }
+
+  /** Returns the answers in each state. At a dead end, the walk begins again. */
+  private static List<List<Object>> walk(Spec spec, List<String> properties) throws SpecException {
+    Random random = new Random(SEED);
+    List<List<Object>> all = new ArrayList<>();
+    SpecState first = spec.initialStates().getFirst();
+    for (SpecState state = first; all.size() < STEPS; ) {
+      List<SpecStep> steps = spec.successors(state);
+      List<Object> answers = new ArrayList<>(shown(steps));
+      answers.add(state.fingerprint());
+      answers.add(Arrays.toString(state.fingerprints(state)));
+      answers.add(spec.state(state.values()).equals(state));
+      for (String invariant : spec.invariants()) {
+        answers.add(spec.holds(invariant, state));
+      }
+      SpecState next = first;
+      if (!steps.isEmpty()) {
+        SpecStep step = steps.get(random.nextInt(steps.size()));
+        answers.add(shown(spec.successors(state, ActionFilter.only(step.action()))));
+        for (String property : properties) {
+          answers.add(spec.holds(property, state, step.target()));
+        }
+        if (spec.withinConstraints(state, step.target())) {
+          next = step.target();
+          answers.add(spec.isBeyondBounds(next, step.action()));
+        }
+      }
+      all.add(answers);
+      state = next;
+    }
+    return all;
+  }
+
+  private static List<?> shown(List<SpecStep> steps) {
+    return steps.stream().map(step -> Map.entry(step.calls(), step.target().values())).toList();
+  }
+}

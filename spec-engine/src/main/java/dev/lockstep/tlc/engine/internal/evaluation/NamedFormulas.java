@@ -1,0 +1,62 @@
+package dev.lockstep.tlc.engine.internal.evaluation;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.Action;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+
+/** The definitions and properties that a spec is asked about by name. Immutable. */
+public final class NamedFormulas {
+
+  private final FastTool tool;
+  private final Map<String, OpDefNode> definitions = new HashMap<>();
+
+  public NamedFormulas(FastTool tool) {
+    this.tool = tool;
+    for (OpDefNode definition : tool.getSpecProcessor().getRootModule().getOpDefs()) {
+      definitions.put(definition.getName().toString(), definition);
+    }
+  }
+
+  public Map<String, OpDefNode> definitions() {
+    return Collections.unmodifiableMap(definitions);
+  }
+
+  /** Returns the body of a definition without parameters or primes, unless TLC has its value. */
+  public Optional<ExprNode> stateFunction(String name) {
+    OpDefNode definition = definitions.get(name);
+    return definition != null
+            && definition.getArity() == 0
+            && definition.getLevel() <= LevelConstants.VariableLevel
+            && tool.lookup(definition, Context.Empty, false) instanceof OpDefNode operator
+            && operator.getLevel() <= LevelConstants.VariableLevel
+        ? Optional.of(operator.getBody())
+        : Optional.empty();
+  }
+
+  public Optional<ActionProperty> actionProperty(String name) {
+    OpDefNode definition = definitions.get(name);
+    return definition == null ? Optional.empty() : ActionProperty.of(tool, definition);
+  }
+
+  /** Returns what a temporal property says about single states; TLC checks it as an invariant. */
+  public List<Action> partsOfProperty(String name) {
+    SymbolNode definition = definitions.get(name);
+    if (definition != null && definition.getLevel() < LevelConstants.TemporalLevel) {
+      return List.of();
+    }
+    return IntStream.range(0, tool.getInvNames().length)
+        .filter(i -> tool.getInvNames()[i].equals(name))
+        .mapToObj(i -> tool.getInvariants()[i])
+        .toList();
+  }
+}

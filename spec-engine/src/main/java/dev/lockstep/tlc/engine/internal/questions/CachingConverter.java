@@ -1,0 +1,58 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
+import dev.lockstep.tlc.internal.evaluation.Forms;
+import dev.lockstep.tlc.internal.evaluation.HashCache;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.StringValue;
+
+/**
+ * Converts only what is new in a value, so that states share their parts in both forms. Safe for
+ * use by several threads.
+ */
+final class CachingConverter extends ValueConverter {
+
+  private static final int RECENT = 1 << 12;
+
+  private record Pair(tlc2.value.impl.Value tlc, Value ours) {}
+
+  private final HashCache<tlc2.value.impl.Value> byHash = new HashCache<>(RECENT);
+  private final HashCache<Pair> byIdentity = new HashCache<>(RECENT);
+
+  @Override
+  public tlc2.value.impl.Value toTlc(Value value) {
+    if (value.kind() == Value.INTEGER) {
+      return super.toTlc(value);
+    }
+    Forms forms = Forms.of(value);
+    if (forms.tlc() instanceof tlc2.value.impl.Value attached) {
+      return attached;
+    }
+    var known = byHash.get(value.hash());
+    if (known == null) {
+      known = super.toTlc(value);
+      byHash.put(value.hash(), known, value);
+    }
+    if (!value.isAtom()) {
+      value.attach(new Forms(forms.tla(), known));
+    }
+    return known;
+  }
+
+  @Override
+  @SuppressWarnings("ReferenceEquality") // to compare would cost as much as to convert
+  protected Value convert(tlc2.value.impl.Value value) {
+    if (value instanceof IntValue || value instanceof StringValue || value instanceof ModelValue) {
+      return super.convert(value);
+    }
+    int identity = System.identityHashCode(value);
+    Pair known = byIdentity.get(identity);
+    if (known == null || known.tlc() != value) {
+      known = new Pair(value, super.convert(value));
+      byIdentity.put(identity, known, known.ours());
+    }
+    return known.ours();
+  }
+}

@@ -1,0 +1,297 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Atoms;
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.engine.internal.compilation.Scope;
+import dev.lockstep.tlc.engine.internal.evaluation.ActionProperty;
+import dev.lockstep.tlc.engine.internal.evaluation.EvaluationLock;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.NamedFormulas;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.engine.internal.questions.Dispatcher.Question;
+import dev.lockstep.tlc.engine.internal.questions.Dispatcher.Topic;
+import dev.lockstep.tlc.internal.CrossChecked;
+import dev.lockstep.tlc.internal.evaluation.LazyTerm;
+import dev.lockstep.tlc.internal.evaluation.Session;
+import dev.lockstep.tlc.internal.explanation.Sample;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import tla2sany.semantic.ExprNode;
+import tlc2.tool.Action;
+
+/**
+ * A spec that answers the frequent questions with Lockstep's evaluator, where the {@link
+ * Dispatcher} says so, and passes all others to the spec that TLC evaluates. Safe for use by
+ * several threads.
+ */
+public final class CompiledSpec extends ForwardingSpec implements CrossChecked {
+
+  private final LoadedSpec spec;
+  private final NamedFormulas formulas;
+  private final States states;
+  private final Dispatcher dispatcher;
+  private final boolean confirmsAll;
+
+  private CompiledSpec(
+      Spec reference,
+      NamedFormulas formulas,
+      States states,
+      Dispatcher dispatcher,
+      boolean confirmsAll) {
+    super(reference);
+    this.spec = states.spec;
+    this.formulas = formulas;
+    this.states = states;
+    this.dispatcher = dispatcher;
+    this.confirmsAll = confirmsAll;
+  }
+
+  /** Returns a spec with the answers of {@code reference}. Nothing is translated yet. */
+  public static Spec of(Spec reference, LoadedSpec spec, NamedFormulas formulas, Engine engine) {
+    States states;
+    try {
+      states = new States(spec);
+    } catch (EvaluationException e) {
+      return reference;
+    }
+    return new CompiledSpec(reference, formulas, states, new Dispatcher(states, engine), false);
+  }
+
+  @Override
+  public Spec always() {
+    return new CompiledSpec(reference, formulas, states, dispatcher, true);
+  }
+
+  @Override
+  public SortedMap<String, String> fallbacks() {
+    return dispatcher.fallbacks();
+  }
+
+  @Override
+  public List<SpecState> initialStates() throws SpecException {
+    List<SpecState> initial = new ArrayList<>();
+    for (SpecState state : reference.initialStates()) {
+      initial.add(states.of(state));
+    }
+    return Collections.unmodifiableList(initial);
+  }
+
+  @Override
+  public SpecState state(Map<String, TlaValue> values) {
+    if (dispatcher.hasBegun() && values.size() == spec.variables().size()) {
+      try {
+        return states.of(values);
+      } catch (EvaluationException e) {
+        // TLC says what is wrong with the values.
+      }
+    }
+    return states.of(reference.state(values));
+  }
+
+  @Override
+  public long fingerprint(TlaValue value) {
+    spec.lock().checkOpen();
+    try {
+      return states.fingerprint(states.values.fromTla(value));
+    } catch (EvaluationException e) {
+      return reference.fingerprint(value);
+    }
+  }
+
+  @Override
+  public List<SpecStep> successors(SpecState state, ActionFilter filter) throws SpecException {
+    return successors(state, filter, target -> true);
+  }
+
+  @Override
+  public List<SpecStep> successors(
+      SpecState state, ActionFilter filter, Predicate<SpecState> accepts) throws SpecException {
+    DualState from = states.own(state);
+    NextRelation next = spec.next();
+    NextRelation.Selection selection = next.select(filter);
+    StepsQuestion question = new StepsQuestion(from, selection, accepts);
+    if (filter instanceof Sample) {
+      return question.byTlc();
+    }
+    int first = selection.wanted().nextSetBit(0);
+    Topic topic = dispatcher.topic(first < 0 ? next.rootName() : next.nameOf(first));
+    return dispatcher.answer(topic, from, confirmsAll, question);
+  }
+
+  @Override
+  public boolean isBeyondBounds(SpecState state, ActionCall call) throws SpecException {
+    DualState own = states.own(state);
+    return decide(
+        dispatcher.topic("the bounds of an action"),
+        own,
+        /* isProperty= */ false,
+        (program, session) -> new BoundsWalk(program, session, own, call).isBeyond(),
+        () -> reference.isBeyondBounds(own, call));
+  }
+
+  @Override
+  public boolean withinConstraints(SpecState state) throws SpecException {
+    DualState own = states.own(state);
+    return !hasStateConstraints()
+        || decide(
+            dispatcher.topic("the state constraints"),
+            own,
+            /* isProperty= */ false,
+            (program, session) -> program.isWithinConstraints(session, own.vector()),
+            () -> reference.withinConstraints(own));
+  }
+
+  private boolean hasStateConstraints() {
+    return spec.tool().getModelConstraints().length > 0;
+  }
+
+  @Override
+  public boolean withinConstraints(SpecState from, SpecState target) throws SpecException {
+    DualState before = states.own(from);
+    DualState after = states.own(target);
+    return !(hasStateConstraints() || hasActionConstraints())
+        || decide(
+            dispatcher.topic("the constraints of a step"),
+            before,
+            /* isProperty= */ false,
+            (program, session) ->
+                program.isWithinConstraints(session, before.vector(), after.vector()),
+            () -> reference.withinConstraints(before, after));
+  }
+
+  @Override
+  public TlaValue evaluate(String name, SpecState state) throws SpecException {
+    DualState own = states.own(state);
+    Optional<ExprNode> body = formulas.stateFunction(name);
+    if (body.isEmpty()) {
+      return reference.evaluate(name, own);
+    }
+    Topic topic = dispatcher.topic(name);
+    Question<TlaValue> question =
+        new Question<>() {
+          @Override
+          public TlaValue byTlc() throws SpecException {
+            return reference.evaluate(name, own);
+          }
+
+          @Override
+          public TlaValue byLockstep(Program program, Session session) {
+            LazyTerm term = topic.term(() -> program.expression(body.get(), Scope.EMPTY));
+            session.setState(own.vector());
+            return states.values.toTla(session.value(term));
+          }
+        };
+    return dispatcher.answer(topic, own, confirmsAll, question);
+  }
+
+  @Override
+  public boolean holds(String name, SpecState state) throws SpecException {
+    DualState own = states.own(state);
+    List<Action> parts = formulas.partsOfProperty(name);
+    Optional<ExprNode> body = formulas.stateFunction(name);
+    if (parts.isEmpty() && body.isEmpty()) {
+      return reference.holds(name, own);
+    }
+    Topic topic = dispatcher.topic(name);
+    return decide(
+        topic,
+        own,
+        /* isProperty= */ true,
+        (program, session) -> {
+          LazyTerm term =
+              topic.term(
+                  () ->
+                      body.isEmpty()
+                          ? program.all(parts)
+                          : program.expression(body.get(), Scope.EMPTY));
+          session.setState(own.vector());
+          return session.holds(term);
+        },
+        () -> reference.holds(name, own));
+  }
+
+  @Override
+  public boolean holds(String name, SpecState from, SpecState to) throws SpecException {
+    DualState before = states.own(from);
+    DualState after = states.own(to);
+    Optional<ActionProperty> property = formulas.actionProperty(name);
+    if (property.isEmpty()) {
+      return reference.holds(name, before, after);
+    }
+    Topic topic = dispatcher.topic(name);
+    return decide(
+        topic,
+        before,
+        /* isProperty= */ true,
+        (program, session) -> {
+          LazyTerm term = topic.term(() -> program.property(property.get()));
+          session.setState(before.vector());
+          session.setNext(after.vector());
+          return session.holds(term);
+        },
+        () -> reference.holds(name, before, after));
+  }
+
+  private boolean decide(
+      Topic topic,
+      DualState state,
+      boolean isProperty,
+      BiPredicate<Program, Session> ours,
+      EvaluationLock.Question<Boolean> tlc)
+      throws SpecException {
+    Question<Boolean> question =
+        new Question<>() {
+          @Override
+          public Boolean byTlc() throws SpecException {
+            return tlc.answer();
+          }
+
+          @Override
+          public Boolean byLockstep(Program program, Session session) {
+            return ours.test(program, session);
+          }
+
+          @Override
+          public boolean isViolation(Boolean answer) {
+            return isProperty && !answer;
+          }
+        };
+    return dispatcher.answer(topic, state, confirmsAll, question);
+  }
+
+  @Override
+  public Atoms atoms(List<TlaValue> atoms) {
+    Atoms table = reference.atoms(atoms);
+    return new Atoms() {
+      @Override
+      public List<TlaValue> list() {
+        return table.list();
+      }
+
+      @Override
+      public long recolour(SpecState state, long free, long[] colours) {
+        return table.recolour(state, free, colours);
+      }
+
+      @Override
+      public SpecState renamed(SpecState state, byte[] images) {
+        SpecState renamed = table.renamed(state, images);
+        return renamed instanceof DualState ? renamed : states.of(renamed);
+      }
+    };
+  }
+}

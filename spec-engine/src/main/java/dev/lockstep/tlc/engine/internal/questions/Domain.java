@@ -1,0 +1,146 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.Sketch;
+import dev.lockstep.tlc.engine.internal.compilation.Scope;
+import dev.lockstep.tlc.engine.internal.compilation.Translator;
+import dev.lockstep.tlc.engine.internal.evaluation.Candidates;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.QuantifierBindings;
+import dev.lockstep.tlc.internal.evaluation.LazyTerm;
+import dev.lockstep.tlc.internal.evaluation.Session;
+import dev.lockstep.tlc.internal.evaluation.SketchFilter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.value.IValue;
+import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.ValueEnumeration;
+
+/**
+ * A name or a tuple of names that the next-state relation quantifies over, and its set.
+ *
+ * <p>Lockstep's evaluator lists a set, whereas TLC keeps {@code Nat}, {@code SUBSET S} or {@code [S
+ * -> T]} as a formula, from which {@link Candidates} builds what fits a sketch. So where there is a
+ * sketch, TLC evaluates the set until it is seen to list it, too; and again whenever it has
+ * doubled. Safe for use by several threads.
+ */
+final class Domain {
+
+  /** So many integers are listed faster than TLC is asked. */
+  private static final int SMALL = 128;
+
+  final FormalParamNode[] names;
+  final int[] slots;
+  private final boolean isTuple;
+  private final StepTree quantifier;
+  private final ExprNode set;
+  private final LazyTerm enumeration;
+
+  /** Up to which size it is listed in spite of a sketch; 0 if TLC is to be asked. */
+  private volatile int listedUpTo;
+
+  Domain(
+      StepTree quantifier, ExprNode set, Scope scope, boolean isTuple, FormalParamNode... names) {
+    this.quantifier = quantifier;
+    this.set = set;
+    this.isTuple = isTuple;
+    this.names = names;
+    this.slots = new int[names.length];
+    Translator translator = quantifier.program.translator;
+    for (int i = 0; i < slots.length; i++) {
+      slots[i] = translator.terms().newSlot();
+    }
+    this.enumeration =
+        quantifier.program.sessions.lazily(
+            () -> translator.enumeration(translator.expression(set, scope)));
+  }
+
+  /** Returns the elements that may meet the demands, in the order in which TLC tries them. */
+  Value[] elements(
+      Session session,
+      Map<SymbolNode, Sketch> demands,
+      DualState state,
+      @Nullable Binding binding) {
+    Sketch sketch = demands.isEmpty() ? Sketch.ANY : sketch(demands);
+    if (sketch instanceof Sketch.Any) {
+      return session.value(enumeration).items();
+    }
+    int limit = listedUpTo;
+    if (limit == 0) {
+      return candidates(sketch, state, binding);
+    }
+    Value[] all = session.value(enumeration).items();
+    if (all.length > limit) {
+      listedUpTo = 0;
+    }
+    for (int i = 0; isTuple && i < all.length; i++) {
+      requireTuple(all[i]);
+    }
+    return SketchFilter.fitting(sketch, all);
+  }
+
+  private Sketch sketch(Map<SymbolNode, Sketch> demands) {
+    if (!isTuple) {
+      return demands.getOrDefault(names[0], Sketch.ANY);
+    }
+    List<Sketch> items = new ArrayList<>();
+    for (FormalParamNode name : names) {
+      items.add(demands.getOrDefault(name, Sketch.ANY));
+    }
+    return new Sketch.Items(items);
+  }
+
+  private Value[] candidates(Sketch sketch, DualState state, @Nullable Binding binding) {
+    LoadedSpec spec = quantifier.program.spec;
+    List<Value> found = new ArrayList<>();
+    try {
+      var value =
+          (tlc2.value.impl.Value)
+              spec.tool().eval(set, quantifier.context(binding), state.reference().state());
+      if (value instanceof SetEnumValue) {
+        listedUpTo = 2 * value.size() + SMALL;
+      } else if (value instanceof IntervalValue range && (long) range.high - range.low < SMALL) {
+        listedUpTo = SMALL;
+      }
+      boolean isRefused = isTuple && QuantifierBindings.hasOtherLength(value, names.length);
+      ValueEnumeration fitting =
+          new Candidates(spec.values()).in(value, isRefused ? Sketch.ANY : sketch);
+      for (IValue next = fitting.nextElement(); next != null; next = fitting.nextElement()) {
+        found.add(state.states.converter.fromTlc(next));
+        if (found.size() > StepWalk.MAX_ELEMENTS) {
+          break;
+        }
+      }
+    } catch (Candidates.NotEnumerable | RuntimeException e) {
+      throw EvaluationException.error("the set of a quantifier cannot be listed");
+    }
+    return found.toArray(new Value[0]);
+  }
+
+  /** Binds the names to an element. */
+  @Nullable Binding bind(Session session, Value element, @Nullable Binding outer) {
+    if (isTuple) {
+      requireTuple(element);
+    }
+    Binding binding = outer;
+    for (int i = 0; i < slots.length; i++) {
+      Value value = isTuple ? element.items()[i] : element;
+      session.bind(slots[i], value);
+      binding = new Binding(slots[i], value, binding);
+    }
+    return binding;
+  }
+
+  private void requireTuple(Value element) {
+    if (element.asSequence().length != slots.length) {
+      throw EvaluationException.error("a tuple is not as long as the tuple of names");
+    }
+  }
+}

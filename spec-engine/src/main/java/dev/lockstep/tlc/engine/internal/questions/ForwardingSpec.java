@@ -1,0 +1,136 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionExplanation;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Exercise;
+import dev.lockstep.tlc.Interchangeable;
+import dev.lockstep.tlc.Part;
+import dev.lockstep.tlc.Reads;
+import dev.lockstep.tlc.Reduction;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecMutation;
+import dev.lockstep.tlc.SpecOutline;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.value.TlaValue;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** Passes on the questions that only TLC answers: those about the text, and the rare ones. */
+abstract class ForwardingSpec implements Spec {
+
+  /** The spec that TLC evaluates. It takes a {@link DualState} for its own. */
+  final Spec reference;
+
+  ForwardingSpec(Spec reference) {
+    this.reference = reference;
+  }
+
+  @Override
+  public String module() {
+    return reference.module();
+  }
+
+  @Override
+  public List<String> warnings() {
+    return reference.warnings();
+  }
+
+  @Override
+  public List<String> variables() {
+    return reference.variables();
+  }
+
+  @Override
+  public SortedMap<String, TlaValue> constants() {
+    return reference.constants();
+  }
+
+  @Override
+  public Set<String> rootConstants() {
+    return reference.rootConstants();
+  }
+
+  @Override
+  public Set<String> modelValues() {
+    return reference.modelValues();
+  }
+
+  @Override
+  public Reduction reduction() {
+    return reference.reduction();
+  }
+
+  @Override
+  public SortedMap<String, List<String>> actions() {
+    return reference.actions();
+  }
+
+  @Override
+  public Set<String> actionLabels() {
+    return reference.actionLabels();
+  }
+
+  @Override
+  public SpecOutline outline() {
+    return reference.outline();
+  }
+
+  @Override
+  public List<String> invariants() {
+    return reference.invariants();
+  }
+
+  @Override
+  public Set<String> boundedActions() {
+    return reference.boundedActions();
+  }
+
+  @Override
+  public boolean hasActionConstraints() {
+    return reference.hasActionConstraints();
+  }
+
+  @Override
+  public boolean isActionProperty(String name) {
+    return reference.isActionProperty(name);
+  }
+
+  @Override
+  public List<ActionExplanation> explain(SpecState state, ActionFilter filter)
+      throws SpecException {
+    return reference.explain(state, filter);
+  }
+
+  @Override
+  public Interchangeable interchangeable() {
+    return reference.interchangeable();
+  }
+
+  @Override
+  public List<Part> parts() {
+    return reference.parts();
+  }
+
+  @Override
+  public Exercise parts(SpecState from, ActionCall call, SpecState to) throws SpecException {
+    return reference.parts(from, call, to);
+  }
+
+  @Override
+  public Reads reads() {
+    return reference.reads();
+  }
+
+  @Override
+  public List<SpecMutation> mutations() {
+    return reference.mutations();
+  }
+
+  @Override
+  public void close() {
+    reference.close();
+  }
+}

@@ -1,0 +1,113 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.compilation.Scope;
+import dev.lockstep.tlc.engine.internal.compilation.Translator;
+import dev.lockstep.tlc.engine.internal.evaluation.ActionProperty;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.internal.evaluation.LazyTerm;
+import dev.lockstep.tlc.internal.evaluation.Session;
+import dev.lockstep.tlc.internal.evaluation.Sessions;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.SemanticNode;
+import tlc2.tool.Action;
+
+/**
+ * The formulas of a spec for Lockstep's evaluator, each translated when it is first evaluated. Safe
+ * for use by several threads.
+ */
+public final class Program {
+
+  final States states;
+  final LoadedSpec spec;
+  final Sessions sessions;
+
+  /** To be used with the monitor of {@link #sessions}. */
+  final Translator translator;
+
+  private final LazyTerm stateConstraints;
+  private final LazyTerm actionConstraints;
+  final @Nullable StepTree root;
+
+  /**
+   * Prepares the translation.
+   *
+   * @throws EvaluationException if nothing of the spec can be translated
+   */
+  public Program(States states) {
+    this.states = states;
+    this.spec = states.spec;
+    this.translator = new Translator(spec.tool(), states.converter);
+    this.sessions = new Sessions(translator.terms(), states.indices.length);
+    this.stateConstraints = all(List.of(spec.tool().getModelConstraints()), Scope.EMPTY);
+    this.actionConstraints = all(List.of(spec.tool().getActionConstraints()), Scope.EMPTY);
+    NextRelation.Node next = spec.next().root();
+    this.root =
+        next == null
+            ? null
+            : StepTree.of(this, null, next, translator.scope(spec.next().rootContext()));
+  }
+
+  public States states() {
+    return states;
+  }
+
+  public Session open() {
+    return sessions.open();
+  }
+
+  LazyTerm expression(SemanticNode expression, Scope scope) {
+    return sessions.lazily(() -> translator.expression(expression, scope));
+  }
+
+  LazyTerm all(List<? extends SemanticNode> conjuncts, Scope scope) {
+    return sessions.lazily(
+        () -> {
+          List<Term> terms = new ArrayList<>();
+          for (SemanticNode conjunct : conjuncts) {
+            terms.add(translator.expression(conjunct, scope));
+          }
+          return translator.terms().and(terms);
+        });
+  }
+
+  /** Returns the conjunction of invariants or of action properties, as TLC has them. */
+  public LazyTerm all(List<Action> conjuncts) {
+    return sessions.lazily(
+        () -> {
+          List<Term> terms = new ArrayList<>();
+          for (Action conjunct : conjuncts) {
+            terms.add(translator.expression(conjunct.pred, translator.scope(conjunct.con)));
+          }
+          return translator.terms().and(terms);
+        });
+  }
+
+  LazyTerm property(ActionProperty property) {
+    return sessions.lazily(
+        () -> {
+          Term stutters = translator.unchanged(property.subscript(), Scope.EMPTY);
+          Term action = translator.expression(property.action(), Scope.EMPTY);
+          return translator.terms().or(List.of(stutters, action));
+        });
+  }
+
+  boolean isWithinConstraints(Session session, Value[] state) {
+    session.setState(state);
+    return session.holds(stateConstraints);
+  }
+
+  /** Says whether a step and its target satisfy the constraints. It sets the session's state. */
+  public boolean isWithinConstraints(Session session, Value[] from, Value[] to) {
+    if (!isWithinConstraints(session, to)) {
+      return false;
+    }
+    session.setState(from);
+    session.setNext(to);
+    return session.holds(actionConstraints);
+  }
+}

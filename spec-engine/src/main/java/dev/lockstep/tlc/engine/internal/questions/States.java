@@ -1,0 +1,94 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.internal.evaluation.HashCache;
+import dev.lockstep.tlc.internal.evaluation.TlaValues;
+import dev.lockstep.value.TlaValue;
+import java.util.HashMap;
+import java.util.Map;
+import tlc2.util.FP64;
+import tlc2.value.impl.ModelValue;
+
+/** Makes the states of one spec, and converts their values. Safe for use by several threads. */
+public final class States {
+
+  private static final int FINGERPRINTS = 1 << 16;
+
+  final LoadedSpec spec;
+  final ValueConverter converter;
+  final TlaValues values;
+
+  /** For each variable in the order of the spec, its index in the evaluator's states. */
+  final int[] indices;
+
+  private final HashCache<Long> valueFingerprints = new HashCache<>(FINGERPRINTS);
+  private final HashCache<Long> stateFingerprints = new HashCache<>(FINGERPRINTS);
+
+  public States(LoadedSpec spec) {
+    this.spec = spec;
+    this.converter = new CachingConverter();
+    Map<String, Value> modelValues = new HashMap<>();
+    for (Map.Entry<String, ModelValue> model : spec.modelValues().entrySet()) {
+      modelValues.put(model.getKey(), converter.fromTlc(model.getValue()));
+    }
+    this.values = new TlaValues(converter, modelValues);
+    this.indices = new int[spec.slots().length];
+    for (int slot = 0; slot < indices.length; slot++) {
+      indices[slot] = spec.slots()[slot].getVarLoc();
+    }
+  }
+
+  public DualState of(Value[] vector) {
+    return new DualState(this, vector, null);
+  }
+
+  /** Returns a state that TLC has made, without converting it yet. */
+  public DualState of(SpecState reference) {
+    return new DualState(this, null, spec.own(reference));
+  }
+
+  /** Returns the state with these values, each variable among them. */
+  DualState of(Map<String, TlaValue> given) {
+    Value[] vector = new Value[indices.length];
+    for (Map.Entry<String, TlaValue> value : given.entrySet()) {
+      vector[index(value.getKey())] = values.fromTla(value.getValue());
+    }
+    return of(vector);
+  }
+
+  DualState own(SpecState state) {
+    spec.lock().checkOpen();
+    if (state instanceof DualState own && own.states == this) {
+      return own;
+    }
+    throw new IllegalArgumentException("a state of another spec");
+  }
+
+  int index(String variable) {
+    spec.lock().checkOpen();
+    return indices[spec.slot(variable)];
+  }
+
+  /** Returns TLC's fingerprint, on which the checkpoints of comparisons depend. */
+  long fingerprint(Value value) {
+    Long known = valueFingerprints.get(value.hash());
+    if (known == null) {
+      known = converter.toTlc(value).fingerPrint(FP64.New());
+      valueFingerprints.put(value.hash(), known);
+    }
+    return known;
+  }
+
+  long fingerprint(Value[] vector, long hash) {
+    spec.lock().checkOpen();
+    Long known = stateFingerprints.get(hash);
+    if (known == null) {
+      known = converter.toTlc(vector).fingerPrint();
+      stateFingerprints.put(hash, known);
+    }
+    return known;
+  }
+}

@@ -1,0 +1,235 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.compilation.Scope;
+import dev.lockstep.tlc.engine.internal.compilation.Translator;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.internal.evaluation.LazyTerm;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tlc2.util.Context;
+
+/**
+ * A node of {@link NextRelation}'s tree with its terms. Bound names are slots of the evaluator, so
+ * each action is translated once for all its instances. The nodes below are made when a walk first
+ * gets here. Safe for use by several threads.
+ */
+public sealed class StepTree {
+
+  final Program program;
+  final BitSet names;
+  private final @Nullable StepTree parent;
+  private final List<NextRelation.Node> below;
+  private final Scope scope;
+  private volatile StepTree @Nullable [] children;
+
+  private StepTree(
+      Program program,
+      @Nullable StepTree parent,
+      NextRelation.Node node,
+      List<NextRelation.Node> below,
+      Scope scope) {
+    this.program = program;
+    this.parent = parent;
+    this.names = node.names();
+    this.below = below;
+    this.scope = scope;
+  }
+
+  static StepTree of(
+      Program program, @Nullable StepTree parent, NextRelation.Node node, Scope scope) {
+    return switch (node) {
+      case NextRelation.Choice choice ->
+          new StepTree(program, parent, node, choice.branches(), scope);
+      case NextRelation.Exists exists -> new Exists(program, parent, exists, scope);
+      case NextRelation.Instance instance -> new Instance(program, parent, instance, scope);
+      case NextRelation.Call call -> new Call(program, parent, call, scope);
+      case NextRelation.Leaf leaf -> new Leaf(program, parent, leaf, scope);
+    };
+  }
+
+  final StepTree[] children() {
+    StepTree[] known = children;
+    return known != null ? known : expand();
+  }
+
+  private StepTree[] expand() {
+    synchronized (program.sessions) {
+      StepTree[] known = children;
+      if (known == null) {
+        Scope inner = innerScope(scope);
+        known = new StepTree[below.size()];
+        for (int i = 0; i < known.length; i++) {
+          known[i] = of(program, this, below.get(i), inner);
+        }
+        children = known;
+      }
+      return known;
+    }
+  }
+
+  /** Adds the names that this node binds, for the translator. */
+  Scope innerScope(Scope outer) {
+    return outer;
+  }
+
+  /** Adds the names that this node binds, for TLC. */
+  Context innerContext(Context outer, @Nullable Binding binding) {
+    return outer;
+  }
+
+  /** Returns the context in which TLC evaluates an expression of this node. */
+  final Context context(@Nullable Binding binding) {
+    return parent == null
+        ? program.spec.next().rootContext()
+        : parent.innerContext(parent.context(binding), binding);
+  }
+
+  static final class Exists extends StepTree {
+    final NextRelation.Exists node;
+    final Domain[] domains;
+
+    Exists(Program program, @Nullable StepTree parent, NextRelation.Exists node, Scope scope) {
+      super(program, parent, node, List.of(node.body()), scope);
+      this.node = node;
+      OpApplNode quantifier = node.quantifier();
+      FormalParamNode[][] bound = quantifier.getBdedQuantSymbolLists();
+      List<Domain> all = new ArrayList<>();
+      for (int i = 0; i < bound.length; i++) {
+        ExprNode set = quantifier.getBdedQuantBounds()[i];
+        if (quantifier.isBdedQuantATuple()[i]) {
+          all.add(new Domain(this, set, scope, /* isTuple= */ true, bound[i]));
+        } else {
+          for (FormalParamNode name : bound[i]) {
+            all.add(new Domain(this, set, scope, /* isTuple= */ false, name));
+          }
+        }
+      }
+      this.domains = all.toArray(new Domain[0]);
+    }
+
+    @Override
+    Scope innerScope(Scope outer) {
+      Scope inner = outer;
+      for (Domain domain : domains) {
+        for (int i = 0; i < domain.slots.length; i++) {
+          inner = inner.with(domain.names[i], program.translator.terms().slot(domain.slots[i]));
+        }
+      }
+      return inner;
+    }
+
+    @Override
+    Context innerContext(Context outer, @Nullable Binding binding) {
+      Context inner = outer;
+      for (Domain domain : domains) {
+        for (int i = 0; i < domain.slots.length; i++) {
+          Value value = Binding.valueOf(binding, domain.slots[i]);
+          inner = inner.cons(domain.names[i], program.states.converter.toTlc(value));
+        }
+      }
+      return inner;
+    }
+  }
+
+  static final class Instance extends StepTree {
+    private final List<Subst> substitutions;
+
+    Instance(Program program, @Nullable StepTree parent, NextRelation.Instance node, Scope scope) {
+      super(program, parent, node, List.of(node.body()), scope);
+      this.substitutions = node.substitutions();
+    }
+
+    @Override
+    Scope innerScope(Scope outer) {
+      Scope inner = outer;
+      for (Subst one : substitutions) {
+        inner = program.translator.withArgument(inner, one.getOp(), one.getExpr(), outer);
+      }
+      return inner;
+    }
+
+    @Override
+    Context innerContext(Context outer, @Nullable Binding binding) {
+      Context inner = outer;
+      for (Subst one : substitutions) {
+        inner = inner.cons(one.getOp(), program.spec.tool().getVal(one.getExpr(), outer, false));
+      }
+      return inner;
+    }
+  }
+
+  static final class Call extends StepTree {
+    final NextRelation.Call node;
+    final String name;
+
+    /** Null for those that TLC is asked about: operators, primed ones, and those that failed. */
+    final @Nullable LazyTerm[] arguments;
+
+    Call(Program program, @Nullable StepTree parent, NextRelation.Call node, Scope scope) {
+      super(program, parent, node, List.of(node.body()), scope);
+      this.node = node;
+      this.name = program.spec.next().nameOf(node.name());
+      this.arguments = new LazyTerm[node.arguments().size()];
+      for (int i = 0; i < arguments.length; i++) {
+        if (node.arguments().get(i) instanceof ExprNode argument
+            && argument.getLevel() <= LevelConstants.VariableLevel) {
+          arguments[i] = program.expression(argument, scope);
+        }
+      }
+    }
+
+    @Override
+    Scope innerScope(Scope outer) {
+      Scope inner = outer;
+      for (int i = 0; i < node.parameters().size(); i++) {
+        SemanticNode argument = node.arguments().get(i);
+        inner = program.translator.withArgument(inner, node.parameters().get(i), argument, outer);
+      }
+      return inner;
+    }
+
+    @Override
+    Context innerContext(Context outer, @Nullable Binding binding) {
+      Context inner = outer;
+      for (int i = 0; i < node.parameters().size(); i++) {
+        Object argument = program.spec.tool().getVal(node.arguments().get(i), outer, true);
+        inner = inner.cons(node.parameters().get(i), argument);
+      }
+      return inner;
+    }
+  }
+
+  /** A part that is evaluated as a whole. */
+  public static final class Leaf extends StepTree {
+    private final LazyTerm action;
+
+    /** The conditions of an {@code MC<X>} on the state. */
+    final LazyTerm bounds;
+
+    /** The action without these. */
+    final LazyTerm unbounded;
+
+    Leaf(Program program, @Nullable StepTree parent, NextRelation.Leaf node, Scope scope) {
+      super(program, parent, node, List.of(), scope);
+      Translator translator = program.translator;
+      this.action = program.sessions.lazily(() -> translator.action(node.action().pred, scope));
+      this.bounds = program.all(node.bounds(), scope);
+      this.unbounded =
+          program.sessions.lazily(
+              () -> translator.action(program.spec.next().unbounded(node), scope));
+    }
+
+    public LazyTerm action() {
+      return action;
+    }
+  }
+}

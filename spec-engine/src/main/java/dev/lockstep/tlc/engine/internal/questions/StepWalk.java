@@ -1,0 +1,210 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.Sketch;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.internal.evaluation.LazyTerm;
+import dev.lockstep.tlc.internal.evaluation.Session;
+import dev.lockstep.value.TlaValue;
+import java.util.AbstractList;
+import java.util.List;
+import java.util.Map;
+import java.util.RandomAccess;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.SymbolNode;
+
+/**
+ * One walk through the {@link StepTree} in a state. It meets the same leaves in the same order as
+ * {@link NextRelation#walk}. For one thread.
+ */
+public abstract class StepWalk {
+
+  /** Beyond, a quantifier is left to TLC, which holds one element at a time. */
+  static final int MAX_ELEMENTS = 1 << 17;
+
+  final Session session;
+  final DualState state;
+  private final Program program;
+  private final NextRelation.Selection selection;
+
+  /** The application whose arguments the session can evaluate just now. */
+  private @Nullable Path bound;
+
+  protected StepWalk(
+      Program program, Session session, DualState state, NextRelation.Selection selection) {
+    this.program = program;
+    this.session = session;
+    this.state = state;
+    this.selection = selection;
+  }
+
+  /** Is called at each wanted leaf, with its names bound in the session. */
+  protected abstract void visit(StepTree.Leaf leaf, @Nullable Binding binding, @Nullable Path path);
+
+  /**
+   * Visits the leaves.
+   *
+   * @throws EvaluationException if TLC has to
+   */
+  public final void walk() {
+    if (program.root != null) {
+      session.setState(state.vector());
+      enter(program.root, null, null, selection.isAll());
+    }
+  }
+
+  private void enter(StepTree node, @Nullable Binding binding, @Nullable Path path, boolean taken) {
+    if (!taken && !node.names.intersects(selection.wanted())) {
+      return;
+    }
+    if (node instanceof StepTree.Leaf leaf) {
+      visit(leaf, binding, path);
+    } else if (node instanceof StepTree.Call call) {
+      Path longer = new Path(path, call, binding);
+      enter(call.children()[0], binding, longer, taken || isWanted(longer));
+    } else if (node instanceof StepTree.Exists exists) {
+      quantify(exists, binding, path, taken);
+    } else {
+      for (StepTree child : node.children()) {
+        enter(child, binding, path, taken);
+      }
+    }
+  }
+
+  private boolean isWanted(Path path) {
+    if (!selection.wanted().get(path.call.node.name())) {
+      return false;
+    }
+    bound = path;
+    try {
+      return selection.filter().wants(path.call.name, path);
+    } finally {
+      bound = null;
+    }
+  }
+
+  /** As in TLC, all sets are evaluated first, and the first name changes fastest. */
+  private void quantify(
+      StepTree.Exists exists, @Nullable Binding outer, @Nullable Path path, boolean taken) {
+    Map<SymbolNode, Sketch> demands = taken ? Map.of() : selection.demands(exists.node);
+    Domain[] domains = exists.domains;
+    Value[][] elements = new Value[domains.length][];
+    boolean hasMore = true;
+    for (int i = 0; i < domains.length; i++) {
+      elements[i] = domains[i].elements(session, demands, state, outer);
+      if (elements[i].length > MAX_ELEMENTS) {
+        throw EvaluationException.unsupported("an action with very many instances");
+      }
+      hasMore &= elements[i].length > 0;
+    }
+    for (int[] chosen = new int[domains.length]; hasMore; hasMore = advance(chosen, elements)) {
+      EvaluationException.throwIfInterrupted();
+      Binding binding = outer;
+      for (int i = 0; i < domains.length; i++) {
+        binding = domains[i].bind(session, elements[i][chosen[i]], binding);
+      }
+      enter(exists.children()[0], binding, path, taken);
+    }
+  }
+
+  private static boolean advance(int[] chosen, Value[][] elements) {
+    for (int i = 0; i < chosen.length; i++) {
+      if (++chosen[i] < elements[i].length) {
+        return true;
+      }
+      chosen[i] = 0;
+    }
+    return false;
+  }
+
+  /** Returns the name of the innermost application. */
+  final String label(@Nullable Path path) {
+    return path == null ? program.spec.next().rootName() : path.call.name;
+  }
+
+  /** Returns all applications, outermost first. The session must have their names bound. */
+  final List<ActionCall> calls(@Nullable Path innermost) {
+    int count = innermost == null || program.spec.next().rootIsNamed() ? 1 : 0;
+    for (Path path = innermost; path != null; path = path.outer) {
+      count++;
+    }
+    ActionCall[] calls = new ActionCall[count];
+    for (Path path = innermost; path != null; path = path.outer) {
+      bound = path;
+      calls[--count] = path.action();
+    }
+    bound = null;
+    if (count > 0) {
+      calls[0] = new ActionCall(label(null), List.of());
+    }
+    return List.of(calls);
+  }
+
+  /**
+   * The innermost application on the way to a leaf, as the list of its arguments. Each is evaluated
+   * when somebody asks for it.
+   */
+  protected final class Path extends AbstractList<TlaValue> implements RandomAccess {
+    private final @Nullable Path outer;
+    private final StepTree.Call call;
+    private final @Nullable Binding binding;
+    private @Nullable TlaValue @Nullable [] arguments;
+    private @Nullable ActionCall action;
+
+    private Path(@Nullable Path outer, StepTree.Call call, @Nullable Binding binding) {
+      this.outer = outer;
+      this.call = call;
+      this.binding = binding;
+    }
+
+    private ActionCall action() {
+      if (action == null) {
+        TlaValue[] all = new TlaValue[size()];
+        for (int i = 0; i < all.length; i++) {
+          all[i] = get(i);
+        }
+        action = new ActionCall(call.name, List.of(all));
+      }
+      return action;
+    }
+
+    @Override
+    public int size() {
+      return call.arguments.length;
+    }
+
+    @Override
+    public TlaValue get(int index) {
+      if (arguments == null) {
+        arguments = new TlaValue[size()];
+      }
+      TlaValue known = arguments[index];
+      if (known == null) {
+        known = evaluate(index);
+        arguments[index] = known;
+      }
+      return known;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // this application, not one with equal arguments
+    private TlaValue evaluate(int index) {
+      LazyTerm term = call.arguments[index];
+      // A filter may keep the list, and read it when the walk has gone on or is over.
+      if (term != null && this == bound) {
+        try {
+          return program.states.values.toTla(session.value(term));
+        } catch (EvaluationException e) {
+          call.arguments[index] = null;
+        }
+      }
+      ExprOrOpArgNode argument = call.node.arguments().get(index);
+      return program
+          .spec
+          .next()
+          .argument(argument, null, call.context(binding), state.reference().state());
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.internal.evaluation.Session;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The question for the steps from a state. For one thread. */
+final class StepsQuestion implements Dispatcher.Question<List<SpecStep>> {
+
+  private final DualState from;
+  private final NextRelation.Selection selection;
+  private final Predicate<SpecState> accepts;
+  private @Nullable List<SpecStep> ours;
+
+  /** The sum of the hashes of the targets that Lockstep's evaluator found, less those of TLC. */
+  private long balance;
+
+  StepsQuestion(DualState from, NextRelation.Selection selection, Predicate<SpecState> accepts) {
+    this.from = from;
+    this.selection = selection;
+    this.accepts = accepts;
+  }
+
+  @Override
+  public List<SpecStep> byLockstep(Program program, Session session) {
+    Predicate<SpecState> summing =
+        target -> {
+          balance += ((DualState) target).hash();
+          return accepts.test(target);
+        };
+    ours = new SuccessorWalk(program, session, from, selection, summing).steps();
+    return ours;
+  }
+
+  @Override
+  public List<SpecStep> byTlc() throws SpecException {
+    if (ours != null) {
+      // If TLC finds the same targets, the caller is not asked again: it may count the questions.
+      Set<SpecState> accepted = new HashSet<>();
+      for (SpecStep step : ours) {
+        accepted.add(step.target());
+      }
+      List<SpecStep> steps =
+          byTlc(
+              target -> {
+                balance -= ((DualState) target).hash();
+                return accepted.contains(target);
+              });
+      if (balance == 0) {
+        return steps;
+      }
+    }
+    return byTlc(accepts);
+  }
+
+  private List<SpecStep> byTlc(Predicate<SpecState> test) throws SpecException {
+    States states = from.states;
+    List<SpecStep> steps = new ArrayList<>();
+    for (SpecStep step :
+        states.spec.successors(from, selection.filter(), target -> test.test(states.of(target)))) {
+      steps.add(new SpecStep(step.calls(), states.of(step.target())));
+    }
+    return Collections.unmodifiableList(steps);
+  }
+
+  @Override
+  public boolean agree(List<SpecStep> steps, List<SpecStep> reference) {
+    return steps.equals(reference) || Set.copyOf(steps).equals(Set.copyOf(reference));
+  }
+}

@@ -1,0 +1,93 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.internal.evaluation.Session;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the steps from a state, each once. */
+final class SuccessorWalk extends StepWalk {
+
+  /**
+   * So many targets wait until the walk is over. Callers count what they are asked to accept, and
+   * TLC would ask them again after a failure.
+   */
+  private static final int MAX_WAITING = 1 << 10;
+
+  /** Up to how many steps a new one is compared with each. */
+  private static final int FEW = 64;
+
+  private record Found(Value[] target, @Nullable Binding binding, @Nullable Path path) {}
+
+  private final Predicate<SpecState> accepts;
+  private final List<Found> waiting = new ArrayList<>();
+  private final List<SpecStep> steps = new ArrayList<>();
+  private @Nullable Set<SpecStep> many;
+
+  SuccessorWalk(
+      Program program,
+      Session session,
+      DualState state,
+      NextRelation.Selection selection,
+      Predicate<SpecState> accepts) {
+    super(program, session, state, selection);
+    this.accepts = accepts;
+  }
+
+  List<SpecStep> steps() {
+    walk();
+    flush();
+    return Collections.unmodifiableList(steps);
+  }
+
+  @Override
+  protected void visit(StepTree.Leaf leaf, @Nullable Binding binding, @Nullable Path path) {
+    List<Value[]> targets = session.targets(leaf.action());
+    for (int i = 0; i < targets.size(); i++) {
+      waiting.add(new Found(targets.get(i), binding, path));
+    }
+    if (waiting.size() > MAX_WAITING) {
+      flush();
+      Binding.restore(binding, session);
+    }
+  }
+
+  private void flush() {
+    for (Found found : waiting) {
+      DualState target = state.states.of(found.target());
+      if (accepts.test(target)) {
+        Binding.restore(found.binding(), session);
+        SpecStep step = new SpecStep(calls(found.path()), target);
+        if (isNew(step, target.hash())) {
+          steps.add(step);
+        }
+      }
+    }
+    waiting.clear();
+  }
+
+  private boolean isNew(SpecStep step, long target) {
+    if (steps.size() > FEW) {
+      if (many == null) {
+        many = new HashSet<>(steps);
+      }
+      return many.add(step);
+    }
+    for (SpecStep other : steps) {
+      if (((DualState) other.target()).hash() == target
+          && other.action().equals(step.action())
+          && other.calls().equals(step.calls())) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

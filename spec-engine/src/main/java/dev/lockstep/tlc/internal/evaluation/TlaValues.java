@@ -1,0 +1,159 @@
+package dev.lockstep.tlc.internal.evaluation;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Functions;
+import dev.lockstep.evaluator.internal.value.Order;
+import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * The evaluator's values of one spec as {@link TlaValue}s, and back. A value remembers its other
+ * form for as long as it lives, so a step converts only what it has changed. Values are also found
+ * in tables of those seen lately. Safe for use by several threads.
+ */
+public final class TlaValues {
+
+  private static final int RECENT = 1 << 12;
+
+  private record Pair(TlaValue given, Value converted) {}
+
+  private final Function<String, Value> strings;
+  private final Map<String, Value> modelValues;
+  private final HashCache<TlaValue> byHash = new HashCache<>(RECENT);
+  private final HashCache<Pair> byIdentity = new HashCache<>(RECENT);
+  private final HashCache<Value> byText = new HashCache<>(RECENT);
+
+  public TlaValues(Function<String, Value> strings, Map<String, Value> modelValues) {
+    this.strings = strings;
+    this.modelValues = modelValues;
+  }
+
+  public TlaValue toTla(Value value) {
+    Forms forms = Forms.of(value);
+    if (forms.tla() != null) {
+      return forms.tla();
+    }
+    TlaValue known = byHash.get(value.hash());
+    if (known == null) {
+      known = convert(value);
+      byHash.put(value.hash(), known, value);
+    }
+    if (!value.isAtom()) {
+      value.attach(new Forms(known, forms.tlc()));
+    }
+    return known;
+  }
+
+  private TlaValue convert(Value value) {
+    return switch (value.kind()) {
+      case Value.BOOLEAN -> TlaValue.of(value.asBoolean());
+      case Value.INTEGER -> TlaValue.of(value.asInteger());
+      case Value.STRING -> TlaValue.of(value.text());
+      case Value.MODEL_VALUE -> new TlaValue.ModelValue(value.text());
+      case Value.SET -> TlaValue.set(items(value));
+      default -> value.isSequence() ? TlaValue.sequence(items(value)) : function(value);
+    };
+  }
+
+  private List<TlaValue> items(Value value) {
+    List<TlaValue> items = new ArrayList<>(value.items().length);
+    for (Value item : value.items()) {
+      items.add(toTla(item));
+    }
+    return items;
+  }
+
+  private TlaValue function(Value function) {
+    Value[] keys = function.domain().items();
+    if (Order.isRecord(function)) {
+      SortedMap<String, TlaValue> fields = new TreeMap<>();
+      for (int i = 0; i < keys.length; i++) {
+        fields.put(keys[i].text(), toTla(function.items()[i]));
+      }
+      return new TlaValue.RecordOf(fields);
+    }
+    SortedMap<TlaValue, TlaValue> mappings = new TreeMap<>(TlaValue.ORDER);
+    for (int i = 0; i < keys.length; i++) {
+      mappings.put(toTla(keys[i]), toTla(function.items()[i]));
+    }
+    return new TlaValue.FunctionOf(mappings);
+  }
+
+  /**
+   * Returns the evaluator's value. New strings get their ranks in the order in which they would if
+   * the value were converted for TLC: keys first.
+   *
+   * @throws EvaluationException if it has an unknown model value, or elements of unlike kinds
+   */
+  @SuppressWarnings("ReferenceEquality") // to compare would cost as much as to convert
+  public Value fromTla(TlaValue value) {
+    if (value instanceof TlaValue.Int integer) {
+      return Value.of(integer.value());
+    } else if (value instanceof TlaValue.Str string) {
+      return string(string.value());
+    } else if (value instanceof TlaValue.Bool bool) {
+      return Value.of(bool.value());
+    } else if (value instanceof TlaValue.ModelValue model) {
+      return modelValue(model.name());
+    }
+    int identity = System.identityHashCode(value);
+    Pair known = byIdentity.get(identity);
+    if (known != null && known.given() == value) {
+      return known.converted();
+    }
+    Value converted = compound(value);
+    byIdentity.put(identity, new Pair(value, converted), converted);
+    return converted;
+  }
+
+  private Value string(String text) {
+    Value known = byText.get(text.hashCode());
+    if (known == null || !known.text().equals(text)) {
+      known = strings.apply(text);
+      byText.put(text.hashCode(), known);
+    }
+    return known;
+  }
+
+  private Value modelValue(String name) {
+    Value known = modelValues.get(name);
+    if (known == null) {
+      throw EvaluationException.error("a model value is unknown");
+    }
+    return known;
+  }
+
+  private Value compound(TlaValue value) {
+    if (value instanceof TlaValue.RecordOf record) {
+      Value[] names = new Value[record.fields().size()];
+      int index = 0;
+      for (String name : record.fields().keySet()) {
+        names[index++] = string(name);
+      }
+      return Functions.of(names, all(record.fields().values()));
+    } else if (value instanceof TlaValue.SetOf set) {
+      return Sets.of(all(set.elements()));
+    } else if (value instanceof TlaValue.SequenceOf sequence) {
+      return Value.sequence(all(sequence.elements()));
+    }
+    SortedMap<TlaValue, TlaValue> mappings = ((TlaValue.FunctionOf) value).mappings();
+    return Functions.of(all(mappings.keySet()), all(mappings.values()));
+  }
+
+  private Value[] all(Collection<TlaValue> values) {
+    Value[] converted = new Value[values.size()];
+    int index = 0;
+    for (TlaValue value : values) {
+      converted[index++] = fromTla(value);
+    }
+    return converted;
+  }
+}

@@ -1,0 +1,155 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.lockstep.tlc.internal.CrossChecked;
+import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.value.TlaValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Where Lockstep's evaluator and TLC's meet in a {@link Spec} and in a simulation. */
+final class CompiledSpecTest extends SmallModels {
+
+  private SpecSource counter(String definitions) {
+    return source("VARIABLE x\nInit == x = 0\n" + definitions, "INIT Init NEXT Next");
+  }
+
+  private static SpecState at(Spec spec, int x) {
+    return spec.state(Map.of("x", TlaValue.of(x)));
+  }
+
+  @Test
+  void states_from_before_and_after_the_change_of_evaluators_are_equal() throws Exception {
+    try (Spec spec =
+        Spec.load(counter("Next == x' \\in {(x + 1) % 2000, x \\div 7}"), Engine.AUTO)) {
+      assertThat(TestSpecs.explore(spec).distinct()).isEqualTo(2000);
+    }
+  }
+
+  @Test
+  void an_error_reads_as_with_tlc_and_the_next_question_is_answered() throws Exception {
+    SpecSource source = counter("Next == x' = <<5, 6>>[x]");
+    try (Spec ours = Spec.load(source, Engine.LOCKSTEP);
+        Spec tlc = Spec.load(source, Engine.TLC)) {
+      assertThatThrownBy(() -> ours.successors(at(ours, 3)))
+          .isInstanceOf(SpecException.class)
+          .hasMessage(catchThrowable(() -> tlc.successors(at(tlc, 3))).getMessage());
+      assertThat(ours.successors(at(ours, 2))).map(SpecStep::target).containsExactly(at(ours, 6));
+    }
+  }
+
+  @Test
+  void each_target_is_offered_once_whoever_answers() throws Exception {
+    SpecSource source = counter("Next == x' = x + 1 \\/ (x > 9 /\\ x' = RandomElement({0}))");
+    try (Spec spec = Spec.load(source, Engine.LOCKSTEP)) {
+      for (int x = 0; x < 50; x++) {
+        List<SpecState> offered = new ArrayList<>();
+        List<SpecStep> steps = spec.successors(at(spec, x), ActionFilter.ALL, offered::add);
+
+        assertThat(steps).hasSize(x > 9 ? 2 : 1).map(SpecStep::target).isEqualTo(offered);
+      }
+      assertThat(((CrossChecked) spec).fallbacks()).containsOnlyKeys("Next");
+    }
+  }
+
+  @Test
+  void sets_that_cannot_be_listed_need_no_fallback_if_the_arguments_are_known() throws Exception {
+    SpecSource source =
+        counter(
+            """
+            Add(n, s) == x' = n + Cardinality(s)
+            Some(k) == \\E s \\in SUBSET (x..(k + 90)) : Add(k, s)
+            Next == \\E n \\in Nat : Some(n)
+            """);
+    ActionFilter add =
+        ActionFilter.only(
+            new ActionCall("Add", List.of(TlaValue.of(7), TlaValue.set(List.of(TlaValue.of(40))))));
+    try (Spec spec = Spec.load(source, Engine.LOCKSTEP)) {
+      assertThat(spec.successors(at(spec, 40), add))
+          .map(SpecStep::target)
+          .containsExactly(at(spec, 8));
+      assertThat(spec.successors(at(spec, 41), add)).isEmpty();
+      assertThat(((CrossChecked) spec).fallbacks()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_difference_between_the_evaluators_is_no_answer() throws Exception {
+    Set<String> asked = new HashSet<>();
+    ActionFilter forTheFirstWhoAsks =
+        new ActionFilter() {
+          @Override
+          public boolean wantsName(String name) {
+            return name.equals("Up");
+          }
+
+          @Override
+          public boolean wants(String name, List<TlaValue> arguments) {
+            return asked.add(name);
+          }
+        };
+    try (Spec spec = Spec.load(counter("Up == x' = 1\nNext == Up \\/ x' = 0"), Engine.LOCKSTEP)) {
+      assertThatThrownBy(() -> spec.successors(at(spec, 0), forTheFirstWhoAsks))
+          .isInstanceOf(EngineErrors.Disagreement.class)
+          .hasMessageContainingAll("Up in the state {x=0}", "a bug in Lockstep");
+    }
+  }
+
+  @Test
+  void threads_share_a_spec_from_its_first_question() throws Exception {
+    SpecSource source =
+        TestSpecs.source(
+            directory,
+            "TwoPhase",
+            TestSpecs.TWO_PHASE,
+            "SPECIFICATION Spec CONSTANT RM = {a, b, c}");
+    try (Spec spec = Spec.load(source, Engine.LOCKSTEP);
+        ExecutorService threads = Executors.newCachedThreadPool()) {
+      Callable<TestSpecs.Count> search = () -> TestSpecs.explore(spec);
+      for (Future<TestSpecs.Count> count : threads.invokeAll(Collections.nCopies(6, search))) {
+        assertThat(count.get()).isEqualTo(new TestSpecs.Count(288, 1146));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.lockstep.tlc.SearchFixture#violated")
+  @ValueSource(
+      strings = {
+        "INIT Init NEXT Next CONSTRAINT Narrow",
+        "INIT Init NEXT Next ACTION_CONSTRAINT NotAlong"
+      })
+  void a_seed_gives_the_same_behaviours_with_both_engines(String config) throws Exception {
+    SpecSource source =
+        TestSpecs.source(
+            directory, "Grid", SearchFixture.GRID, "CONSTANTS N = 4 Typed = one\n" + config);
+    Search plan = new Search.Simulation(7, 30, OptionalLong.of(100), false);
+    ModelChecker.Options options = ModelChecker.Options.deterministic();
+
+    EngineResult ours = ModelChecker.search(source, options, plan, Engine.LOCKSTEP);
+    EngineResult tlc = ModelChecker.search(source, options, plan, Engine.TLC);
+
+    assertThat(ours.engine()).isEqualTo(Engine.LOCKSTEP);
+    assertThat(ours.search())
+        .usingRecursiveComparison()
+        .ignoringFieldsOfTypes(Duration.class)
+        .isEqualTo(tlc.search());
+  }
+}
