@@ -1,5 +1,7 @@
 package dev.lockstep.tlc;
 
+import java.util.stream.Collectors;
+import java.util.Map;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -69,14 +71,16 @@ final class Patches {
   /** The hooks of all patches. */
   static final List<Hook> HOOKS = read();
 
-  private Patches() {}
+  private static final Map<String, List<Hook>> BY_CLASS = HOOKS.stream().collect(Collectors.groupingBy(Hook::type));
+
+private Patches() {}
 
   private static List<Hook> read() {
     List<Hook> hooks = new ArrayList<>();
     for (String name : NAMES) {
       String file = PACKAGE.replace('.', '/').concat(name).concat(".class");
       try {
-        hooks.addAll(Hook.in(PackedFile.read(Patches.class.getClassLoader(), file).orElseThrow()));
+        hooks.addAll(Hook.in(ClassFiles.BRIDGE.read(file).orElseThrow()));
       } catch (IOException e) {
         throw new UncheckedIOException("cannot read " + file, e);
       }
@@ -99,8 +103,7 @@ final class Patches {
   static byte[] apply(String name, byte[] bytes, Tlc tlc, Consumer<Hook> applied) {
     boolean isPatch = name.startsWith(PACKAGE) && NAMES.contains(name.substring(PACKAGE.length()));
     List<Hook> hooks = new ArrayList<>();
-    for (Hook hook : HOOKS) {
-      if (hook.type().equals(name) && (!hook.only17() || tlc.isRelease17())) {
+    for (Hook hook : BY_CLASS.getOrDefault(name, List.of())) { if (!hook.only17() || tlc.isRelease17()) {
         hooks.add(hook);
       }
     }

@@ -105,11 +105,13 @@ final class TlcClassLoader extends ClassLoader {
   }
 
   private boolean isOfTlc(String file) {
-    return OF_TLC.stream().anyMatch(file::startsWith)
+    return isInPackageOfTlc(file)
         || (!tlc.isBundled() && !file.startsWith("dev/lockstep/") && tlc.find(file).isPresent());
   }
 
-  private static String file(String type) {
+  private static boolean isInPackageOfTlc(String file) { return OF_TLC.contains(file.substring(0, file.indexOf('/') + 1)); }
+
+private static String file(String type) {
     return type.replace('.', '/').concat(".class");
   }
 
@@ -129,13 +131,18 @@ final class TlcClassLoader extends ClassLoader {
   /** What does not know TLC, as a parser of JSON, keeps nothing of a spec in its static fields. */
   private static boolean isLibrary(String name, byte[] bytes) {
     return !name.startsWith(ENGINE)
-        && OF_TLC.stream().noneMatch(file(name)::startsWith)
+        && !isInPackageOfTlc(file(name))
         && !new String(bytes, StandardCharsets.ISO_8859_1).contains("tlc2/");
   }
 
-  private byte[] read(String name) throws ClassNotFoundException {
+  private Optional<byte[]> unpatched(String name) throws IOException {
+if (name.startsWith(ENGINE)) { return ClassFiles.BRIDGE.read(file(name)); }
+return tlc.isBundled() ? ClassFiles.BUNDLED_TLC.read(file(name)) : PackedFile.read(this, file(name));
+}
+
+private byte[] read(String name) throws ClassNotFoundException {
     try {
-      return PackedFile.read(this, file(name))
+      return unpatched(name)
           .map(bytes -> Remappings.apply(name, Patches.apply(name, bytes, tlc)))
           .orElseThrow(() -> new ClassNotFoundException(name));
     } catch (IOException e) {
