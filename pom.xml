@@ -628,6 +628,8 @@
             <!-- Not path: lockstep-junit has no classes of its own. -->
             <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
             <arg>${lint.option}</arg>
+            <!-- Else each + of strings generates classes when it first runs, which slows every start. -->
+            <arg>-XDstringConcat=inline</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>
@@ -915,6 +917,7 @@ Run `mvn -q -N verify -Dformat`.</fail>
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.self="override">
+                    <arg>-XDstringConcat=inline</arg>
                     <arg>-J-XX:+UseSerialGC</arg>
                     <arg>-J-XX:TieredStopAtLevel=1</arg>
                     <arg>-J-Xms512m</arg>

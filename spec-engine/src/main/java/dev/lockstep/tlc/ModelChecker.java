@@ -420,7 +420,7 @@ public final class ModelChecker {
     if (options.stop().getAsBoolean()) {
       return notBegun(INTERRUPTED, Duration.ZERO, engine);
     }
-    return search(source, options, search, engine, TlcWorld.take(), TlcWorld::giveBack);
+    return search(source, options, search, engine, TlcWorld.takeForCheck(), TlcWorld::giveBack);
   }
 
   /**

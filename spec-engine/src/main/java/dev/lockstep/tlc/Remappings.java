@@ -1,5 +1,6 @@
 package dev.lockstep.tlc;
 
+import java.util.Set;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -107,6 +108,9 @@ final class Remappings {
   private static final int UTF8 = 1;
 
   private Remappings() {}
+
+/** Returns the classes in which names are replaced. */
+static Set<String> classes() { return BY_CLASS.keySet(); }
 
   /** Returns the bytes of the class {@code name} with its names replaced; most stay as they are. */
   static byte[] apply(String name, byte[] bytes) {

@@ -1,5 +1,7 @@
 package dev.lockstep.tlc;
 
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
@@ -34,9 +36,14 @@ final class TlcWorld {
   /** More are not kept: the classes of a world take some ten megabytes. */
   private static final int MOST_IDLE = 16;
 
-  private final Tlc tlc;
-  private final TlcClassLoader loader;
-  private final StaticState start;
+  /** Whether the class path has a {@link PatchedJar} whose classes nobody has used. */
+private static final AtomicBoolean CLASS_PATH_IS_FRESH = new AtomicBoolean(Boolean.getBoolean(PatchedJar.PROPERTY));
+
+private final Tlc tlc; private final ClassLoader loader;
+
+/** Null for the world on the class path: nobody knows which classes it has, so it is used once. */
+private final @Nullable StaticState start;
+
   private final Set<Class<?>> known = new LinkedHashSet<>();
 
   TlcWorld() {
@@ -44,8 +51,9 @@ final class TlcWorld {
   }
 
   TlcWorld(Tlc tlc) {
-    this.tlc = tlc;
-    this.loader = new TlcClassLoader(tlc);
+    this(tlc, new TlcClassLoader(tlc)); }
+
+private TlcWorld(Tlc tlc, ClassLoader loader) { this.tlc = tlc; this.loader = loader;
     List<String> names = new ArrayList<>(names());
     names.addAll(REGISTERING);
     if (!tlc.isBundled()) {
@@ -59,7 +67,7 @@ final class TlcWorld {
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException("TLC is not on the class path", e);
     }
-    start = StaticState.of(known, loader);
+    start = loader instanceof TlcClassLoader ? StaticState.of(known, loader) : null;
   }
 
   /** Returns a world, if there is one that was used before, that one. */
@@ -69,7 +77,18 @@ final class TlcWorld {
     return world == null ? new TlcWorld(tlc) : world;
   }
 
-  /** Calls {@code load} of a class of the bridge whose result needs nothing of TLC afterwards. */
+  /** Returns a world for what may be the last run of this JVM. */
+static TlcWorld takeForCheck() {
+Tlc tlc = Tlc.current();
+if (tlc.isBundled() && tlc.idle().isEmpty() && CLASS_PATH_IS_FRESH.getAndSet(false)) {
+ ClassLoader classPath = TlcWorld.class.getClassLoader();
+ TlcClassLoader.disableAssertions(classPath);
+ return new TlcWorld(tlc, classPath);
+}
+return take();
+}
+
+/** Calls {@code load} of a class of the bridge whose result needs nothing of TLC afterwards. */
   static Object read(String bridge, List<Class<?>> types, Object... arguments)
       throws SpecException {
     TlcWorld world = take();
@@ -139,7 +158,8 @@ final class TlcWorld {
    *     can never be used again, since the stack or the memory ended while it was initialized
    */
   boolean restore() {
-    for (Class<?> type : loader.defined()) {
+    if (start == null || !(loader instanceof TlcClassLoader own)) { return false; }
+for (Class<?> type : own.defined()) {
       if (!known.contains(type) && !EnvironmentClass.isUnused(type)) {
         if (StaticState.isIn(type) || !canBeInitialized(type)) {
           return false;
