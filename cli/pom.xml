@@ -19,6 +19,11 @@
   </properties>
 
   <dependencies>
+    <!-- First on the class path: its classes are too old for Java to archive, so each start looks for them. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-conformance</artifactId>
@@ -34,10 +39,6 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-prover</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
   </dependencies>
 
