@@ -129,8 +129,8 @@ public final class Main {
   /** Runs one command and ends the JVM with its exit code. */
   public static void main(String[] arguments) {
     // No option has such a type, and picocli would load them all.
-System.setProperty("picocli.converters.excludes", "java.(sql|time).*");
-System.exit(run(List.of(arguments)));
+    System.setProperty("picocli.converters.excludes", "java.(sql|time).*");
+    System.exit(run(List.of(arguments)));
   }
 
   private static int run(List<String> words) {

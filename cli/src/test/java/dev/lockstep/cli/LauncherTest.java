@@ -125,19 +125,22 @@ class LauncherTest {
     }
   }
 
-  @Test void only_a_check_of_one_model_starts_from_the_patched_jar_if_that_was_made() throws Exception {
-String patched = "word -Dlockstep.patched=true\n";
-assertThat(lockstep("check", "--spec", "My.tla").out()).doesNotContain(patched);
+  @Test
+  void only_a_check_of_one_model_starts_from_the_patched_jar_if_that_was_made() throws Exception {
+    String patched = "word -Dlockstep.patched=true\n";
+    assertThat(lockstep("check", "--spec", "My.tla").out()).doesNotContain(patched);
 
-Files.writeString(root.resolve("target/lockstep/app/patched.jar"), "classes");
-Files.writeString(root.resolve("target/lockstep/app/check-25.0.1.jsa"), "classes");
+    Files.writeString(root.resolve("target/lockstep/app/patched.jar"), "classes");
+    Files.writeString(root.resolve("target/lockstep/app/check-25.0.1.jsa"), "classes");
 
-assertThat(lockstep("check", "--spec", "My.tla").out()).contains(patched, "/patched.jar:", "/check-25.0.1.jsa\n");
-assertThat(lockstep("check", "raft").out()).doesNotContain(patched);
-assertThat(lockstep("validate", "--spec", "My.tla").out()).doesNotContain(patched);
-}
+    assertThat(lockstep("check", "--spec", "My.tla").out())
+        .contains(patched, "/patched.jar:", "/check-25.0.1.jsa\n");
+    assertThat(lockstep("check", "raft").out()).doesNotContain(patched);
+    assertThat(lockstep("validate", "--spec", "My.tla").out()).doesNotContain(patched);
+  }
 
-@Test void only_a_short_validation_is_handed_over() throws Exception {
+  @Test
+  void only_a_short_validation_is_handed_over() throws Exception {
     String command = "LOCKSTEP_WARM=socket ./lockstep validate raft ";
 
     assertThat(await(start(root, "sh", "-c", command + "pom.xml")).out()).contains("warm socket\n");

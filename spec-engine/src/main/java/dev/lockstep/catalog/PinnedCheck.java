@@ -66,7 +66,7 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
     }
     String reason = "the search did not end at the pinned violation with the pinned counts";
     if (engine == Engine.LOCKSTEP) {
-      throw EngineErrors.refusal(source.module(), reason);
+      throw new SpecException(source.module(), 0, 0, EngineErrors.refusal(reason), null);
     }
     long spentSeconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
     Options rest =

@@ -12,9 +12,9 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the classes of one library on the class path, straight from its jar if it is in one. A class
- * loader asks each module of the JDK and each jar before it for each file, which for TLC's classes
- * takes longer than parsing a spec. Thread-safe; the jar stays open.
+ * Reads the classes of one library on the class path, straight from its jar if it is in one. A
+ * class loader asks each module of the JDK and each jar before it for each file, which for TLC's
+ * classes takes longer than parsing a spec. Thread-safe; the jar stays open.
  */
 final class ClassFiles {
 

@@ -450,7 +450,7 @@ public final class ModelChecker {
     Optional<String> needsTlc = wanted == Engine.TLC ? Optional.empty() : needsTlc(search, world);
     if (needsTlc.isPresent() && wanted == Engine.LOCKSTEP) {
       reusable.accept(world);
-      throw EngineErrors.refusal(source.module(), needsTlc.get());
+      throw new SpecException(source.module(), 0, 0, EngineErrors.refusal(needsTlc.get()), null);
     }
     Engine engine = needsTlc.isPresent() ? Engine.TLC : wanted;
     try (TemporaryDirectory states = TemporaryDirectory.create("lockstep-check-")) {

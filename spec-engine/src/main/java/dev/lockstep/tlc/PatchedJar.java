@@ -3,7 +3,6 @@ package dev.lockstep.tlc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
@@ -11,8 +10,9 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * A jar with the classes that {@link TlcClassLoader} changes, as it would define them. At the front
- * of the class path, it makes the JVM's own copy of TLC a {@link TlcWorld}, which Java can load from
- * its archive of classes without reading or patching anything. The launcher does that for checks.
+ * of the class path, it makes the JVM's own copy of TLC a {@link TlcWorld}, which Java can load
+ * from its archive of classes without reading or patching anything. The launcher does that for
+ * checks.
  */
 final class PatchedJar {
 

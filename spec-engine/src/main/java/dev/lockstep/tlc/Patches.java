@@ -1,12 +1,12 @@
 package dev.lockstep.tlc;
 
-import java.util.stream.Collectors;
-import java.util.Map;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -71,9 +71,10 @@ final class Patches {
   /** The hooks of all patches. */
   static final List<Hook> HOOKS = read();
 
-  private static final Map<String, List<Hook>> BY_CLASS = HOOKS.stream().collect(Collectors.groupingBy(Hook::type));
+  private static final Map<String, List<Hook>> BY_CLASS =
+      HOOKS.stream().collect(Collectors.groupingBy(Hook::type));
 
-private Patches() {}
+  private Patches() {}
 
   private static List<Hook> read() {
     List<Hook> hooks = new ArrayList<>();
@@ -103,7 +104,8 @@ private Patches() {}
   static byte[] apply(String name, byte[] bytes, Tlc tlc, Consumer<Hook> applied) {
     boolean isPatch = name.startsWith(PACKAGE) && NAMES.contains(name.substring(PACKAGE.length()));
     List<Hook> hooks = new ArrayList<>();
-    for (Hook hook : BY_CLASS.getOrDefault(name, List.of())) { if (!hook.only17() || tlc.isRelease17()) {
+    for (Hook hook : BY_CLASS.getOrDefault(name, List.of())) {
+      if (!hook.only17() || tlc.isRelease17()) {
         hooks.add(hook);
       }
     }

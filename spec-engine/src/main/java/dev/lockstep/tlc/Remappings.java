@@ -1,6 +1,5 @@
 package dev.lockstep.tlc;
 
-import java.util.Set;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -8,6 +7,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Replaces names in TLC's classes, so that it can share a JVM. TLC is written to be alone in its
@@ -109,8 +109,10 @@ final class Remappings {
 
   private Remappings() {}
 
-/** Returns the classes in which names are replaced. */
-static Set<String> classes() { return BY_CLASS.keySet(); }
+  /** Returns the classes in which names are replaced. */
+  static Set<String> classes() {
+    return BY_CLASS.keySet();
+  }
 
   /** Returns the bytes of the class {@code name} with its names replaced; most stay as they are. */
   static byte[] apply(String name, byte[] bytes) {

@@ -56,11 +56,15 @@ final class TlcClassLoader extends ClassLoader {
         tlc.location()
             .map(jar -> new ProtectionDomain(new CodeSource(jar, (CodeSigner[]) null), null))
             .orElse(null);
-disableAssertions(this);
-}
+    disableAssertions(this);
+  }
 
-/** As people run it, also inside of their tests: not all that it asserts of counterexamples is so. */
-static void disableAssertions(ClassLoader loader) { loader.setPackageAssertionStatus("tlc2", false); }
+  /**
+   * As people run it, also inside of their tests: not all that it asserts of counterexamples is so.
+   */
+  static void disableAssertions(ClassLoader loader) {
+    loader.setPackageAssertionStatus("tlc2", false);
+  }
 
   /** Returns the classes that it has loaded so far, without those of libraries. */
   Set<Class<?>> defined() {
@@ -110,9 +114,11 @@ static void disableAssertions(ClassLoader loader) { loader.setPackageAssertionSt
         || (!tlc.isBundled() && !file.startsWith("dev/lockstep/") && tlc.find(file).isPresent());
   }
 
-  private static boolean isInPackageOfTlc(String file) { return OF_TLC.contains(file.substring(0, file.indexOf('/') + 1)); }
+  private static boolean isInPackageOfTlc(String file) {
+    return OF_TLC.contains(file.substring(0, file.indexOf('/') + 1));
+  }
 
-static String file(String type) {
+  static String file(String type) {
     return type.replace('.', '/').concat(".class");
   }
 
@@ -137,12 +143,16 @@ static String file(String type) {
   }
 
   private Optional<byte[]> unpatched(String name) throws IOException {
-if (name.startsWith(ENGINE)) { return ClassFiles.BRIDGE.read(file(name)); }
-return tlc.isBundled() ? ClassFiles.BUNDLED_TLC.read(file(name)) : PackedFile.read(this, file(name));
-}
+    if (name.startsWith(ENGINE)) {
+      return ClassFiles.BRIDGE.read(file(name));
+    }
+    return tlc.isBundled()
+        ? ClassFiles.BUNDLED_TLC.read(file(name))
+        : PackedFile.read(this, file(name));
+  }
 
-/** Returns a class file with its patches. */
-byte[] read(String name) throws ClassNotFoundException {
+  /** Returns a class file with its patches. */
+  byte[] read(String name) throws ClassNotFoundException {
     try {
       return unpatched(name)
           .map(bytes -> Remappings.apply(name, Patches.apply(name, bytes, tlc)))

@@ -1,7 +1,5 @@
 package dev.lockstep.tlc;
 
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
@@ -9,6 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of TLC's classes for one run after another. What TLC keeps in static fields is put back
@@ -37,12 +37,16 @@ final class TlcWorld {
   private static final int MOST_IDLE = 16;
 
   /** Whether the class path has a {@link PatchedJar} whose classes nobody has used. */
-private static final AtomicBoolean CLASS_PATH_IS_FRESH = new AtomicBoolean(Boolean.getBoolean(PatchedJar.PROPERTY));
+  private static final AtomicBoolean CLASS_PATH_IS_FRESH =
+      new AtomicBoolean(Boolean.getBoolean(PatchedJar.PROPERTY));
 
-private final Tlc tlc; private final ClassLoader loader;
+  private final Tlc tlc;
+  private final ClassLoader loader;
 
-/** Null for the world on the class path: nobody knows which classes it has, so it is used once. */
-private final @Nullable StaticState start;
+  /**
+   * Null for the world on the class path: nobody knows which classes it has, so it is used once.
+   */
+  private final @Nullable StaticState start;
 
   private final Set<Class<?>> known = new LinkedHashSet<>();
 
@@ -51,9 +55,12 @@ private final @Nullable StaticState start;
   }
 
   TlcWorld(Tlc tlc) {
-    this(tlc, new TlcClassLoader(tlc)); }
+    this(tlc, new TlcClassLoader(tlc));
+  }
 
-private TlcWorld(Tlc tlc, ClassLoader loader) { this.tlc = tlc; this.loader = loader;
+  private TlcWorld(Tlc tlc, ClassLoader loader) {
+    this.tlc = tlc;
+    this.loader = loader;
     List<String> names = new ArrayList<>(names());
     names.addAll(REGISTERING);
     if (!tlc.isBundled()) {
@@ -78,17 +85,17 @@ private TlcWorld(Tlc tlc, ClassLoader loader) { this.tlc = tlc; this.loader = lo
   }
 
   /** Returns a world for what may be the last run of this JVM. */
-static TlcWorld takeForCheck() {
-Tlc tlc = Tlc.current();
-if (tlc.isBundled() && tlc.idle().isEmpty() && CLASS_PATH_IS_FRESH.getAndSet(false)) {
- ClassLoader classPath = TlcWorld.class.getClassLoader();
- TlcClassLoader.disableAssertions(classPath);
- return new TlcWorld(tlc, classPath);
-}
-return take();
-}
+  static TlcWorld takeForCheck() {
+    Tlc tlc = Tlc.current();
+    if (tlc.isBundled() && tlc.idle().isEmpty() && CLASS_PATH_IS_FRESH.getAndSet(false)) {
+      ClassLoader classPath = TlcWorld.class.getClassLoader();
+      TlcClassLoader.disableAssertions(classPath);
+      return new TlcWorld(tlc, classPath);
+    }
+    return take();
+  }
 
-/** Calls {@code load} of a class of the bridge whose result needs nothing of TLC afterwards. */
+  /** Calls {@code load} of a class of the bridge whose result needs nothing of TLC afterwards. */
   static Object read(String bridge, List<Class<?>> types, Object... arguments)
       throws SpecException {
     TlcWorld world = take();
@@ -158,8 +165,10 @@ return take();
    *     can never be used again, since the stack or the memory ended while it was initialized
    */
   boolean restore() {
-    if (start == null || !(loader instanceof TlcClassLoader own)) { return false; }
-for (Class<?> type : own.defined()) {
+    if (start == null || !(loader instanceof TlcClassLoader own)) {
+      return false;
+    }
+    for (Class<?> type : own.defined()) {
       if (!known.contains(type) && !EnvironmentClass.isUnused(type)) {
         if (StaticState.isIn(type) || !canBeInitialized(type)) {
           return false;

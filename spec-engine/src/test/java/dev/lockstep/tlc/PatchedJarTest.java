@@ -11,26 +11,50 @@ import org.junit.jupiter.api.Test;
 
 final class PatchedJarTest extends SmallModels {
 
-@Test void the_first_check_has_the_patches_without_a_class_loader_and_later_ones_with_one() throws Exception {
-String jar = directory.resolve("patched.jar").toString();
-PatchedJar.main(new String[] {jar});
-// Only a patched TLC reads these symbols.
-module("Model", "VARIABLE x\nInit ≜ x = 0\nNext ≜ x' = (x + 1) % 3");
+  @Test
+  void the_first_check_has_the_patches_without_a_class_loader_and_later_ones_with_one()
+      throws Exception {
+    String jar = directory.resolve("patched.jar").toString();
+    PatchedJar.main(new String[] {jar});
+    // Only a patched TLC reads these symbols.
+    module("Model", "VARIABLE x\nInit ≜ x = 0\nNext ≜ x' = (x + 1) % 3");
 
-Process java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-D" + PatchedJar.PROPERTY + "=true", "-cp", jar + File.pathSeparator + System.getProperty("java.class.path"), TwoChecks.class.getName(), directory.toString()).redirectErrorStream(true).start();
+    Process java =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-D" + PatchedJar.PROPERTY + "=true",
+                "-cp",
+                jar + File.pathSeparator + System.getProperty("java.class.path"),
+                TwoChecks.class.getName(),
+                directory.toString())
+            .redirectErrorStream(true)
+            .start();
 
-assertThat(new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines()).containsSubsequence("app: 3 states", "tlc: 3 states");
-try (ZipFile zip = new ZipFile(jar)) {
-assertThat(zip.getEntry("tlc2/TLC.class")).as("what the original jar is found by").isNull();
-}
-}
+    assertThat(new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
+        .containsSubsequence("app: 3 states", "tlc: 3 states");
+    try (ZipFile zip = new ZipFile(jar)) {
+      assertThat(zip.getEntry("tlc2/TLC.class")).as("what the original jar is found by").isNull();
+    }
+  }
 
-static final class TwoChecks {
-public static void main(String[] arguments) throws Exception {
-SpecSource source = new SpecSource("Model", List.of(Path.of(arguments[0])), "Model.cfg", "INIT Init NEXT Next");
-for (int i = 0; i < 2; i++) {
-TlcWorld world = TlcWorld.takeForCheck();
-long states = ModelChecker.check(source, ModelChecker.Options.deterministic(), Engine.TLC, world, TlcWorld::giveBack).distinct();
-System.out.println(world.loader().getName() + ": " + states + " states");
-}}}
+  static final class TwoChecks {
+    public static void main(String[] arguments) throws Exception {
+      SpecSource source =
+          new SpecSource(
+              "Model", List.of(Path.of(arguments[0])), "Model.cfg", "INIT Init NEXT Next");
+      for (int i = 0; i < 2; i++) {
+        TlcWorld world = TlcWorld.takeForCheck();
+        long states =
+            ModelChecker.check(
+                    source,
+                    ModelChecker.Options.deterministic(),
+                    Engine.TLC,
+                    world,
+                    TlcWorld::giveBack)
+                .distinct();
+        System.out.println(world.loader().getName() + ": " + states + " states");
+      }
+    }
+  }
 }

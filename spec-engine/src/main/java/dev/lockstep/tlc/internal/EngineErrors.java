@@ -1,23 +1,21 @@
 package dev.lockstep.tlc.internal;
 
-import dev.lockstep.tlc.SpecException;
 
 /** The errors that are about Lockstep's own engine, and not about the spec. */
 public final class EngineErrors {
 
-  /** How the message of a {@link #refusal} begins. */
+  /** How a {@link #refusal} begins. */
   public static final String REFUSAL = "the engine lockstep cannot decide this: ";
 
   private EngineErrors() {}
 
-  /** Returns the error for what would go to TLC, had the user not ruled that out. */
-  public static SpecException refusal(String module, String reason) {
-    return new SpecException(
-        module, 0, 0, REFUSAL + reason + "; choose the engine auto or tlc", null);
+  /** Returns the message for what would go to TLC, had the user not ruled that out. */
+  public static String refusal(String reason) {
+    return REFUSAL + reason + "; choose the engine auto or tlc";
   }
 
   /**
-   * Returns the error for a failed cross-check. It is no {@link SpecException}, which callers take
+   * Returns the error for a failed cross-check. It is no {@code SpecException}, which callers take
    * for a fault of the spec: a mutant would count as killed.
    */
   public static Disagreement disagreement(String module, String difference) {

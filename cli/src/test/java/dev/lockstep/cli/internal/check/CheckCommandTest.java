@@ -50,9 +50,10 @@ class CheckCommandTest {
     assertThat(problem("--engine=auto").out()).contains("; engine lockstep\n");
     assertThat(problem("--engine=tlc").out()).contains("; engine tlc\n");
     assertThat(problem("--engine=auto --coverage").out()).contains("; engine tlc (only TLC counts");
-    assertThat(problem("--engine=auto --format=json").json().path("engine").asText())
+    assertThat(problem("--engine=auto --format=json").document().path("engine").asText())
         .isEqualTo("lockstep");
-    assertThat(problem("--engine=auto --coverage --format=json").json().path("fallback").asText())
+    assertThat(
+            problem("--engine=auto --coverage --format=json").document().path("fallback").asText())
         .startsWith("only TLC counts");
   }
 

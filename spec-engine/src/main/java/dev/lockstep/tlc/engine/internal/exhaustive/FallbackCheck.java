@@ -49,7 +49,7 @@ public final class FallbackCheck implements ModelChecker.Run {
       return StepChecker.nothing(progress()).inconclusive("it was ended early");
     }
     if (!mayFallBack) {
-      throw EngineErrors.refusal(tlc.spec().module(), reason);
+      throw new SpecException(tlc.spec().module(), 0, 0, EngineErrors.refusal(reason), null);
     }
     // TLC evaluates the assumptions again.
     tlc.printBuffer().rewind(whileLoading);

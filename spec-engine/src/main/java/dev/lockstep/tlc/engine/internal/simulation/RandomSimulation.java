@@ -108,7 +108,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   private void refuseFallback() throws SpecException {
     Optional<String> reason = attempts.fallback();
     if (engine == Engine.LOCKSTEP && reason.isPresent()) {
-      throw EngineErrors.refusal(spec.module(), reason.get());
+      throw new SpecException(spec.module(), 0, 0, EngineErrors.refusal(reason.get()), null);
     }
   }
 
