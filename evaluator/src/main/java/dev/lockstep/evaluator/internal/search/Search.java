@@ -43,7 +43,7 @@ public final class Search {
   }
 
   public Search(Model model, SearchOptions options, SearchObserver.@Nullable Factory observers) {
-    this(model, options, observers, new Scheduler(options.workers()));
+    this(model, options.fitted(), observers, new Scheduler(options.fitted().workers()));
   }
 
   Search(

@@ -11,11 +11,20 @@ import java.nio.file.Path;
  */
 public record SearchOptions(int workers, long memoryBytes, Path folder) {
 
+  /** A worker has its own compiled model and buffers, which no share bounds. */
+  private static final long BYTES_FOR_A_WORKER = 2 << 20;
+
   public SearchOptions {
     if (workers < 1 || memoryBytes < 1) {
       throw new IllegalArgumentException(
           "a search needs a worker and memory, not " + workers + " and " + memoryBytes + " bytes");
     }
+  }
+
+  /** Returns these options with no more workers than the memory has room for. */
+  SearchOptions fitted() {
+    return new SearchOptions(
+        Math.clamp(memoryBytes / BYTES_FOR_A_WORKER, 1, workers), memoryBytes, folder);
   }
 
   long fingerprintBytes() {

@@ -33,6 +33,9 @@ public final class FingerprintSet implements AutoCloseable {
   /** Apart from the segments, whose locks and counts would evict them from readers' caches. */
   private final long[][] tables;
 
+  /** Likewise, the filters of the segments that have a run. */
+  private final long[] @Nullable [] filters;
+
   private final Segment[] segments;
   private final long segmentBytes;
   private final boolean isShared;
@@ -44,6 +47,7 @@ public final class FingerprintSet implements AutoCloseable {
         Integer.highestOneBit(
             Math.clamp((long) threads * SEGMENTS_PER_THREAD, MIN_SEGMENTS, MAX_SEGMENTS));
     this.tables = new long[count][MIN_SLOTS];
+    this.filters = new long[count][];
     this.segments = new Segment[count];
     this.segmentBytes = memoryBytes / count;
     this.isShared = threads > 1;
@@ -63,6 +67,10 @@ public final class FingerprintSet implements AutoCloseable {
     for (int i = 0; i < count; i++) {
       long[] table = tables[segmentOf(fingerprints[i])];
       sum += table[scale(fingerprints[i], table.length)];
+      long[] filter = filters[segmentOf(fingerprints[i])];
+      if (filter != null) {
+        sum += filter[scale(fingerprints[i], filter.length)];
+      }
     }
     return sum;
   }
@@ -119,6 +127,7 @@ public final class FingerprintSet implements AutoCloseable {
   @Override
   public void close() {
     Arrays.fill(tables, null);
+    Arrays.fill(filters, null);
     for (Segment segment : segments) {
       if (segment.run != null) {
         segment.run.close();
@@ -178,7 +187,9 @@ public final class FingerprintSet implements AutoCloseable {
     private void spill(long[] table) {
       int slots = slotsIn(segmentBytes / 2);
       if (run == null) {
-        run = new SortedRun(slots, folder);
+        long[] filter = new long[slots];
+        filters[index] = filter;
+        run = new SortedRun(filter, folder);
       }
       run.addAll(table, sort(table));
       if (table.length == slots) {

@@ -28,10 +28,11 @@ final class SortedRun implements AutoCloseable {
   private final ByteBuffer window = ScratchFile.buffer(WINDOW * Long.BYTES);
   private ScratchFile file;
 
-  SortedRun(int filterWords, Path folder) {
+  /** Takes an array of zeros, which it indexes by {@link FingerprintSet#scale}. */
+  SortedRun(long[] filter, Path folder) {
     this.folder = folder;
-    this.filter = new long[filterWords];
-    this.buckets = Math.ceilDiv(filterWords, FILTER_WORDS_PER_BUCKET);
+    this.filter = filter;
+    this.buckets = Math.ceilDiv(filter.length, FILTER_WORDS_PER_BUCKET);
     this.starts = new long[buckets + 1];
     this.file = new ScratchFile(folder);
   }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class StateQueue implements AutoCloseable {
 
   private static final int MAX_BLOCK_STATES = 1024;
+  private static final long MAX_BLOCK_BYTES = 16 << 20;
 
   /** What a state takes beside its variables: its fingerprint, and room that is left unused. */
   private static final int STATE_BYTES = 2 * Long.BYTES;
@@ -35,7 +36,7 @@ public final class StateQueue implements AutoCloseable {
     this.variables = variables;
     this.log = log;
     // A third for each level, and one for the handles: two blocks and a codec each.
-    this.blockBytes = memoryBytes / 3 / threads / 3;
+    this.blockBytes = Math.min(memoryBytes / 3 / threads / 3, MAX_BLOCK_BYTES);
     this.current = new Level(memoryBytes / 3, folder);
     this.next = new Level(memoryBytes / 3, folder);
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.symmetry;
 
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

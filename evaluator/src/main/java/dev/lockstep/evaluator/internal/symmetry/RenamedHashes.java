@@ -14,7 +14,9 @@ final class RenamedHashes {
   private static final long FACTOR = 0xD1342543DE82EF95L;
 
   private static final int MIN_ENTRIES = 64;
-  private static final int MAX_ENTRIES = 1 << 17;
+
+  /** Beyond the processor's caches, a lookup costs more than most values take to hash. */
+  private static final int MAX_BYTES = 1 << 20;
 
   private final Group group;
   private final long[][] names;
@@ -42,7 +44,7 @@ final class RenamedHashes {
     this.group = group;
     this.names = names;
     this.width = width;
-    this.maxEntries = Math.clamp(memoryBytes / Long.BYTES / (width + 1), MIN_ENTRIES, MAX_ENTRIES);
+    this.maxEntries = (int) Math.min(memoryBytes, MAX_BYTES) / Long.BYTES / (width + 1);
     this.cache = new long[entries * (width + 1)];
     this.stack = new long[2 * width];
   }

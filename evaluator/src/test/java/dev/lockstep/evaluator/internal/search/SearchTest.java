@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -128,6 +130,20 @@ class SearchTest {
     }
     // The least states are <<a, a>> and <<a, b>>.
     assertThat(counts).containsExactly(2L, 1L, 2L);
+  }
+
+  @Test
+  void theStateWhoseSuccessorGivesAWarningIsKept() {
+    Terms terms = builder.terms;
+    Term function = terms.constant(Value.function(Sets.range(0, 1), state(7, 7).items()));
+    Term changedAtX =
+        terms.bind(Op.EXCEPT, terms.newSlot(), function, terms.slot(0), terms.slot(1));
+    builder.invariants.add(builder.test(changedAtX, any -> true));
+    Search search = search(grid(), 1, AMPLE, null);
+
+    assertThat(search.run()).isEqualTo(new Outcome.Complete());
+    assertThat(search.hasInitialWarning()).isFalse();
+    assertThat(text(search.warned())).startsWith("[<<1, 0>>");
   }
 
   @Test
