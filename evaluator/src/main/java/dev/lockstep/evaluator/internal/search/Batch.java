@@ -56,6 +56,7 @@ final class Batch implements StateSink, Successors {
   }
 
   /** Empties it, and sets the base. */
+  @SuppressWarnings("ReferenceEquality") // A store that is left out marks no card.
   void begin(Value @Nullable [] state, int offset, long hash) {
     if (base != state) {
       base = state;
