@@ -31,6 +31,7 @@ final class Patches {
           "ArgumentCache",
           "ArgumentCount",
           "BagCounts",
+          "BoundTuple",
           "CopiedFunction",
           "Division",
           "EmptyFunction",

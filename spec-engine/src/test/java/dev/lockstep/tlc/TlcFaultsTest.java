@@ -51,6 +51,16 @@ class TlcFaultsTest extends SmallModels {
   }
 
   @Test
+  @Patch("BoundTuple")
+  void a_tuple_of_names_takes_a_function_in_any_form() throws Exception {
+    areTrue(
+        """
+        \\E <<a, b>> \\in {[i \\in 1 .. 2 |-> i]} : a < b
+        {a + b + c : <<a, b>> \\in [1 .. 2 -> 0 .. 1], c \\in {0, 10}} = (0 .. 2) \\cup (10 .. 12)
+        """);
+  }
+
+  @Test
   @Patch("SharedExcept")
   void two_functions_can_share_an_except() throws Exception {
     areTrue(

@@ -1,0 +1,49 @@
+package dev.lockstep.tlc.engine.patch;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.impl.ContextEnumerator;
+import tlc2.value.impl.FcnLambdaValue;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.Value;
+import tlc2.value.impl.ValueEnumeration;
+
+/**
+ * {@code \E <<a, b>> \in S} takes any function on {@code 1..2}. TLC fails unless it happens to keep
+ * the function as a tuple, so that equal values behave differently.
+ */
+@Only17
+final class BoundTuple {
+
+  private BoundTuple() {}
+
+  /** The enumerator keeps the array {@code sets}, so the later elements are tuples, too. */
+  @Redirect(instruction = "nextElement", in = "tlc2.tool.impl.ContextEnumerator.<init>")
+  @SuppressWarnings("ReferenceEquality") // the place of this very enumeration
+  static @Nullable Value first(
+      ValueEnumeration set, ContextEnumerator enumerator, Object[] names, ValueEnumeration[] sets) {
+    for (int i = 0; i < sets.length; i++) {
+      if (sets[i] == set && names[i] instanceof SymbolNode[]) {
+        sets[i] = new Tuples(set);
+        return sets[i].nextElement();
+      }
+    }
+    return set.nextElement();
+  }
+
+  private record Tuples(ValueEnumeration elements) implements ValueEnumeration {
+    @Override
+    public void reset() {
+      elements.reset();
+    }
+
+    @Override
+    public @Nullable Value nextElement() {
+      Value element = elements.nextElement();
+      return element instanceof FcnRcdValue || element instanceof FcnLambdaValue
+          ? Objects.requireNonNullElse(element.toTuple(), element)
+          : element;
+    }
+  }
+}
