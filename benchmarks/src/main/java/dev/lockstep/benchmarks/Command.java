@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -22,18 +23,39 @@ record Command(String line, String expected) {
     }
   }
 
+  /** The time of a command, and what it printed. */
+  record Finished(Time time, String output) {
+    /** Returns the first group of the last match of a pattern in the output. */
+    String last(String pattern) throws IOException {
+      return Pattern.compile(pattern)
+          .matcher(output)
+          .results()
+          .reduce((earlier, later) -> later)
+          .orElseThrow(() -> new IOException("nothing matches " + pattern + " in:\n" + output))
+          .group(1);
+    }
+  }
+
   static Command lockstep(String words, Path file, String expected) {
     return new Command("./lockstep %s '%s'".formatted(words, file), expected);
   }
 
   /** Returns a call of unchanged TLC in a folder. */
   static Command tlc(Path folder, String words, String expected) {
-    String inside = String.valueOf(ClassLoader.getSystemResource("tlc2/TLC.class"));
-    Path jar = Path.of(URI.create(inside.substring("jar:".length(), inside.indexOf("!/"))));
+    return tlc(folder, "-cp '%s'".formatted(origin(tlc2.TLC.class)), words, expected);
+  }
+
+  /** Returns such a call with options for Java, which include the class path. */
+  static Command tlc(Path folder, String options, String words, String expected) {
     return new Command(
-        "cd '%s' && '%s' -Xmx4g -XX:+UseParallelGC -cp '%s' tlc2.TLC -metadir states %s"
-            .formatted(folder, JAVA, jar, words),
+        "cd '%s' && '%s' -Xmx4g -XX:+UseParallelGC %s tlc2.TLC -metadir states %s"
+            .formatted(folder, JAVA, options, words),
         expected);
+  }
+
+  /** Returns the jar that a class is from. */
+  static Path origin(Class<?> type) {
+    return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
   }
 
   /** Limits the heap of a call of {@code lockstep}. */
@@ -42,6 +64,10 @@ record Command(String line, String expected) {
   }
 
   Time run() throws IOException {
+    return capture().time();
+  }
+
+  Finished capture() throws IOException {
     ProcessBuilder builder = new ProcessBuilder("time", "-f", "\n%e %U %S %M", "sh", "-c", line);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.redirectErrorStream(true).start();
@@ -54,6 +80,6 @@ record Command(String line, String expected) {
     }
     String[] words = end.lines().toList().getLast().split(" ", -1);
     double[] used = Stream.of(words).mapToDouble(Double::parseDouble).toArray();
-    return new Time(used[0], used[1] + used[2], used[3] * 1024 / 1e6);
+    return new Finished(new Time(used[0], used[1] + used[2], used[3] * 1024 / 1e6), output);
   }
 }

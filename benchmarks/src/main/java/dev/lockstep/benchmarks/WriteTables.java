@@ -35,6 +35,9 @@ public final class WriteTables {
 
   private static Map<String, Callable<Table>> tables(Path folder) throws IOException {
     Map<String, Callable<Table>> all = new LinkedHashMap<>();
+    all.put("check-safety", () -> CheckTables.besideTlc(folder, "safety"));
+    all.put("check-liveness", () -> CheckTables.besideTlc(folder, "liveness"));
+    all.put("check-workers", () -> CheckTables.workers(folder));
     all.put("successors", CallTables::successors);
     all.put("loading", CallTables::loading);
     all.put("recorder", CallTables::recorder);
@@ -69,6 +72,10 @@ public final class WriteTables {
       exit(2, "There is no table " + names.getFirst() + ". The tables are:", tables.keySet());
     }
     List<String> left = new ArrayList<>(names.isEmpty() ? tables.keySet() : names);
+    if (names.isEmpty() && !ExampleModel.areGiven()) {
+      left.removeAll(List.of("check-safety", "check-liveness"));
+      System.err.println("Without TLA_EXAMPLES, check-safety and check-liveness stay as they are.");
+    }
     for (String name : List.copyOf(left)) {
       if (writes && !becomesIdle()) {
         exit(2, "The machine is busy. End its other work, then: benchmarks/run", left);

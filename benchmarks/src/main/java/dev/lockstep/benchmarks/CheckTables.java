@@ -1,0 +1,136 @@
+package dev.lockstep.benchmarks;
+
+import dev.lockstep.benchmarks.Command.Finished;
+import dev.lockstep.benchmarks.Command.Time;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.SpecFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/** The tables of {@code lockstep check}: whole processes, in turns. */
+final class CheckTables {
+
+  /** A tiny model is all start-up, of which one run says little. */
+  private static final int TINY_RUNS = 5;
+
+  private static final String SCALED_PROTOCOL = "two-phase-commit";
+  private static final String SCALED_MODULE = "MCTwoPhaseCommit";
+  private static final String SCALED_CONFIG =
+      """
+      SPECIFICATION Spec
+      CONSTANTS RM = {rm1, rm2, rm3, rm4} RMCrash <- NeverOf
+      INVARIANTS TypeOK OneDecision CommitOnlyIfAllVotedYes
+      PROPERTIES DecisionStable ACSpec
+      CHECK_DEADLOCK FALSE
+      """;
+
+  private record Counts(long distinct, long total) {
+    static Counts ofLockstep(Finished run) throws IOException {
+      return new Counts(
+          Long.parseLong(member(run, "distinct")), Long.parseLong(member(run, "total")));
+    }
+
+    static Counts ofTlc(Finished run) throws IOException {
+      return new Counts(
+          Long.parseLong(run.last("(?m)^\\d+ states generated, (\\d+) distinct")),
+          Long.parseLong(run.last("(?m)^(\\d+) states generated")));
+    }
+
+    void requireEqual(Counts other, String model) throws IOException {
+      if (!equals(other)) {
+        throw new IOException("the runs of %s differ: %s and %s".formatted(model, this, other));
+      }
+    }
+  }
+
+  private record Row(String model, long states, String engine, Time lockstep, Time tlc) {
+    double ratio() {
+      return tlc.processor() / lockstep.processor();
+    }
+
+    void addTo(Table table, String prefix) {
+      table.row(prefix + model, states, engine, lockstep, tlc, ratio());
+    }
+  }
+
+  private CheckTables() {}
+
+  /** Compares the processor time for the models of {@code safety} or {@code liveness}. */
+  static Table besideTlc(Path folder, String kind) throws IOException {
+    List<ExampleModel> models = ExampleModel.of(kind);
+    if (models.isEmpty()) {
+      throw new IOException("TLA_MODELS names no model of this table");
+    }
+    // A missing file should not end the table after minutes.
+    for (ExampleModel model : models) {
+      model.copyTo(folder);
+    }
+    Table table = new Table("model | states | engine | `lockstep check` | TLC | ratio");
+    List<Row> rows = new ArrayList<>();
+    for (ExampleModel model : models) {
+      rows.add(measure(model, folder));
+      rows.getLast().addTo(table, "");
+    }
+    double logarithm =
+        rows.stream().mapToDouble(row -> Math.log(row.ratio())).average().orElseThrow();
+    table.row("**geometric mean**", "", "", "", "", Math.exp(logarithm));
+    Row worst = Collections.min(rows, Comparator.comparingDouble(Row::ratio));
+    table.row("**worst:** " + worst.model(), "", "", "", "", worst.ratio());
+    for (ExampleModel tiny : ExampleModel.of("tiny-" + kind)) {
+      tiny.copyTo(folder);
+      List<Row> runs = new ArrayList<>();
+      for (int run = 0; run < TINY_RUNS; run++) {
+        runs.add(measure(tiny, folder));
+      }
+      Table.median(runs, Row::ratio).addTo(table, "**tiny:** ");
+    }
+    return table;
+  }
+
+  private static Row measure(ExampleModel model, Path folder) throws IOException {
+    Finished ours = model.lockstep(folder).capture();
+    Finished tlc = model.tlc(folder).capture();
+    Counts counts = Counts.ofLockstep(ours);
+    Row row =
+        new Row(model.name(), counts.distinct(), member(ours, "engine"), ours.time(), tlc.time());
+    System.err.printf(
+        "%s: %s by the engine %s, TLC %s%n", row.model(), row.lockstep(), row.engine(), row.tlc());
+    counts.requireEqual(Counts.ofTlc(tlc), model.name());
+    return row;
+  }
+
+  /** Compares the elapsed time of two workers with that of one. */
+  static Table workers(Path folder) throws IOException {
+    Catalog catalog = Catalog.load();
+    try (SpecFiles files = catalog.extract(catalog.protocol(SCALED_PROTOCOL))) {
+      files.write(folder);
+    }
+    Files.writeString(folder.resolve(SCALED_MODULE + ".cfg"), SCALED_CONFIG);
+    Finished one = checkScaled(folder, 1);
+    Finished two = checkScaled(folder, 2);
+    Counts counts = Counts.ofLockstep(one);
+    counts.requireEqual(Counts.ofLockstep(two), SCALED_PROTOCOL);
+    Table table = new Table("states | generated | one worker | two workers | ratio");
+    table.row(
+        counts.distinct(),
+        counts.total(),
+        one.time(),
+        two.time(),
+        one.time().elapsed() / two.time().elapsed());
+    return table;
+  }
+
+  private static Finished checkScaled(Path folder, int workers) throws IOException {
+    String words = "check --engine lockstep --format json --workers %d --spec".formatted(workers);
+    return Command.lockstep(words, folder.resolve(SCALED_MODULE + ".tla"), "holds").capture();
+  }
+
+  private static String member(Finished run, String name) throws IOException {
+    return run.last("\"" + name + "\" ?: ?\"?(\\w+)");
+  }
+}
