@@ -10,9 +10,14 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
 import dev.lockstep.testing.ProtocolTest.Having;
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.EngineResult;
+import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.Verdict;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -20,18 +25,37 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class PinnedModelsTest {
 
+  /** The models that our engine leaves to TLC, each as its protocol and its name. */
+  private static final Set<String> LEFT_TO_TLC = Set.of();
+
   @ProtocolTest(having = Having.SPEC, from = Level.QUICK)
-  void every_model_is_as_pinned(String name) throws Exception {
+  void our_engine_finds_every_model_as_pinned(String name) throws Exception {
+    check(name, Level.current(), Engine.AUTO);
+  }
+
+  @ProtocolTest(having = Having.SPEC, from = Level.QUICK)
+  void tlc_finds_every_model_as_pinned(String name) throws Exception {
+    check(name, Level.current() == Level.LONG ? Level.LONG : Level.QUICK, Engine.TLC);
+  }
+
+  private static void check(String name, Level level, Engine engine) throws Exception {
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol(name);
-    List<Model> models = Level.current().models(protocol);
+    List<Model> models = level.models(protocol);
     assertThat(models).isNotEmpty();
     try (SpecFiles files = catalog.extract(protocol)) {
       for (Model model : models) {
-        PinnedCheck check = PinnedCheck.run(files, model, Options.deterministic());
+        String title = name + " " + model.name();
+        EngineResult found =
+            ModelChecker.search(files.model(model), Options.deterministic(), Search.PLAIN, engine);
+        PinnedCheck check = PinnedCheck.of(model, found.result(), true);
 
-        assertThat(check.differences()).as("%s %s", name, model.name()).isEmpty();
-        assertThat(check.verdict()).as("%s %s", name, model.name()).isEqualTo(Verdict.HOLDS);
+        assertThat(found.engine())
+            .as("%s: %s", title, found.fallback())
+            .isEqualTo(
+                engine == Engine.TLC || LEFT_TO_TLC.contains(title) ? Engine.TLC : Engine.LOCKSTEP);
+        assertThat(check.differences()).as(title).isEmpty();
+        assertThat(check.verdict()).as(title).isEqualTo(Verdict.HOLDS);
         assertThat(check.result().trace().isEmpty()).isEqualTo(model.verdict() == Verdict.HOLDS);
         assertThat(check.result().trace().stream().skip(1))
             .allSatisfy(step -> assertThat(step.action()).isPresent());

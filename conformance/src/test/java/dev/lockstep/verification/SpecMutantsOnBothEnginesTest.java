@@ -1,0 +1,97 @@
+package dev.lockstep.verification;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.mutation.MutatedModule;
+import dev.lockstep.mutation.MutationModel;
+import dev.lockstep.mutation.MutationPlan;
+import dev.lockstep.mutation.SpecMutant;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
+import dev.lockstep.testing.ProtocolTest.Having;
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The mutants of a spec have the violations and errors that the pinned models lack. */
+@Execution(ExecutionMode.CONCURRENT)
+class SpecMutantsOnBothEnginesTest {
+
+  /** A mutant can have infinitely many states, of growing size. */
+  private static final Duration BUDGET = Duration.ofSeconds(10);
+
+  private static final String UNFINISHED = "unfinished";
+
+  @ProtocolTest(having = Having.SPEC, from = Level.LONG)
+  void both_engines_say_the_same_of_each_mutant_in_the_smallest_model(
+      String name, @TempDir Path folder) throws Exception {
+    Catalog catalog = Catalog.load();
+    Protocol protocol = catalog.protocol(name);
+    Model smallest = Level.QUICK.models(protocol).getFirst();
+    Options unlimited = Options.deterministic().withFingerprintBytes(1 << 25);
+    Options limited =
+        unlimited.withBudget(BUDGET).withMostStates(10_000 + 4 * smallest.total().orElseThrow());
+    SoftAssertions softly = new SoftAssertions();
+    int compared = 0;
+    try (SpecFiles files = catalog.extract(protocol)) {
+      MutationModel model = MutationModel.of(files, smallest);
+      List<SpecMutant> mutants =
+          MutationPlan.of(
+                  List.of(model),
+                  mutation -> MutationPlan.isOfProtocol(mutation, files.inherited()))
+              .mutants();
+      for (SpecMutant mutant : mutants) {
+        Path directory = Files.createDirectory(folder.resolve(mutant.id()));
+        MutatedModule.of(mutant).write(directory);
+        SpecSource source = MutatedModule.in(directory, model.source());
+        String expected = outcome(source, limited, Engine.TLC);
+        if (!expected.equals(UNFINISHED)) {
+          softly
+              .assertThat(outcome(source, unlimited, Engine.AUTO))
+              .as("%s %s %s", name, smallest.name(), mutant)
+              .isEqualTo(expected);
+          compared++;
+        }
+      }
+      softly.assertThat(compared).as("mutants that TLC finished").isGreaterThan(mutants.size() / 2);
+    }
+    softly.assertAll();
+  }
+
+  private static String outcome(SpecSource source, Options options, Engine engine)
+      throws InterruptedException {
+    Result result;
+    try {
+      result = ModelChecker.search(source, options, Search.PLAIN, engine).result();
+    } catch (SpecException e) {
+      return "error: " + e.getMessage();
+    }
+    if (result.verdict() == Verdict.INCONCLUSIVE) {
+      return UNFINISHED;
+    }
+    String verdict = result.verdict() + " " + result.property().orElse("");
+    // TLC looks for lassos by the clock, and does not find the shortest.
+    return result
+            .violation()
+            .filter(found -> found.kind() == ModelChecker.Kind.TEMPORAL_PROPERTY)
+            .isPresent()
+        ? verdict
+        : "%s, %d states of %d, a trace of %d"
+            .formatted(verdict, result.distinct(), result.generated(), result.trace().size());
+  }
+}

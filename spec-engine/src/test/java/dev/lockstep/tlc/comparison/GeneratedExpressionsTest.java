@@ -1,0 +1,154 @@
+package dev.lockstep.tlc.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.tlc.Bridges;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.comparison.Grammar.Name;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Our evaluator gives TLC's value or none, whether an expression is well typed or not. */
+class GeneratedExpressionsTest {
+
+  private static final String GRAMMAR = "expressions.grammar";
+  private static final int EXPRESSIONS = 300;
+  private static final int STATES = 16;
+
+  /** So few that states share them, and memos are hit. */
+  private static final int VALUES_PER_VARIABLE = 3;
+
+  private static final List<String> VARIABLE_TYPES =
+      List.of(
+          "Int",
+          "Int",
+          "Bool",
+          "Str",
+          "Model",
+          "Set(Int)",
+          "Set(Int)",
+          "Set(Str)",
+          "Set(Model)",
+          "Seq(Int)",
+          "Seq(Str)",
+          "Bag(Int)",
+          "Fun(Int,Int)",
+          "Fun(Model,Int)",
+          "Rec(Int,Int)",
+          "Set(Set(Int))",
+          "Set(Rec(Int,Int))");
+
+  private static final String MODULE =
+      """
+      ---- MODULE Expressions ----
+      EXTENDS Integers, Sequences, FiniteSets, Bags, TLC, BagsExt, SequencesExt
+      CONSTANTS m1, m2, m3, A_one, A_two, B_one
+      VARIABLES %s
+      Node == {m3, m1, m2}
+      First(a, b) == a
+      Apply(F(_), a) == F(a)
+      Twice(F(_), a) == Apply(F, F(a))
+      Pick(S) == CHOOSE a \\in S : TRUE
+      RECURSIVE IsEven(_), IsOdd(_)
+      IsEven(n) == n <= 0 \\/ IsOdd(n - 1)
+      IsOdd(n) == n > 0 /\\ IsEven(n - 1)
+      Init == %s
+      Next == UNCHANGED <<%1$s>>
+      %s
+      ====
+      """;
+
+  private static final String CONFIG =
+      "INIT Init NEXT Next CONSTANTS m2 = m2 m1 = m1 m3 = m3 A_one = A_one A_two = A_two B_one ="
+          + " B_one";
+
+  @Test
+  void expressions_have_the_value_that_tlc_gives_them(@TempDir Path folder) throws Exception {
+    Findings findings = Seeds.compare("expressions", 3, folder, GeneratedExpressionsTest::compare);
+
+    if (!Seeds.isReplay()) {
+      assertThat(findings.shareOf("value")).isGreaterThan(0.5);
+      assertThat(findings.shareOf("error")).isGreaterThan(0.1);
+      assertThat(findings.shareOfFallbacks()).isLessThan(0.06);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"BagsExt", "FiniteSetsExt", "Folds", "Functions", "SequencesExt"})
+  void the_grammar_has_every_operator_of_a_bundled_module(String module) throws IOException {
+    String text = Grammar.resource("/dev/lockstep/tlc/modules/" + module + ".tla");
+    List<String> calls =
+        Pattern.compile("(?m)^(\\w+\\().*==")
+            .matcher(text)
+            .results()
+            .map(found -> " " + found.group(1))
+            .toList();
+
+    assertThat(Grammar.resource(GRAMMAR)).contains(calls);
+  }
+
+  private static void compare(long seed, Path folder, Findings findings) throws Exception {
+    Random random = Seeds.random(seed);
+    Grammar grammar = new Grammar(GRAMMAR, random);
+    List<Name> variables = new ArrayList<>();
+    for (String type : VARIABLE_TYPES) {
+      variables.add(new Name(type.replaceAll("\\W", "") + variables.size(), Type.parse(type)));
+    }
+    Map<String, String> expressions = new LinkedHashMap<>();
+    StringBuilder definitions = new StringBuilder();
+    for (int i = 0; i < EXPRESSIONS; i++) {
+      Type type =
+          random.nextInt(3) == 0 ? Type.parse("Bool") : Type.random(random, 1 + random.nextInt(2));
+      int depth = grammar.oneOf(List.of(1, 1, 1, 2, 2, 3));
+      double mistakes = random.nextBoolean() ? 0 : 0.3 / (depth * depth);
+      String text = grammar.generate(type, depth, variables, mistakes);
+      expressions.put("E" + i, random.nextInt(20) == 0 ? text + "'" : text);
+    }
+    expressions.forEach((name, text) -> definitions.append(name + " == " + text + "\n"));
+    String declared = String.join(", ", variables.stream().map(Name::text).toList());
+    SpecSource source =
+        SpecSource.ofFiles(
+            Files.writeString(
+                folder.resolve("Expressions.tla"),
+                MODULE.formatted(declared, states(grammar, variables), definitions)),
+            Files.writeString(folder.resolve("Expressions.cfg"), CONFIG),
+            List.of());
+    Bridges.call(
+        "BothEvaluators",
+        List.of(SpecSource.class, Map.class, Findings.class),
+        source,
+        expressions,
+        findings);
+  }
+
+  private static String states(Grammar grammar, List<Name> variables) {
+    List<List<String>> choices = new ArrayList<>();
+    for (Name variable : variables) {
+      choices.add(
+          Stream.generate(
+                  () ->
+                      variable.text() + " = " + grammar.generate(variable.type(), 0, List.of(), 0))
+              .limit(VALUES_PER_VARIABLE)
+              .toList());
+    }
+    StringBuilder states = new StringBuilder();
+    for (int i = 0; i < STATES; i++) {
+      states
+          .append("\n  \\/ ")
+          .append(String.join(" /\\ ", choices.stream().map(grammar::oneOf).toList()));
+    }
+    return states.toString();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.lockstep.tlc.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.comparison.Outcome.Answer;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Both model checkers say the same of random specs. */
+class GeneratedSpecsTest {
+
+  @Test
+  void specs_have_the_verdict_and_the_counts_that_tlc_finds(@TempDir Path folder) throws Exception {
+    Findings findings = Seeds.compare("specs", 30, folder, GeneratedSpecsTest::compare);
+
+    if (!Seeds.isReplay()) {
+      assertThat(findings.shareOf("HOLDS")).isGreaterThan(0.1);
+      assertThat(findings.shareOf("VIOLATED")).isGreaterThan(0.1);
+      assertThat(findings.shareOfFallbacks()).isLessThan(0.15);
+    }
+  }
+
+  private static void compare(long seed, Path folder, Findings findings) throws Exception {
+    SpecSource source = RandomSpec.write(Seeds.random(seed), folder);
+    Outcome expected = Outcome.check(source, Engine.TLC, 1).outcome();
+    for (int workers : List.of(1, 3)) {
+      Answer answer = Outcome.check(source, Engine.AUTO, workers);
+      Outcome found = answer.outcome();
+      if (!found.equals(expected) && (workers == 1 || !isRace(expected, answer))) {
+        findings.difference(
+            "with %d workers %s, but for TLC %s".formatted(workers, answer, expected));
+      } else if (answer.fallback().isPresent()) {
+        findings.fallback(answer.fallback().get(), "seed " + seed);
+        return;
+      } else {
+        findings.agreement(found.verdict());
+      }
+    }
+  }
+
+  /**
+   * Several workers may meet another violation or error first, but only among the successors of the
+   * same level. A deadlock's counterexample is then one state shorter than the others.
+   */
+  private static boolean isRace(Outcome expected, Answer answer) {
+    Outcome found = answer.outcome();
+    if (!expected.isFailure() || !found.isFailure()) {
+      return false;
+    }
+    int slack = expected.property().equals(found.property()) ? 0 : 1;
+    return !expected.verdict().equals(found.verdict())
+        || answer.fallback().isPresent()
+        || Math.abs(expected.length() - found.length()) <= slack;
+  }
+}

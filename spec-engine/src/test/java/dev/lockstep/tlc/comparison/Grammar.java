@@ -1,0 +1,106 @@
+package dev.lockstep.tlc.comparison;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Makes random texts of TLA+ from a file of typed rules, such as:
+ *
+ * <pre>3 Set(a) ::= `Set(a)` \cup `Set(a)` ;; {$x \in `Set(a)` : `Bool x:a`}</pre>
+ *
+ * <p>A line has an optional weight, a {@link Type}, and alternatives separated by {@code ;;}. In
+ * them, {@code $x} is a fresh name, and backquotes enclose a hole: its type, and the names that it
+ * may use with their types. A rule with {@code ::=} uses up one level of depth. One with {@code =}
+ * applies at any depth, so such rules must not form a cycle.
+ */
+final class Grammar {
+
+  private static final Pattern LINE = Pattern.compile("(?:(\\d+) )?(\\S+) (::)?= (.*)");
+  private static final Pattern HOLE = Pattern.compile("`([^`]+)`");
+  private static final Pattern FRESH = Pattern.compile("\\$(\\w)");
+
+  /** A variable, or another name in scope. */
+  record Name(String text, Type type) {}
+
+  private record Rule(Type type, int depth, String template) {
+    boolean makes(Type wanted) {
+      return type.isVariable() ? wanted.isOfValues() : type.matches(wanted, new HashMap<>());
+    }
+  }
+
+  private final List<Rule> rules = new ArrayList<>();
+  private final Map<Type, List<Rule>> rulesByType = new HashMap<>();
+  private final Random random;
+  private int expansions;
+
+  Grammar(String file, Random random) throws IOException {
+    this.random = random;
+    for (String line : resource(file).lines().toList()) {
+      Matcher rule = LINE.matcher(line);
+      if (rule.matches()) {
+        int weight = rule.group(1) == null ? 1 : Integer.parseInt(rule.group(1));
+        int depth = rule.group(3) == null ? 0 : 1;
+        for (String template : rule.group(4).split(" ;; ", -1)) {
+          rules.addAll(
+              Collections.nCopies(weight, new Rule(Type.parse(rule.group(2)), depth, template)));
+        }
+      } else if (!line.isBlank() && !line.startsWith("#")) {
+        throw new IOException(file + " has a line that is no rule: " + line);
+      }
+    }
+  }
+
+  static String resource(String name) throws IOException {
+    try (InputStream stream =
+        Objects.requireNonNull(Grammar.class.getResourceAsStream(name), name)) {
+      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  /** Returns a text in which each hole has a wrong type with the probability {@code mistakes}. */
+  String generate(Type type, int depth, List<Name> scope, double mistakes) {
+    List<Name> names = scope.stream().filter(name -> name.type().equals(type)).toList();
+    if (!names.isEmpty() && random.nextInt(10) < (depth == 0 ? 7 : 1)) {
+      // The innermost name would otherwise be rare among the variables.
+      return (random.nextInt(3) == 0 ? names.getLast() : oneOf(names)).text();
+    }
+    List<Rule> fitting =
+        rulesByType.computeIfAbsent(
+            type, wanted -> rules.stream().filter(rule -> rule.makes(wanted)).toList());
+    Rule rule = oneOf(fitting.stream().filter(each -> each.depth() <= depth).toList());
+    Map<String, Type> bindings = new HashMap<>();
+    rule.type().matches(type, bindings);
+    String suffix = "_" + expansions++;
+    Matcher hole = HOLE.matcher(FRESH.matcher(rule.template()).replaceAll("$1" + suffix));
+    StringBuilder text = new StringBuilder();
+    while (hole.find()) {
+      String[] words = hole.group(1).split("[ :]", -1);
+      List<Name> inner = new ArrayList<>(scope);
+      for (int i = 1; i < words.length; i += 2) {
+        inner.add(new Name(words[i] + suffix, Type.parse(words[i + 1]).instance(bindings, random)));
+      }
+      Type wanted = Type.parse(words[0]).instance(bindings, random);
+      String part =
+          random.nextDouble() < mistakes
+              ? generate(wanted.altered(random), depth - rule.depth(), inner, 0)
+              : generate(wanted, depth - rule.depth(), inner, mistakes);
+      hole.appendReplacement(text, Matcher.quoteReplacement(part));
+    }
+    hole.appendTail(text);
+    return HOLE.matcher(rule.template()).matches() ? text.toString() : "(" + text + ")";
+  }
+
+  <T> T oneOf(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+}

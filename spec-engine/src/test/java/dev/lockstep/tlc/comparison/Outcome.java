@@ -1,0 +1,60 @@
+package dev.lockstep.tlc.comparison;
+
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.EngineResult;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What of a check must not depend on the engine.
+ *
+ * @param verdict the name of a {@link Verdict}, or {@link #ERROR}
+ * @param length the states of a counterexample to safety; lassos may differ
+ * @param counts distinct and generated states; none at a lasso, for which TLC looks by the clock
+ */
+record Outcome(String verdict, String property, int length, List<Long> counts) {
+
+  static final String ERROR = "ERROR";
+
+  /** An outcome, and why TLC had to find it, if so. */
+  record Answer(Outcome outcome, Optional<String> fallback) {}
+
+  static Answer check(SpecSource source, Engine engine, int workers) throws InterruptedException {
+    Options options = Options.deterministic().withWorkers(workers).withFingerprintBytes(1 << 22);
+    try {
+      EngineResult found = ModelChecker.search(source, options, Search.PLAIN, engine);
+      return new Answer(of(found.result()), found.fallback());
+    } catch (SpecException e) {
+      return new Answer(
+          new Outcome(ERROR, String.valueOf(e.getMessage()), 0, List.of()), Optional.empty());
+    }
+  }
+
+  private static Outcome of(Result result) {
+    String verdict = result.verdict().name();
+    String property =
+        result.violation().map(found -> found.kind() + " " + found.property()).orElse("");
+    return result
+            .violation()
+            .filter(found -> found.kind() == ModelChecker.Kind.TEMPORAL_PROPERTY)
+            .isPresent()
+        ? new Outcome(verdict, property, 0, List.of())
+        : new Outcome(
+            verdict,
+            property,
+            result.trace().size(),
+            List.of(result.distinct(), result.generated()));
+  }
+
+  /** Says whether the search ended at a violation or an error. */
+  boolean isFailure() {
+    return verdict.equals(ERROR) || verdict.equals(Verdict.VIOLATED.name());
+  }
+}

@@ -1,0 +1,111 @@
+package dev.lockstep.tlc.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/**
+ * Runs a comparison for consecutive seeds from the property {@code seed} on: for a number of them,
+ * or for {@code lockstep.compare.seconds}. A seed with a difference does not end the run; its files
+ * are kept in {@code target/differences}.
+ */
+final class Seeds {
+
+  private static final String SECONDS = "lockstep.compare.seconds";
+  private static final Path KEPT = Path.of("target", "differences");
+  private static final long STACK_BYTES = 16 << 20;
+
+  /** A generated input can be too costly for an engine, which must not stall a long run. */
+  private static final long MINUTES_PER_SEED = 3;
+
+  /** Writes an input into a folder, and gives it to both engines. */
+  interface Comparison {
+    void run(long seed, Path folder, Findings findings) throws Exception;
+  }
+
+  private Seeds() {}
+
+  /** Returns a generator. Those of {@code Random} begin alike for consecutive seeds. */
+  static Random random(long seed) {
+    return new Random(new SplittableRandom(seed).nextLong());
+  }
+
+  /** Says whether just one seed is repeated, of whose outcomes no shares can be expected. */
+  static boolean isReplay() {
+    return Long.getLong(SECONDS, 1) == 0;
+  }
+
+  /** Fails at the end if there was a difference. */
+  static Findings compare(String name, int count, Path folder, Comparison comparison)
+      throws IOException, InterruptedException {
+    Long seconds = Long.getLong(SECONDS);
+    long first = Long.getLong("seed", 1);
+    long end = first + count * Long.getLong("lockstep.runs", 1);
+    long start = System.nanoTime();
+    Findings findings = new Findings();
+    List<String> failures = new ArrayList<>();
+    long seed = first;
+    do {
+      if (seconds != null) {
+        System.out.println(name + ": seed " + seed);
+      }
+      run(comparison, seed, folder, findings);
+      List<String> differences = findings.takeDifferences();
+      if (!differences.isEmpty()) {
+        Path kept = keep(folder, name + "-" + seed, differences);
+        failures.add("-Dseed=%d, kept in %s: %s".formatted(seed, kept, differences.getFirst()));
+        System.out.println("difference with " + failures.getLast());
+      }
+      seed++;
+    } while (seconds == null
+        ? seed < end
+        : System.nanoTime() - start < TimeUnit.SECONDS.toNanos(seconds));
+    System.out.printf("%s: seeds %d to %d, %s%n", name, first, seed - 1, findings);
+    assertThat(failures).isEmpty();
+    return findings;
+  }
+
+  private static void run(Comparison comparison, long seed, Path folder, Findings findings)
+      throws InterruptedException {
+    FutureTask<Findings> task =
+        new FutureTask<>(
+            () -> {
+              comparison.run(seed, folder, findings);
+              return findings;
+            });
+    Thread.ofPlatform().daemon().stackSize(STACK_BYTES).start(task);
+    try {
+      task.get(MINUTES_PER_SEED, TimeUnit.MINUTES);
+    } catch (ExecutionException | TimeoutException e) {
+      StringWriter trace = new StringWriter();
+      e.printStackTrace(new PrintWriter(trace));
+      findings.difference(trace.toString());
+    } finally {
+      task.cancel(true);
+    }
+  }
+
+  private static Path keep(Path folder, String name, List<String> differences) throws IOException {
+    Path kept = Files.createDirectories(KEPT.resolve(name));
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.toList()) {
+        Files.write(kept.resolve(file.getFileName()), Files.readAllBytes(file));
+      }
+    }
+    Files.write(kept.resolve("differences.txt"), differences);
+    return kept;
+  }
+}

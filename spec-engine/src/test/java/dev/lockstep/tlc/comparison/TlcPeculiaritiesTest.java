@@ -1,0 +1,79 @@
+package dev.lockstep.tlc.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.SpecSource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Where TLC does something that the definition of TLA+ leaves open, our engine does the same. */
+class TlcPeculiaritiesTest {
+
+  private static final String STAY = "x' = x";
+
+  @TempDir Path folder;
+
+  @Test
+  void two_true_disjuncts_before_the_last_assignment_generate_a_state_twice() throws Exception {
+    assertThat(agreed("(x = 0 \\/ x < 1) /\\ x' = x", "x = 0", Engine.LOCKSTEP).counts())
+        .containsExactly(1L, 3L);
+  }
+
+  @Test
+  void two_true_disjuncts_after_the_last_assignment_generate_it_once() throws Exception {
+    assertThat(agreed("x' = x /\\ (x = 0 \\/ x < 1)", "x = 0", Engine.LOCKSTEP).counts())
+        .containsExactly(1L, 2L);
+  }
+
+  @Test
+  void choose_takes_the_string_that_was_read_first() throws Exception {
+    String invariant = "(CHOOSE s \\in {\"zebra\", \"ant\"} : x = 0) = \"zebra\"";
+
+    assertThat(agreed(STAY, invariant, Engine.LOCKSTEP).verdict()).isEqualTo("HOLDS");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"x \\notin {\"zebra\"}", "<<x>> # <<\"zebra\">>"})
+  void comparing_a_number_with_a_string_is_an_error(String invariant) throws Exception {
+    assertThat(agreed(STAY, invariant, Engine.AUTO).verdict()).isEqualTo(Outcome.ERROR);
+  }
+
+  @Test
+  void a_lazy_union_is_enumerated_unsorted() throws Exception {
+    String next =
+        "x = 0 /\\ \\E s \\in [1..2 -> 1..2] \\cup [1..1 -> 1..2] :"
+            + " x' = 10 * s[1] + (IF 2 \\in DOMAIN s THEN s[2] ELSE 0)";
+
+    assertThat(agreed(next, "x # 10", Engine.LOCKSTEP).counts()).containsExactly(6L, 6L);
+  }
+
+  private Outcome agreed(String next, String invariant, Engine engine) throws Exception {
+    Files.writeString(
+        folder.resolve("M.tla"),
+        """
+        ---- MODULE M ----
+        EXTENDS Integers
+        VARIABLE x
+        Init == x = 0
+        Next == %s
+        Invariant == %s
+        ====
+        """
+            .formatted(next, invariant));
+    SpecSource source =
+        new SpecSource(
+            "M",
+            List.of(folder),
+            "M.cfg",
+            "INIT Init NEXT Next INVARIANT Invariant CHECK_DEADLOCK FALSE");
+    Outcome ours = Outcome.check(source, engine, 1).outcome();
+    assertThat(ours).isEqualTo(Outcome.check(source, Engine.TLC, 1).outcome());
+    return ours;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.lockstep.tlc.comparison;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A nonterminal of a {@link Grammar}, such as {@code Set(Int)}. A lower-case name is a variable.
+ */
+record Type(String name, List<Type> arguments) {
+
+  private static final List<String> ATOMS = List.of("Int", "Int", "Int", "Bool", "Str", "Model");
+  private static final List<String> UNARY = List.of("Set", "Set", "Set", "Seq", "Seq", "Bag");
+  private static final List<String> BINARY = List.of("Fun", "Fun", "Rec", "Pair");
+
+  static Type parse(String text) {
+    return parse(new ArrayDeque<>(List.of(text.split("(?=[(),])|(?<=[(),])"))));
+  }
+
+  private static Type parse(Deque<String> tokens) {
+    String name = tokens.pop();
+    List<Type> arguments = new ArrayList<>();
+    if ("(".equals(tokens.peek())) {
+      while (!tokens.pop().equals(")")) {
+        arguments.add(parse(tokens));
+      }
+    }
+    return new Type(name, arguments);
+  }
+
+  /** Returns the type of some value, nested at most {@code depth} times. */
+  static Type random(Random random, int depth) {
+    int arity = depth == 0 ? 0 : (random.nextInt(4) + 1) / 2;
+    List<String> names = List.of(ATOMS, UNARY, BINARY).get(arity);
+    return new Type(
+        names.get(random.nextInt(names.size())),
+        Stream.generate(() -> random(random, depth - 1)).limit(arity).toList());
+  }
+
+  boolean isOfValues() {
+    return ATOMS.contains(name) || UNARY.contains(name) || BINARY.contains(name);
+  }
+
+  boolean isVariable() {
+    return Character.isLowerCase(name.charAt(0));
+  }
+
+  /** Returns this type with one part replaced at random. */
+  Type altered(Random random) {
+    if (isOfValues() && (arguments.isEmpty() || random.nextInt(3) == 0)) {
+      return random(random, random.nextInt(2));
+    }
+    List<Type> altered = new ArrayList<>(arguments);
+    if (!altered.isEmpty() && !name.equals("Rare")) {
+      int place = random.nextInt(altered.size());
+      altered.set(place, altered.get(place).altered(random));
+    }
+    return new Type(name, altered);
+  }
+
+  /** Says whether {@code type} is an instance of this one, and binds this one's variables. */
+  boolean matches(Type type, Map<String, Type> bindings) {
+    if (isVariable()) {
+      return bindings.computeIfAbsent(name, unbound -> type).equals(type);
+    }
+    return name.equals(type.name)
+        && IntStream.range(0, arguments.size())
+            .allMatch(i -> arguments.get(i).matches(type.arguments.get(i), bindings));
+  }
+
+  /** Replaces the variables; one that is unbound is bound to a random type first. */
+  Type instance(Map<String, Type> bindings, Random random) {
+    return isVariable()
+        ? bindings.computeIfAbsent(name, unbound -> random(random, random.nextInt(2)))
+        : new Type(name, arguments.stream().map(type -> type.instance(bindings, random)).toList());
+  }
+}

@@ -1,0 +1,157 @@
+package dev.lockstep.tlc.engine;
+
+import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.code.Formula;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.comparison.Findings;
+import dev.lockstep.tlc.engine.internal.compilation.Scope;
+import dev.lockstep.tlc.engine.internal.compilation.Translator;
+import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tla2sany.semantic.ExprNode;
+import tlc2.tool.EvalControl;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.util.Context;
+import tlc2.value.IValue;
+import util.UniqueString;
+
+/**
+ * Evaluates definitions with TLC's evaluator and with ours, in each initial state, with another as
+ * the next state. It is called inside a class loader of TLC.
+ */
+public final class BothEvaluators {
+
+  private static final long MEMO_BYTES = 1 << 24;
+
+  /** How often we evaluate a definition in a state, so that memos fill and then answer. */
+  private static final int ROUNDS = 4;
+
+  /** TLC's value, or else its error. */
+  private record Answer(Optional<IValue> value, String error) {}
+
+  /** A definition, with TLC's answer in each state. */
+  private record Case(String text, Formula formula, List<Answer> expected) {}
+
+  private final LoadedSpec spec;
+  private final Translator translator;
+  private final Evaluator evaluator;
+  private final Findings findings;
+  private final List<TLCState> states = new ArrayList<>();
+
+  private BothEvaluators(LoadedSpec spec, Findings findings) {
+    this.spec = spec;
+    this.findings = findings;
+    translator = new Translator(spec.tool(), new ValueConverter());
+    evaluator = new Evaluator(translator.terms(), MEMO_BYTES);
+    StateVec initial = spec.tool().getInitStates();
+    for (int i = 0; i < initial.size(); i++) {
+      // The checker does so, too, and it sorts the values.
+      initial.elementAt(i).fingerPrint();
+      states.add(initial.elementAt(i));
+    }
+  }
+
+  /** Compares definitions, whose texts are given by name. */
+  public static Findings load(SpecSource source, Map<String, String> definitions, Findings findings)
+      throws SpecException {
+    new BothEvaluators(LoadedSpec.forSearch(source), findings).compare(definitions);
+    return findings;
+  }
+
+  private void compare(Map<String, String> definitions) {
+    List<Case> cases = new ArrayList<>();
+    definitions.forEach((name, text) -> cases.add(prepare(name, text)));
+    for (int turn = 0; turn < ROUNDS * states.size(); turn++) {
+      int state = turn % states.size();
+      evaluator.setState(translator.values().fromTlc(states.get(state)), 0);
+      evaluator.setNext(translator.values().fromTlc(next(state)), 0);
+      // One report for a definition is enough.
+      cases.removeIf(each -> differs(each, state));
+    }
+  }
+
+  private TLCState next(int state) {
+    return states.get((state + 1) % states.size());
+  }
+
+  private Case prepare(String name, String text) {
+    ExprNode body = spec.tool().getSpecProcessor().getRootModule().getOpDef(name).getBody();
+    return new Case(
+        name + " == " + text,
+        evaluator.formula(translator.expression(body, Scope.EMPTY)),
+        IntStream.range(0, states.size()).mapToObj(state -> byTlc(body, state)).toList());
+  }
+
+  private Answer byTlc(ExprNode body, int state) {
+    try {
+      IValue value =
+          spec.tool().eval(body, Context.Empty, states.get(state), next(state), EvalControl.Clear);
+      // Brings out the errors in lazy values, as making them part of a state would.
+      value.fingerPrint(0);
+      return new Answer(Optional.of(TlcValues.explicit((tlc2.value.impl.Value) value)), "");
+    } catch (RuntimeException | StackOverflowError e) {
+      return new Answer(Optional.empty(), e.toString());
+    }
+  }
+
+  private boolean differs(Case tried, int state) {
+    Answer answer = tried.expected().get(state);
+    Optional<IValue> expected = answer.value();
+    String found;
+    try {
+      Value value = tried.formula().value();
+      if (expected.isPresent() && isSame(value, expected.get())) {
+        findings.agreement("value");
+        return false;
+      }
+      found = value.toString();
+    } catch (EvaluationException | StackOverflowError e) {
+      if (expected.isEmpty()) {
+        findings.agreement("error");
+      } else {
+        findings.fallback(String.valueOf(e.getMessage()), tried.text());
+      }
+      return false;
+    } catch (RuntimeException e) {
+      found = e + " at " + Stream.of(e.getStackTrace()).limit(3).toList();
+    }
+    String text =
+        "%s is %s, but for TLC %s, with %s"
+            .formatted(
+                tried.text(),
+                found,
+                expected.map(Object::toString).orElse(answer.error()),
+                variables(tried, state));
+    findings.difference(text.replaceAll("\\s+", " "));
+    return true;
+  }
+
+  /** Compares the hash, and also the content, since a hash is not always computed from it. */
+  private boolean isSame(Value ours, IValue theirs) {
+    try {
+      Value converted = translator.values().fromTlc(theirs);
+      return ours.is(converted) && ours.toString().equals(converted.toString());
+    } catch (EvaluationException e) {
+      return false;
+    }
+  }
+
+  private List<String> variables(Case tried, int state) {
+    TLCState read = tried.text().endsWith("'") ? next(state) : states.get(state);
+    return spec.variables().stream()
+        .filter(tried.text()::contains)
+        .map(name -> name + " = " + read.lookup(UniqueString.uniqueStringOf(name)))
+        .toList();
+  }
+}
