@@ -46,14 +46,14 @@ class CheckCommandTest {
   }
 
   @Test
-  void a_verdict_names_its_engine_and_the_reason_of_a_fallback() {
+  void a_verdict_names_its_engine_and_the_reason_of_a_fallback() throws Exception {
     assertThat(problem("--engine=auto").out()).contains("; engine lockstep\n");
     assertThat(problem("--engine=tlc").out()).contains("; engine tlc\n");
     assertThat(problem("--engine=auto --coverage").out()).contains("; engine tlc (only TLC counts");
-    assertThat(problem("--engine=auto --format=json").document().path("engine").asText())
+    assertThat(new ObjectMapper().readTree(problem("--engine=auto --format=json").out()).path("engine").asText())
         .isEqualTo("lockstep");
     assertThat(
-            problem("--engine=auto --coverage --format=json").document().path("fallback").asText())
+            new ObjectMapper().readTree(problem("--engine=auto --coverage --format=json").out()).path("fallback").asText())
         .startsWith("only TLC counts");
   }
 
