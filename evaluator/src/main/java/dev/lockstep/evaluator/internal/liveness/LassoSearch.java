@@ -29,7 +29,7 @@ final class LassoSearch {
     BitSet states = new BitSet();
     states.set(0, graph.size());
     if (cases.size() > 1) {
-      states = FairComponents.of(new Product(graph, pairsOf(formula)), states).states();
+      states = recurrent(graph, formula, states);
     }
     LassoSearch search = new LassoSearch(graph, states);
     return threads > 1 && cases.size() > 1
@@ -37,20 +37,31 @@ final class LassoSearch {
         : search.inTurn(cases);
   }
 
-  /** Returns the conjuncts that need no tableau. All cases have them. */
-  private static Temporal pairsOf(Temporal formula) {
+  /** Returns those of some states in which the loop of a run can be, judged without a tableau. */
+  private static BitSet recurrent(StateGraph graph, Temporal formula, BitSet states) {
     List<Temporal> pairs = new ArrayList<>();
-    for (Temporal conjunct : formula.operands(Temporal.Kind.AND)) {
-      if (StreettPair.of(conjunct) != null) {
-        pairs.add(conjunct);
+    addImpliedPairs(formula, pairs);
+    return FairComponents.of(new Product(graph, Temporal.and(pairs)), states).states();
+  }
+
+  /** Adds Streett pairs that hold of a run if a formula holds from some state of it on. */
+  private static void addImpliedPairs(Temporal formula, List<Temporal> pairs) {
+    if (StreettPair.of(formula) != null) {
+      pairs.add(formula);
+    } else if (formula.kind == Temporal.Kind.ALWAYS && formula.body().isPropositional) {
+      pairs.add(formula.eventually());
+    } else if (formula.kind != Temporal.Kind.OR) {
+      for (Temporal part : formula.parts) {
+        addImpliedPairs(part, pairs);
       }
     }
-    return Temporal.and(pairs);
   }
 
   private Optional<Lasso> runOf(Temporal formula) {
     Product product = new Product(graph, formula);
-    FairComponents components = FairComponents.of(product, recurrent);
+    // For a P ~> Q that holds, often no fair loop avoids Q: then it does not matter where P leads.
+    BitSet states = product.hasOnlyPairs() ? recurrent : recurrent(graph, formula, recurrent);
+    FairComponents components = FairComponents.of(product, states);
     return components.states().isEmpty()
         ? Optional.empty()
         : Optional.of(new LassoBuilder(product, components).build());

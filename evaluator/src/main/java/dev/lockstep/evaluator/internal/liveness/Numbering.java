@@ -14,6 +14,10 @@ final class Numbering {
 
   private int size;
 
+  /** Keeps the compiler from dropping the reads of {@link #prefetch}. */
+  @SuppressWarnings("UnusedVariable")
+  private long prefetched;
+
   Numbering(int width) {
     this.width = width;
     this.keys = new long[16 * width];
@@ -25,6 +29,11 @@ final class Numbering {
 
   long[] key(int number) {
     return Arrays.copyOfRange(keys, number * width, (number + 1) * width);
+  }
+
+  /** Brings the place of a key into the cache. The misses of several calls overlap. */
+  void prefetch(long[] words, int offset) {
+    prefetched += keys[Math.max(0, slots[hash(words, offset) & (slots.length - 1)] - 1) * width];
   }
 
   /** Returns the number of the key that begins at an offset. */

@@ -45,6 +45,10 @@ final class Product {
     return graph.initial();
   }
 
+  boolean hasOnlyPairs() {
+    return hasOnlyPairs;
+  }
+
   int state(int node) {
     return node & ((1 << stateBits) - 1);
   }
@@ -68,7 +72,7 @@ final class Product {
   /** Returns the reachable nodes that have one of some states. */
   int[] reachable(BitSet states) {
     IntList found = new IntList();
-    if (hasOnlyPairs) {
+    if (hasOnlyPairs || states.isEmpty()) {
       for (int state = states.nextSetBit(0); state >= 0; state = states.nextSetBit(state + 1)) {
         found.add(state);
       }

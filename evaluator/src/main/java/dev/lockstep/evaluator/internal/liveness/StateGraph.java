@@ -17,6 +17,9 @@ final class StateGraph implements AutoCloseable {
   /** The index of the stuttering step among the edges of each state. */
   static final int STUTTERING = 0;
 
+  /** The numbers of so many states stay in the cache of a processor. */
+  private static final int CACHED_STATES = 1 << 15;
+
   private final int labelWords;
   private final Numbering states = new Numbering(1);
   private final Numbering labels;
@@ -45,8 +48,19 @@ final class StateGraph implements AutoCloseable {
    *     and the words of the label; the stuttering step tells which state it is
    */
   synchronized void add(long[] batch, int length) {
+    if (states.size() > CACHED_STATES) {
+      prefetch(batch, length);
+    }
     for (int at = 0; at < length; ) {
       at = addState(batch, at);
+    }
+  }
+
+  private void prefetch(long[] batch, int length) {
+    for (int at = 0; at < length; ) {
+      for (long left = batch[at++]; left > 0; left--, at += 1 + labelWords) {
+        states.prefetch(batch, at);
+      }
     }
   }
 
