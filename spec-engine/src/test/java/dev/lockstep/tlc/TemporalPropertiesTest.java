@@ -120,6 +120,7 @@ final class TemporalPropertiesTest {
       Settles == <>[](x = 0)
       Grows == <>[][x' > x]_x
       Counts == <>(rounds > 0)
+      Adds == []<><<rounds' > rounds>>_vars
       OneStep == <><<Next>>_vars
       Ranges == \\A n \\in 0 .. x : <>(x = n)
       Divides == []<>(2 \\div (2 - x) > 0)
@@ -262,7 +263,9 @@ final class TemporalPropertiesTest {
   @ParameterizedTest
   @EnumSource(names = {"LOCKSTEP", "TLC"})
   void fall_by_a_loop_that_closes_only_up_to_the_view(Engine engine) throws Exception {
-    Result result = check(ring("Settles VIEW View"), engine, 1);
+    Result result = check(ring("Adds Settles VIEW View"), engine, 1);
+
+    assertThat(result.property()).contains("Settles");
 
     assertThat(run(result)).isEqualTo(new Run(List.of(0, 1, 2), 0));
     assertThat(result.warnings()).anyMatch(warning -> warning.contains("step 1 up to the VIEW"));

@@ -62,7 +62,8 @@ final class Recorder implements SearchObserver {
         last = i;
       }
     }
-    batch[start - 1] = (length - start) / edgeWords;
+    int degree = (length - start) / edgeWords;
+    batch[start - 1] = degree;
     if (hasView) {
       batch[start] ^= labeler.visibleHash(values, offset);
       for (int i = 0; i < successors.size(); i++) {

@@ -42,7 +42,7 @@ public final class Temporal {
       propositional &= part.isPropositional;
     }
     this.isPropositional = propositional;
-    this.hash = 31 * (31 * Arrays.hashCode(parts) + proposition) + kind.ordinal();
+    this.hash = 31 * (31 * Arrays.hashCode(parts) + proposition) + kind.name().hashCode();
   }
 
   public static Temporal proposition(int number) {

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.checking.LiveExpressions.Kind;
 import java.lang.reflect.Method;
@@ -12,6 +13,7 @@ import tla2sany.semantic.LevelConstants;
 import tlc2.tool.Action;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateInfo;
 import tlc2.tool.liveness.LiveExprNode;
 import tlc2.tool.liveness.Liveness;
 import tlc2.util.Context;
@@ -32,7 +34,7 @@ public final class Lasso {
   private final IdentityHashMap<LiveExprNode, BitSet[]> known = new IdentityHashMap<>();
 
   Lasso(ITool tool, List<TLCState> states, int loopsBackTo) {
-    this(tool, states, loopsBackTo, states.get(loopsBackTo));
+    this(tool, states, loopsBackTo, afterLast(tool, states, loopsBackTo));
   }
 
   /** Takes a run whose last step leads to {@code afterLast}, and so back only up to a view. */
@@ -41,6 +43,16 @@ public final class Lasso {
     this.states = states;
     this.loopsBackTo = loopsBackTo;
     this.afterLast = afterLast;
+  }
+
+  /** Under a view, the state to which a run comes back need not be a successor of its last. */
+  private static TLCState afterLast(ITool tool, List<TLCState> states, int loopsBackTo) {
+    TLCState back = states.get(loopsBackTo);
+    if (tool.getViewSpec() == null || loopsBackTo == states.size() - 1) {
+      return back;
+    }
+    TLCStateInfo successor = tool.getState(back.fingerPrint(), states.getLast());
+    return successor == null ? back : TlcCompatibility.state(successor);
   }
 
   /** Says whether the temporal formula {@code property} holds of the run. */

@@ -154,11 +154,16 @@ public final class ViolatedProperties {
 
   /** A property's conjunct on whole runs fell: TLC does not say which, the run does. */
   public Violation run(List<TLCState> states, int loopsBackTo) {
+    return run(new Lasso(tool, states, loopsBackTo));
+  }
+
+  /** The same for a run whose last step is known. */
+  public Violation run(Lasso lasso) {
     Action[] temporals = tool.getImpliedTemporals();
     if (temporals.length == 0) {
       return new Violation(Kind.TEMPORAL_PROPERTY, "", "");
     }
-    int fallen = temporals.length == 1 ? 0 : fallen(states, loopsBackTo);
+    int fallen = temporals.length == 1 ? 0 : fallen(lasso);
     return fallen < 0 ? oneOfSeveral() : temporal(fallen);
   }
 
@@ -176,15 +181,14 @@ public final class ViolatedProperties {
    */
   public boolean breaksAny(List<TLCState> states, int loopsBackTo) {
     try {
-      return fallen(states, loopsBackTo) >= 0;
+      return fallen(new Lasso(tool, states, loopsBackTo)) >= 0;
     } catch (RuntimeException e) {
       // What cannot be evaluated for this run says nothing against it.
       return true;
     }
   }
 
-  private int fallen(List<TLCState> states, int loopsBackTo) {
-    Lasso lasso = new Lasso(tool, states, loopsBackTo);
+  private int fallen(Lasso lasso) {
     Action[] temporals = tool.getImpliedTemporals();
     return first(temporals.length, i -> !lasso.holds(temporals[i]));
   }

@@ -68,10 +68,11 @@ final class Confirmation {
         || !isStep(states.getLast(), run.states().getLast())) {
       throw disagreement("for TLC, the loop of a counterexample does not close");
     }
-    if (!new Lasso(tool, states, run.loopsBackTo(), afterLast).holds(formula)) {
+    Lasso lasso = new Lasso(tool, states, run.loopsBackTo(), afterLast);
+    if (!lasso.holds(formula)) {
       throw disagreement("for TLC, a counterexample is not fair, or breaks no temporal property");
     }
-    return new ViolatedProperties(tool).run(states, run.loopsBackTo());
+    return new ViolatedProperties(tool).run(lasso);
   }
 
   private boolean isStep(TLCState from, Value[] to) {
