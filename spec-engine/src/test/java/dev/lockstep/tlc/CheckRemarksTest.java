@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What comes with TLC's verdict: warnings, what the spec prints, how far it came. */
-final class CheckRemarksTest {
+class CheckRemarksTest {
 
   /** Two guests take turns on one seat; how often is counted. */
   private static final String SEAT =
@@ -96,7 +96,7 @@ final class CheckRemarksTest {
             "INIT Init NEXT Next CONSTANT P = {a} SYMMETRY Sym INVARIANT Fine CHECK_DEADLOCK"
                 + " FALSE");
 
-    assertThat(ModelChecker.check(source, Options.deterministic()).distinct()).isEqualTo(2);
+    assertThat(check(source, Options.deterministic()).distinct()).isEqualTo(2);
     try (Spec spec = Spec.load(source)) {
       assertThat(spec.reduction().permutations()).isEmpty();
     }
@@ -118,7 +118,7 @@ final class CheckRemarksTest {
       throws Exception {
     Result view = check("SPECIFICATION Spec VIEW ViewOfSeat INVARIANT Quick");
     Result symmetry =
-        ModelChecker.check(
+        check(
             TestSpecs.source(
                 directory,
                 "Host",
@@ -186,7 +186,7 @@ final class CheckRemarksTest {
             """,
             "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
 
-    assertThat(ModelChecker.check(source, Options.deterministic()).warnings())
+    assertThat(check(source, Options.deterministic()).warnings())
         .containsExactly(
             "The PlusCal algorithm and its TLA+ translation in module Walk have both changed since"
                 + " the last translation.");
@@ -210,7 +210,7 @@ final class CheckRemarksTest {
             """,
             "INIT Init NEXT Next");
 
-    assertThat(ModelChecker.check(source, Options.deterministic()).warnings())
+    assertThat(check(source, Options.deterministic()).warnings())
         .singleElement()
         .asString()
         .startsWith("module Right, line 3, column 1: the definition of 'Limit' conflicts with its")
@@ -331,7 +331,7 @@ final class CheckRemarksTest {
         catchThrowableOfType(
             CheckException.class,
             () ->
-                ModelChecker.check(
+                check(
                     TestSpecs.source(
                         directory, "Well", module, "INIT Init NEXT Next INVARIANT Dry"),
                     Options.deterministic()));
@@ -412,7 +412,7 @@ final class CheckRemarksTest {
             catchThrowableOfType(
                 SpecException.class,
                 () ->
-                    ModelChecker.check(
+                    check(
                         TestSpecs.source(directory, "Half", module, "INIT Init NEXT Next"),
                         Options.deterministic())))
         .hasMessage("an initial state gives no value to there");
@@ -422,13 +422,13 @@ final class CheckRemarksTest {
   void who_asks_it_to_stop_gets_what_was_found_so_far() throws Exception {
     AtomicInteger told = new AtomicInteger();
     Result stopped =
-        ModelChecker.check(
+        check(
             source("SPECIFICATION Spec INVARIANT Loud"),
             Options.deterministic()
                 .withProgress(progress -> told.incrementAndGet())
                 .withStop(() -> told.get() > 4));
     Result never =
-        ModelChecker.check(source("INIT Nothing"), Options.deterministic().withStop(() -> true));
+        check(source("INIT Nothing"), Options.deterministic().withStop(() -> true));
 
     assertThat(stopped.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(stopped.reason()).isEqualTo("it was interrupted");
@@ -442,11 +442,11 @@ final class CheckRemarksTest {
   }
 
   private Result check(String config) throws Exception {
-    return ModelChecker.check(source(config), Options.deterministic());
+    return check(source(config), Options.deterministic());
   }
 
   private Result check(String name, String module, String config) throws Exception {
-    return ModelChecker.check(
+    return check(
         TestSpecs.source(directory, name, module, config), Options.deterministic());
   }
 
@@ -458,4 +458,8 @@ final class CheckRemarksTest {
   private static int lineOf(String start) {
     return SEAT.lines().takeWhile(line -> !line.startsWith(start)).toList().size() + 1;
   }
+
+private Result check(SpecSource source, Options options) throws SpecException, InterruptedException { return ModelChecker.search(source, options, Search.PLAIN, engine()).result(); }
+
+Engine engine() { return Engine.AUTO; }
 }

@@ -25,24 +25,23 @@ final class EngineChoiceTest extends SmallModels {
   @MethodSource("dev.lockstep.tlc.SearchFixture#violated")
   @ValueSource(strings = {STEPS + "INVARIANT Rare", "SPECIFICATION Fair PROPERTY Returns"})
   void both_engines_give_the_same_result(String config) throws Exception {
-    same(SearchFixture.grid(directory, 3, config));
+    same(grid(3, config));
   }
 
   @Test
   void a_false_assumption_is_the_same_violation() throws Exception {
-    assertThat(same(SearchFixture.grid(directory, 0, STEPS)).property()).contains("Positive");
+    assertThat(same(grid(0, STEPS)).property()).contains("Positive");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "Next == Up /\\ (x = 2 => [<<1>> EXCEPT ![x].a = 1] = <<1>>) /\\ (x = 3 => UNCHANGED x)\n"
-            + "Inv == x < 9",
-        "Next == Up /\\ [[a |-> x] EXCEPT ![1] = 1].a = x\nInv == x < 3",
-        "Next == Up\nInv == x = 0 => [[a |-> x] EXCEPT ![1] = 1].a = x"
+        "Next == Up /\\ (x = 2 => Warns)\nInv == x < 9", "Next == Up /\\ Warns\nInv == x < 3", "Next == Up\nInv == x = 0 => Warns", "Next == Up\nInv == x = 4 => Warns"
       })
   void the_warnings_are_those_of_tlc(String rest) throws Exception {
-    same(source(COUNTER + rest, STEPS + "INVARIANT Inv"));
+    String warns = "Warns == [[a |-> x] EXCEPT !.b = 1].a = x\n";
+
+assertThat(same(source(COUNTER + warns + rest, STEPS + "INVARIANT Inv")).warnings()).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -133,7 +132,9 @@ final class EngineChoiceTest extends SmallModels {
     assertThat(reusable).singleElement().matches(TlcWorld::restore);
   }
 
-  private static Result same(SpecSource source) throws Exception {
+  private SpecSource grid(int size, String config) { return TestSpecs.source(directory, "Grid", SearchFixture.GRID, "CONSTANTS N = %d Typed = one %s".formatted(size, config)); }
+
+private static Result same(SpecSource source) throws Exception {
     EngineResult ours = search(source, Engine.LOCKSTEP);
     EngineResult tlc = search(source, Engine.TLC);
     assertThat(List.of(ours.engine(), tlc.engine())).containsExactly(Engine.LOCKSTEP, Engine.TLC);

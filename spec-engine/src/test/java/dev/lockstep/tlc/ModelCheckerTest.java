@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ModelCheckerTest {
+class ModelCheckerTest {
 
   /** A clock with a hand that may stop: enough to break each kind of property. */
   private static final String CLOCK =
@@ -94,7 +94,7 @@ final class ModelCheckerTest {
   @Test
   void several_workers_find_the_same_counts() throws Exception {
     Result result =
-        ModelChecker.check(
+        check(
             source("SPECIFICATION Spec CONSTANT Hours = 200 INVARIANT TypeOK"),
             Options.deterministic().withWorkers(3));
 
@@ -166,7 +166,7 @@ final class ModelCheckerTest {
         ====
         """);
     Result result =
-        ModelChecker.check(
+        check(
             new SpecSource(
                 "Leaving",
                 List.of(directory),
@@ -249,7 +249,7 @@ final class ModelCheckerTest {
   void a_module_that_is_missing_or_malformed_is_no_violation() throws Exception {
     assertThatThrownBy(
             () ->
-                ModelChecker.check(
+                check(
                     new SpecSource("Nowhere", List.of(directory), "x.cfg", "INIT Init NEXT Next"),
                     Options.deterministic()))
         .isInstanceOf(SpecException.class)
@@ -259,7 +259,7 @@ final class ModelCheckerTest {
         directory.resolve("Bad.tla"), "---- MODULE Bad ----\nVARIABLE x\nInit == x = \n====\n");
     assertThatThrownBy(
             () ->
-                ModelChecker.check(
+                check(
                     new SpecSource("Bad", List.of(directory), "x.cfg", "INIT Init NEXT Init"),
                     Options.deterministic()))
         .isInstanceOfSatisfying(
@@ -283,7 +283,7 @@ final class ModelCheckerTest {
   @Test
   void when_the_time_runs_out_the_result_is_inconclusive() throws Exception {
     Result result =
-        ModelChecker.check(
+        check(
             source("SPECIFICATION Forever CONSTANT Hours = 4"),
             Options.deterministic().withBudget(Duration.ofSeconds(2)));
 
@@ -305,7 +305,7 @@ final class ModelCheckerTest {
                 });
 
     assertThatThrownBy(
-            () -> ModelChecker.check(source("SPECIFICATION Forever CONSTANT Hours = 4"), options))
+            () -> check(source("SPECIFICATION Forever CONSTANT Hours = 4"), options))
         .isInstanceOf(InterruptedException.class);
     assertThat(Thread.currentThread().isInterrupted()).isFalse();
   }
@@ -314,7 +314,7 @@ final class ModelCheckerTest {
   void progress_ends_with_the_final_counts() throws Exception {
     List<Progress> heard = new ArrayList<>();
     Result result =
-        ModelChecker.check(
+        check(
             source("SPECIFICATION Spec CONSTANT Hours = 200 INVARIANT TypeOK"),
             Options.deterministic().withProgress(heard::add));
 
@@ -375,7 +375,7 @@ final class ModelCheckerTest {
   }
 
   private Result check(String config) throws Exception {
-    return ModelChecker.check(source(config), Options.deterministic());
+    return check(source(config), Options.deterministic());
   }
 
   @BeforeEach
@@ -409,4 +409,8 @@ final class ModelCheckerTest {
     }
     throw new AssertionError("no line starts with " + start);
   }
+
+private Result check(SpecSource source, Options options) throws SpecException, InterruptedException { return ModelChecker.search(source, options, Search.PLAIN, engine()).result(); }
+
+Engine engine() { return Engine.AUTO; }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
+import tlc2.tool.ITool;
 import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
@@ -212,9 +213,8 @@ public final class EvaluationFailure {
   }
 
   /** Evaluates what temporal properties say about a state. */
-  private static void temporal(CallStackTool traced, TLCState state) {
-    Lasso alone = new Lasso(traced, List.of(state), 0);
-    for (Action property : traced.getImpliedTemporals()) {
+  public static void temporal(ITool tool, TLCState state) { Lasso alone = new Lasso(tool, List.of(state), 0);
+    for (Action property : tool.getImpliedTemporals()) {
       alone.holds(property);
     }
   }

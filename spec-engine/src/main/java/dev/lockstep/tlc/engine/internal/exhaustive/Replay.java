@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.evaluator.internal.search.Outcome;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ModelChecker.Violation;
@@ -108,7 +109,9 @@ final class Replay {
     int index = found.index();
     ViolatedProperties properties = new ViolatedProperties(tool);
     try {
-      return switch (found.kind()) {
+      // TLC stops at a temporal property without a value in an initial state, before any step.
+EvaluationFailure.temporal(tool, run.getFirst());
+return switch (found.kind()) {
         case INVARIANT ->
             unless(
                 tool.isValid(tool.getInvariants()[index], last),
