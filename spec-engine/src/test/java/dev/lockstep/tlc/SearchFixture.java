@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** A model with one of everything that a search has to check. */
 final class SearchFixture {
 
-  private static final String GRID =
+  static final String GRID =
       """
       ---- MODULE Grid ----
       EXTENDS Naturals, Sequences, TLC

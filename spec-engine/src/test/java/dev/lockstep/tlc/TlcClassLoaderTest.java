@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.ClassReader;
 import tlc2.TLC;
+import dev.lockstep.evaluator.internal.value.Value;
 
 @DisplayName("The class loader of TLC")
 class TlcClassLoaderTest {
@@ -60,7 +61,7 @@ class TlcClassLoaderTest {
     }
     List<URL> urls = new ArrayList<>();
     for (Path path :
-        List.of(jar, origin(TLC.class), origin(ClassReader.class), origin(NullMarked.class))) {
+        List.of(jar, origin(Value.class), origin(TLC.class), origin(ClassReader.class), origin(NullMarked.class))) {
       urls.add(path.toUri().toURL());
     }
     TestSpecs.write(directory, "Counter", TestSpecs.COUNTER);
