@@ -175,7 +175,7 @@ class ProcessTest {
             Endless == \\E a, b, c \\in 1 .. 100000 : a + b + c + x < 0
             Next == x >= 0 /\\ \\E a \\in 1 .. 2 : (a = 1 \\/ Endless) /\\ x' = x + a
             """);
-    Process checking = start("check", "--format=json", "--spec=" + spec);
+    Process checking = start("check", "--engine=tlc", "--format=json", "--spec=" + spec);
     try (BufferedReader progress = checking.errorReader(StandardCharsets.UTF_8)) {
       readUntil(progress, "2 distinct");
       checking.toHandle().destroy();

@@ -204,7 +204,8 @@ class BundledModulesTest {
   void leave_nothing_behind_for_the_next_spec_in_a_class_loader() throws Exception {
     TlcWorld world = new TlcWorld();
     SpecSource adapted = source("EXTENDS SequencesExt  Max == 2", "SumSet({Max}) = 2");
-    Result first = ModelChecker.check(adapted, Options.deterministic(), Engine.AUTO, world, used -> {});
+    Result first =
+        ModelChecker.check(adapted, Options.deterministic(), Engine.AUTO, world, used -> {});
     assertThat(first.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(world.restore()).isTrue();
 

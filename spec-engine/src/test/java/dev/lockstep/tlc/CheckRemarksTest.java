@@ -427,8 +427,7 @@ class CheckRemarksTest {
             Options.deterministic()
                 .withProgress(progress -> told.incrementAndGet())
                 .withStop(() -> told.get() > 4));
-    Result never =
-        check(source("INIT Nothing"), Options.deterministic().withStop(() -> true));
+    Result never = check(source("INIT Nothing"), Options.deterministic().withStop(() -> true));
 
     assertThat(stopped.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(stopped.reason()).isEqualTo("it was interrupted");
@@ -446,8 +445,7 @@ class CheckRemarksTest {
   }
 
   private Result check(String name, String module, String config) throws Exception {
-    return check(
-        TestSpecs.source(directory, name, module, config), Options.deterministic());
+    return check(TestSpecs.source(directory, name, module, config), Options.deterministic());
   }
 
   private SpecSource source(String config) {
@@ -459,7 +457,12 @@ class CheckRemarksTest {
     return SEAT.lines().takeWhile(line -> !line.startsWith(start)).toList().size() + 1;
   }
 
-private Result check(SpecSource source, Options options) throws SpecException, InterruptedException { return ModelChecker.search(source, options, Search.PLAIN, engine()).result(); }
+  private Result check(SpecSource source, Options options)
+      throws SpecException, InterruptedException {
+    return ModelChecker.search(source, options, Search.PLAIN, engine()).result();
+  }
 
-Engine engine() { return Engine.AUTO; }
+  Engine engine() {
+    return Engine.AUTO;
+  }
 }

@@ -36,12 +36,16 @@ final class EngineChoiceTest extends SmallModels {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "Next == Up /\\ (x = 2 => Warns)\nInv == x < 9", "Next == Up /\\ Warns\nInv == x < 3", "Next == Up\nInv == x = 0 => Warns", "Next == Up\nInv == x = 4 => Warns"
+        "Next == Up /\\ (x = 2 => Warns)\nInv == x < 9",
+        "Next == Up /\\ Warns\nInv == x < 3",
+        "Next == Up\nInv == x = 0 => Warns",
+        "Next == Up\nInv == x = 4 => Warns"
       })
   void the_warnings_are_those_of_tlc(String rest) throws Exception {
     String warns = "Warns == [[a |-> x] EXCEPT !.b = 1].a = x\n";
 
-assertThat(same(source(COUNTER + warns + rest, STEPS + "INVARIANT Inv")).warnings()).isNotEmpty();
+    assertThat(same(source(COUNTER + warns + rest, STEPS + "INVARIANT Inv")).warnings())
+        .isNotEmpty();
   }
 
   @ParameterizedTest
@@ -132,9 +136,15 @@ assertThat(same(source(COUNTER + warns + rest, STEPS + "INVARIANT Inv")).warning
     assertThat(reusable).singleElement().matches(TlcWorld::restore);
   }
 
-  private SpecSource grid(int size, String config) { return TestSpecs.source(directory, "Grid", SearchFixture.GRID, "CONSTANTS N = %d Typed = one %s".formatted(size, config)); }
+  private SpecSource grid(int size, String config) {
+    return TestSpecs.source(
+        directory,
+        "Grid",
+        SearchFixture.GRID,
+        "CONSTANTS N = %d Typed = one %s".formatted(size, config));
+  }
 
-private static Result same(SpecSource source) throws Exception {
+  private static Result same(SpecSource source) throws Exception {
     EngineResult ours = search(source, Engine.LOCKSTEP);
     EngineResult tlc = search(source, Engine.TLC);
     assertThat(List.of(ours.engine(), tlc.engine())).containsExactly(Engine.LOCKSTEP, Engine.TLC);

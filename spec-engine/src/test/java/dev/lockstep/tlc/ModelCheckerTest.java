@@ -304,8 +304,7 @@ class ModelCheckerTest {
                   }
                 });
 
-    assertThatThrownBy(
-            () -> check(source("SPECIFICATION Forever CONSTANT Hours = 4"), options))
+    assertThatThrownBy(() -> check(source("SPECIFICATION Forever CONSTANT Hours = 4"), options))
         .isInstanceOf(InterruptedException.class);
     assertThat(Thread.currentThread().isInterrupted()).isFalse();
   }
@@ -410,7 +409,12 @@ class ModelCheckerTest {
     throw new AssertionError("no line starts with " + start);
   }
 
-private Result check(SpecSource source, Options options) throws SpecException, InterruptedException { return ModelChecker.search(source, options, Search.PLAIN, engine()).result(); }
+  private Result check(SpecSource source, Options options)
+      throws SpecException, InterruptedException {
+    return ModelChecker.search(source, options, Search.PLAIN, engine()).result();
+  }
 
-Engine engine() { return Engine.AUTO; }
+  Engine engine() {
+    return Engine.AUTO;
+  }
 }

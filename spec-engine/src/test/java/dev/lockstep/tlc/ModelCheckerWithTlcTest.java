@@ -3,5 +3,8 @@ package dev.lockstep.tlc;
 /** The same with the search that every fallback comes to. */
 final class ModelCheckerWithTlcTest extends ModelCheckerTest {
 
-@Override Engine engine() { return Engine.TLC; }
+  @Override
+  Engine engine() {
+    return Engine.TLC;
+  }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.evaluator.internal.value.Value;
 import java.io.OutputStream;
 import java.lang.reflect.Method;
 import java.net.URI;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.ClassReader;
 import tlc2.TLC;
-import dev.lockstep.evaluator.internal.value.Value;
 
 @DisplayName("The class loader of TLC")
 class TlcClassLoaderTest {
@@ -61,7 +61,12 @@ class TlcClassLoaderTest {
     }
     List<URL> urls = new ArrayList<>();
     for (Path path :
-        List.of(jar, origin(Value.class), origin(TLC.class), origin(ClassReader.class), origin(NullMarked.class))) {
+        List.of(
+            jar,
+            origin(Value.class),
+            origin(TLC.class),
+            origin(ClassReader.class),
+            origin(NullMarked.class))) {
       urls.add(path.toUri().toURL());
     }
     TestSpecs.write(directory, "Counter", TestSpecs.COUNTER);

@@ -50,10 +50,17 @@ class CheckCommandTest {
     assertThat(problem("--engine=auto").out()).contains("; engine lockstep\n");
     assertThat(problem("--engine=tlc").out()).contains("; engine tlc\n");
     assertThat(problem("--engine=auto --coverage").out()).contains("; engine tlc (only TLC counts");
-    assertThat(new ObjectMapper().readTree(problem("--engine=auto --format=json").out()).path("engine").asText())
+    assertThat(
+            new ObjectMapper()
+                .readTree(problem("--engine=auto --format=json").out())
+                .path("engine")
+                .asText())
         .isEqualTo("lockstep");
     assertThat(
-            new ObjectMapper().readTree(problem("--engine=auto --coverage --format=json").out()).path("fallback").asText())
+            new ObjectMapper()
+                .readTree(problem("--engine=auto --coverage --format=json").out())
+                .path("fallback")
+                .asText())
         .startsWith("only TLC counts");
   }
 

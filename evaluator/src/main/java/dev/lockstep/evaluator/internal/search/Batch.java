@@ -96,6 +96,17 @@ final class Batch implements StateSink, Successors {
     changes[size++] = changed;
   }
 
+  /** Returns the base, or null. In a race with {@link #begin} it may be another queued state. */
+  Value @Nullable [] copyOfBase() {
+    Value[] states = base;
+    int offset = baseOffset;
+    if (states == null || offset > states.length) {
+      return null;
+    }
+    Value[] state = Arrays.copyOfRange(states, offset, offset + variables);
+    return Arrays.asList(state).contains(null) ? null : state;
+  }
+
   /** Returns a variable's bit in {@link #changes}. Beyond 64 variables, several share one. */
   static long bitOf(int variable) {
     return 1L << variable;

@@ -8,6 +8,7 @@ import dev.lockstep.evaluator.internal.value.Value;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ public final class Search {
   private final Stores stores;
   private final Job job = new Job();
   private final WorkerPool pool = new WorkerPool(job);
+  private final List<Worker> workers = new CopyOnWriteArrayList<>();
   private boolean hasRun;
   private boolean hasInitialWarning;
 
@@ -119,6 +121,21 @@ public final class Search {
     return hasInitialWarning;
   }
 
+  /**
+   * Returns the states whose successors are being generated, and so are not checked yet. For any
+   * thread; reliable only while the search stands still.
+   */
+  public List<Value[]> unfinishedStates() {
+    List<Value[]> states = new ArrayList<>();
+    for (Worker worker : workers) {
+      Value[] state = worker.unfinishedState();
+      if (state != null) {
+        states.add(state);
+      }
+    }
+    return states;
+  }
+
   private boolean isCancelled() {
     return pool.isCancelled() || Thread.currentThread().isInterrupted();
   }
@@ -134,6 +151,7 @@ public final class Search {
       return false;
     } finally {
       pool.join();
+      workers.clear();
       stores.dropStates();
     }
   }
@@ -256,7 +274,9 @@ public final class Search {
   private final class Job implements WorkerPool.Job {
     @Override
     public Worker newWorker(int id) {
-      return new Worker(id, split, options.workerBytes(), stores, observers);
+      Worker worker = new Worker(id, split, options.workerBytes(), stores, observers);
+      workers.add(worker);
+      return worker;
     }
 
     @Override

@@ -38,6 +38,8 @@ final class Worker {
 
   private @Nullable Finding heldBack;
 
+  private boolean isGenerating;
+
   @SuppressWarnings("unused") // See FingerprintSet.prefetch.
   private long prefetched;
 
@@ -145,11 +147,18 @@ final class Worker {
   }
 
   private void generate(Value[] values, int offset, long fingerprint) {
+    isGenerating = true;
     try {
       compiled.generate(values, offset, fingerprint);
     } catch (EvaluationException | StackOverflowError e) {
       heldBack = new Finding(number, e);
     }
+    isGenerating = false;
+  }
+
+  /** See {@link Search#unfinishedStates}. Another thread reads this without synchronization. */
+  Value @Nullable [] unfinishedState() {
+    return isGenerating ? batch.copyOfBase() : null;
   }
 
   /** Gives each state of the batch its fingerprint, or marks it as outside the model. */

@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import tlc2.tool.ITool;
 import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
@@ -16,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.StandardModules;
 import tlc2.tool.Action;
 import tlc2.tool.FingerprintException;
+import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.CallStackTool;
@@ -213,7 +213,8 @@ public final class EvaluationFailure {
   }
 
   /** Evaluates what temporal properties say about a state. */
-  public static void temporal(ITool tool, TLCState state) { Lasso alone = new Lasso(tool, List.of(state), 0);
+  public static void temporal(ITool tool, TLCState state) {
+    Lasso alone = new Lasso(tool, List.of(state), 0);
     for (Action property : tool.getImpliedTemporals()) {
       alone.holds(property);
     }

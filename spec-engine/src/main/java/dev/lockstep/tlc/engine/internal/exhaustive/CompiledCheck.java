@@ -59,6 +59,7 @@ final class CompiledCheck implements ModelChecker.Run {
   /** Dropped at the end, since TLC may need its memory. */
   private volatile @Nullable Search running;
 
+  private volatile @Nullable StallWatch stalls;
   private volatile Progress counts = new Progress(0, 0, 0, 0, false, Duration.ZERO);
   private volatile boolean checksLiveness;
   private volatile boolean stoppedWhenAsked;
@@ -120,8 +121,8 @@ final class CompiledCheck implements ModelChecker.Run {
                   model,
                   new SearchOptions(workers, memoryBytes - graphBytes, directory),
                   temporal.observers());
-      Outcome outcome = run(search);
       Replay replay = new Replay(spec, translator.values());
+      Outcome outcome = run(search, new StallWatch(search, replay));
       if (search.hasInitialWarning()) {
         replay.repeatInitialWarnings(search.progress().initialGenerated());
       }
@@ -157,10 +158,15 @@ final class CompiledCheck implements ModelChecker.Run {
   }
 
   /** Returns the outcome of a search that is complete, or has found a violation or an error. */
-  private Outcome run(Search search) {
+  private Outcome run(Search search, StallWatch watch) {
     running = search;
+    stalls = watch;
     Outcome outcome = search.run();
     counts = progress();
+    if (outcome instanceof Outcome.Cancelled && watch.hasCancelled()) {
+      throw EvaluationException.error(
+          "the steps from a state take too long, and TLC needs only the first ones");
+    }
     if (outcome instanceof Outcome.Exhausted exhausted) {
       throw EvaluationException.error(
           exhausted.resource() == Outcome.Resource.MEMORY
@@ -220,6 +226,14 @@ final class CompiledCheck implements ModelChecker.Run {
   }
 
   @Override
+  public void look() {
+    StallWatch watch = stalls;
+    if (watch != null) {
+      watch.look();
+    }
+  }
+
+  @Override
   public synchronized void cancel() {
     cancelled = true;
     Search search = running;
@@ -241,6 +255,7 @@ final class CompiledCheck implements ModelChecker.Run {
   private synchronized void leave() {
     thread = null;
     running = null;
+    stalls = null;
     Thread.interrupted();
   }
 

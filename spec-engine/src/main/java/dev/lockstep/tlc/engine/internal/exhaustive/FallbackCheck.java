@@ -43,10 +43,14 @@ public final class FallbackCheck implements ModelChecker.Run {
     } catch (StackOverflowError e) {
       reason = "the stack overflowed";
     } catch (OutOfMemoryError e) {
-      reason = "memory ran out"; } catch (RuntimeException e) {
-if (!mayFallBack || e instanceof EngineErrors.Disagreement) { throw e; }
-// Unlike a disagreement, a crash casts no doubt on other verdicts.
-reason = "a bug in Lockstep's engine, please report it: " + e; }
+      reason = "memory ran out";
+    } catch (RuntimeException e) {
+      if (!mayFallBack || e instanceof EngineErrors.Disagreement) {
+        throw e;
+      }
+      // Unlike a disagreement, a crash casts no doubt on other verdicts.
+      reason = "a bug in Lockstep's engine, please report it: " + e;
+    }
     if (cancelled) {
       return StepChecker.nothing(progress()).inconclusive("it was ended early");
     }
@@ -66,6 +70,11 @@ reason = "a bug in Lockstep's engine, please report it: " + e; }
   @Override
   public Progress progress() {
     return current().progress();
+  }
+
+  @Override
+  public void look() {
+    current().look();
   }
 
   @Override

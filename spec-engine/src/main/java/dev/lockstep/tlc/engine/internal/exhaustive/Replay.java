@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.evaluator.internal.search.Outcome;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ModelChecker.Violation;
+import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
@@ -110,8 +110,8 @@ final class Replay {
     ViolatedProperties properties = new ViolatedProperties(tool);
     try {
       // TLC stops at a temporal property without a value in an initial state, before any step.
-EvaluationFailure.temporal(tool, run.getFirst());
-return switch (found.kind()) {
+      EvaluationFailure.temporal(tool, run.getFirst());
+      return switch (found.kind()) {
         case INVARIANT ->
             unless(
                 tool.isValid(tool.getInvariants()[index], last),
@@ -181,6 +181,17 @@ return switch (found.kind()) {
       return Optional.empty();
     }
     return failures.stream().findFirst();
+  }
+
+  /** Says whether TLC's checker would stop among the steps from a state, for any reason. */
+  boolean stopsAfter(Value[] state) {
+    try {
+      TLCState from = values.toTlc(state);
+      return TlcStates.findSuccessor(tool, from, to -> stopsAt(from, to, new ArrayList<>()))
+          .isPresent();
+    } catch (RuntimeException | StackOverflowError e) {
+      return true;
+    }
   }
 
   private boolean stopsAt(TLCState from, TLCState to, List<Failure> failures) {

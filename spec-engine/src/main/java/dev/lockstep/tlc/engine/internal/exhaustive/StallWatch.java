@@ -1,0 +1,59 @@
+package dev.lockstep.tlc.engine.internal.exhaustive;
+
+import dev.lockstep.evaluator.internal.search.Search;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.internal.TimeLimit;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Our search generates all successors of a state before it checks one, while TLC checks each at
+ * once. So TLC finds a violation even if a later action takes for ever. When the search stands
+ * still, this asks TLC's evaluator whether that is the case, and cancels the search if so.
+ */
+final class StallWatch {
+
+  private static final long STALL_NANOS = 2_000_000_000L;
+  private static final long PROBE_MILLIS = 500;
+
+  private final Search search;
+  private final Replay replay;
+  private long generated = -1;
+  private long sinceNanos;
+  private long nextProbeNanos;
+  private volatile boolean hasCancelled;
+
+  StallWatch(Search search, Replay replay) {
+    this.search = search;
+    this.replay = replay;
+  }
+
+  /** Called now and then, by one thread. */
+  void look() {
+    long now = search.progress().generated();
+    if (now != generated) {
+      generated = now;
+      sinceNanos = System.nanoTime();
+      nextProbeNanos = STALL_NANOS;
+    } else if (System.nanoTime() - sinceNanos > nextProbeNanos) {
+      nextProbeNanos *= 2;
+      probe();
+    }
+  }
+
+  private void probe() {
+    List<Value[]> states = search.unfinishedStates();
+    for (Value[] state : states) {
+      Duration time = Duration.ofMillis(PROBE_MILLIS / states.size());
+      if (TimeLimit.within(time, () -> replay.stopsAfter(state)).orElse(false)) {
+        hasCancelled = true;
+        search.cancel();
+        return;
+      }
+    }
+  }
+
+  boolean hasCancelled() {
+    return hasCancelled;
+  }
+}
