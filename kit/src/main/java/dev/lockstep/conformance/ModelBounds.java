@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The bounds that the operators {@code MC<X>} of a model set, as TLC evaluates them. They leave out
+ * The bounds that the operators {@code MC<X>} of a model set, as the spec has them. They leave out
  * only steps that the protocol allows, so a step that it forbids still shows in a comparison. Safe
  * for use by several threads as long as the spec is open.
  */

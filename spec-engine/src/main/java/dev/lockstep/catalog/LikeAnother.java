@@ -1,5 +1,6 @@
 package dev.lockstep.catalog;
 
+import java.util.Map;
 import static java.util.stream.Collectors.joining;
 
 import dev.lockstep.tlc.Configuration;
@@ -34,14 +35,15 @@ final class LikeAnother {
    * @param other the source of the model that it is like
    * @throws IllegalStateException if TLC cannot read one of the two configurations
    */
-  static SpecSource source(Model model, Model.Like like, SpecSource other) {
+  static SpecSource source(Model model, Model.Like like, SpecSource other, Map<SpecSource, Configuration> known) {
     List<String> lines =
         like.but().stream().filter(line -> !line.strip().equals(SYMMETRY)).toList();
     String but = String.join("\n", lines) + "\n";
-    Configuration changed =
+    Configuration original = read(other, known);
+Configuration changed =
         changed(
-            lines.size() < like.but().size() ? withoutSymmetry(read(other)) : read(other),
-            read(new SpecSource(model.module(), other.directories(), model.config(), but)),
+            lines.size() < like.but().size() ? withoutSymmetry(original) : original,
+            read(new SpecSource(model.module(), other.directories(), model.config(), but), known),
             DEADLOCK.matcher(but).find());
     String about =
         "%s%nFor %s.tla; like %s but for some lines."
@@ -53,9 +55,9 @@ final class LikeAnother {
         model.module(), other.directories(), model.config(), about + changed.text());
   }
 
-  private static Configuration read(SpecSource source) {
-    try {
-      return Configuration.of(source);
+  private static Configuration read(SpecSource source, Map<SpecSource, Configuration> known) { try { Configuration read = known.get(source);
+if (read == null) { read = Configuration.of(source); known.put(source, read); }
+return read;
     } catch (SpecException e) {
       throw new IllegalStateException(
           "the configuration of a model cannot be read: " + e.getMessage(), e);

@@ -1,5 +1,7 @@
 package dev.lockstep.catalog;
 
+import java.util.concurrent.ConcurrentHashMap;
+import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ConfigValue;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
@@ -30,7 +32,10 @@ public final class SpecFiles implements AutoCloseable {
   private final Path directory;
   private final SortedSet<String> inherited;
 
-  private SpecFiles(Protocol protocol, SortedSet<String> inherited) {
+  /** Those that were read: many models are like the same one. */
+private final Map<SpecSource, Configuration> configurations = new ConcurrentHashMap<>();
+
+private SpecFiles(Protocol protocol, SortedSet<String> inherited) {
     this.protocol = protocol;
     this.inherited = Collections.unmodifiableSortedSet(inherited);
     this.temporary = TemporaryDirectory.create("lockstep-specs-");
@@ -76,7 +81,7 @@ public final class SpecFiles implements AutoCloseable {
   public SpecSource model(Model model) {
     if (model.like().isPresent()) {
       Model.Like like = model.like().get();
-      return LikeAnother.source(model, like, model(protocol.model(like.model())));
+      return LikeAnother.source(model, like, model(protocol.model(like.model())), configurations);
     }
     Path config = directory.resolve(model.config());
     try {

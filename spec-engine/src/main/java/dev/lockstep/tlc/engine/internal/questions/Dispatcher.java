@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Dispatcher {
 
-  /** How many questions TLC answers in about the time that it takes to translate a spec. */
+  /** How many simple questions TLC answers in about the time that it takes to translate a spec. */
   private static final int FIRST = 500;
 
   /** What many questions are about, such as one invariant or one action. */
@@ -58,7 +58,10 @@ final class Dispatcher {
 
     T byLockstep(Program program, Session session);
 
-    /** Says whether a verdict may rest on this answer alone. */
+    /** Returns for how many simple questions it counts. */
+default int cost() { return 1; }
+
+/** Says whether a verdict may rest on this answer alone. */
     default boolean isViolation(T answer) {
       return false;
     }
@@ -95,7 +98,7 @@ final class Dispatcher {
    */
   <T> T answer(Topic topic, DualState state, boolean confirm, Question<T> question)
       throws SpecException {
-    if (topic.attempts.isGivenUp() || (!hasBegun() && leftToTlc.getAndDecrement() > 0)) {
+    if (topic.attempts.isGivenUp() || (!hasBegun() && leftToTlc.getAndAdd(-question.cost()) > 0)) {
       return question.byTlc();
     }
     long number = topic.attempts.begin();

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** The question for the steps from a state. For one thread. */
 final class StepsQuestion implements Dispatcher.Question<List<SpecStep>> {
 
-  private final DualState from;
+  /** About how many instances of actions a spec has. */
+private static final int ALL_ACTIONS = 50;
+
+private final DualState from;
   private final NextRelation.Selection selection;
   private final Predicate<SpecState> accepts;
   private @Nullable List<SpecStep> ours;
@@ -31,6 +34,9 @@ final class StepsQuestion implements Dispatcher.Question<List<SpecStep>> {
   }
 
   @Override
+public int cost() { return selection.isAll() ? ALL_ACTIONS : 1; }
+
+@Override
   public List<SpecStep> byLockstep(Program program, Session session) {
     Predicate<SpecState> summing =
         target -> {
