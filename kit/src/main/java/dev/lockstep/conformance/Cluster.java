@@ -138,7 +138,7 @@ public final class Cluster<M> {
   /**
    * Returns the same cluster within bounds that hold everywhere: in a {@link LoadedModel}, they
    * take the place of the model's own. That is needed where the model counts in variables of its
-   * own, and it is faster than to let TLC evaluate the bounds.
+   * own, and it is faster than to evaluate the bounds in the spec.
    */
   @SuppressWarnings("unchecked") // what is used up comes from these bounds and goes back to them
   public <U> Cluster<M> bounded(Bounds<M, U> within) {

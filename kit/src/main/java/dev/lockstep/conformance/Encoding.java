@@ -1,23 +1,23 @@
 package dev.lockstep.conformance;
 
-import dev.lockstep.tlc.internal.evaluation.HashCache;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import dev.lockstep.value.CodecException;
 import dev.lockstep.core.Action;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.evaluation.HashCache;
 import dev.lockstep.value.Codec;
+import dev.lockstep.value.CodecException;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Worlds and actions of the code as states and actions of the spec. The same values turn up in
@@ -30,29 +30,32 @@ final class Encoding<M> {
 
   private static final int RECENT_MESSAGES = 1 << 10;
 
-private final Spec spec;
+  private final Spec spec;
   private final Codec codec;
   private final List<Variable<M>> variables = new ArrayList<>();
   private final Map<Action, Label> actions = new ConcurrentHashMap<>();
-private final HashCache<Encoded> messages = new HashCache<>(RECENT_MESSAGES);
+  private final HashCache<Encoded> messages = new HashCache<>(RECENT_MESSAGES);
 
-/** The hash is that of the time, so that code that changes a value in place is not covered up. */
-private record Encoded(Object java, int hash, TlaValue tla) {
- boolean isOf(Object other, int otherHash) { return hash == otherHash && java.equals(other); }
-}
+  /** The hash is that of the time, so that code that changes a value in place is not covered up. */
+  private record Encoded(Object java, int hash, TlaValue tla) {
+    boolean isOf(Object other, int otherHash) {
+      return hash == otherHash && java.equals(other);
+    }
+  }
 
   /**
    * A variable of the spec.
    *
    * @param slot where it stands among the variables of the spec
    * @param fingerprints TLC's fingerprints of values that were seen lately
- * @param last its value in the last state that was made, which most steps leave as it is
+   * @param last its value in the last state that was made, which most steps leave as it is
    */
   private record Variable<M>(
       String name,
       int slot,
       Function<World<M>, Object> value,
-      ConcurrentHashMap<Object, Long> fingerprints, AtomicReference<@Nullable Encoded> last) {}
+      ConcurrentHashMap<Object, Long> fingerprints,
+      AtomicReference<@Nullable Encoded> last) {}
 
   Encoding(Spec spec, Binding<M> binding) {
     this.spec = spec;
@@ -63,7 +66,11 @@ private record Encoded(Object java, int hash, TlaValue tla) {
             (name, value) ->
                 variables.add(
                     new Variable<>(
-                        name, spec.variables().indexOf(name), value, new ConcurrentHashMap<>(), new AtomicReference<>())));
+                        name,
+                        spec.variables().indexOf(name),
+                        value,
+                        new ConcurrentHashMap<>(),
+                        new AtomicReference<>())));
   }
 
   /** Returns the values of the spec's variables in {@code world}, in the order of the binding. */
@@ -71,10 +78,13 @@ private record Encoded(Object java, int hash, TlaValue tla) {
     Map<String, TlaValue> values = new LinkedHashMap<>();
     for (Variable<M> variable : variables) {
       Object value = variable.value().apply(world);
-int hash = Objects.hashCode(value);
-Encoded last = variable.last().get();
-if (last == null || !last.isOf(value, hash)) { last = new Encoded(value, hash, encode(value)); variable.last().set(last); }
-values.put(variable.name(), last.tla());
+      int hash = Objects.hashCode(value);
+      Encoded last = variable.last().get();
+      if (last == null || !last.isOf(value, hash)) {
+        last = new Encoded(value, hash, encode(value));
+        variable.last().set(last);
+      }
+      values.put(variable.name(), last.tla());
     }
     return Collections.unmodifiableMap(values);
   }
@@ -154,21 +164,27 @@ values.put(variable.name(), last.tla());
 
   private TlaValue encode(Object value) {
     if (value instanceof MessageSet<?> set) {
- try { return encodeEach(set.messages()); } catch (CodecException e) {
- // The codec says below which message it is.
- }
-}
-return codec.encode(value instanceof Network<?> network ? network.content() : value); }
+      try {
+        return encodeEach(set.messages());
+      } catch (CodecException e) {
+        // The codec says below which message it is.
+      }
+    }
+    return codec.encode(value instanceof Network<?> network ? network.content() : value);
+  }
 
-private TlaValue encodeEach(List<?> set) {
- List<TlaValue> elements = new ArrayList<>(set.size());
- for (Object message : set) {
-  int hash = message.hashCode();
-  long spread = Mix.of(0, hash);
-  Encoded known = messages.get(spread);
-  if (known == null || !known.isOf(message, hash)) { known = new Encoded(message, hash, codec.encode(message)); messages.put(spread, known); }
-  elements.add(known.tla());
- }
- return TlaValue.set(elements);
-}
+  private TlaValue encodeEach(List<?> set) {
+    List<TlaValue> elements = new ArrayList<>(set.size());
+    for (Object message : set) {
+      int hash = message.hashCode();
+      long spread = Mix.of(0, hash);
+      Encoded known = messages.get(spread);
+      if (known == null || !known.isOf(message, hash)) {
+        known = new Encoded(message, hash, codec.encode(message));
+        messages.put(spread, known);
+      }
+      elements.add(known.tla());
+    }
+    return TlaValue.set(elements);
+  }
 }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The action properties of a spec, evaluated by TLC in steps of the code. They are the properties
- * that a compared model of the protocol checks and that the spec itself defines as {@code [][A]_v}.
+ * The action properties of a spec, evaluated in steps of the code. They are the properties that a
+ * compared model of the protocol checks and that the spec itself defines as {@code [][A]_v}.
  * Liveness and the refinement of a whole spec do not have this form. Safe for use by several
  * threads as long as the spec is open.
  *

@@ -11,9 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The invariants of a spec, evaluated in worlds of the code: nobody has to write them down
- * in Java, or to trust that it was done right. Safe for use by several threads as long as the spec
- * is open.
+ * The invariants of a spec, evaluated in worlds of the code: nobody has to write them down in Java,
+ * or to trust that it was done right. Safe for use by several threads as long as the spec is open.
  *
  * @param <M> the messages of the protocol
  */

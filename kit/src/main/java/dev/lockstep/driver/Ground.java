@@ -11,6 +11,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.internal.CrossChecked;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
@@ -174,6 +175,15 @@ final class Ground {
       }
     }
     return true;
+  }
+
+  /** Has TLC recompute the steps from the states on which a finding rests. */
+  void confirm(Set<Integer> states) throws SpecException {
+    if (model.unbounded() instanceof CrossChecked spec) {
+      for (int state : states) {
+        spec.always().successors(spec.state(values(state)));
+      }
+    }
   }
 
   /** Returns where a state disagrees with what was observed. */

@@ -378,6 +378,7 @@ final class Walk {
       SortedMap<Place, LoggedValue> observed,
       Optional<Conjunct> guard)
       throws SpecException {
+    ground.confirm(belief);
     List<Map<String, TlaValue>> outcomes = new ArrayList<>();
     for (int state : nearestFirst(observed, wanted)) {
       outcomes.add(values(state));

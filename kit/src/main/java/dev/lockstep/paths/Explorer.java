@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Visits all states of a bounded model, breadth-first. Several threads ask TLC for successors; they
- * are put together in one order, so that the same model gives the same graph. Only the states of
- * the last two levels are held as values.
+ * Visits all states of a bounded model, breadth-first. Several threads ask the spec for successors;
+ * they are put together in one order, so that the same model gives the same graph. Only the states
+ * of the last two levels are held as values.
  */
 public final class Explorer {
 

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *     <td>hands a message over, also where the code ignores it</td></tr>
  * <tr><td>{@code state}, {@code messages}</td><td>shows the spec's variables, the messages</td></tr>
  * <tr><td>{@code possible}</td><td>shows what the code may do next</td></tr>
- * <tr><td>{@code check OneDecision}</td><td>has TLC evaluate a definition of the spec</td></tr>
+ * <tr><td>{@code check OneDecision}</td><td>evaluates a definition of the spec</td></tr>
  * </table>
  *
  * <p>Constants and code come first. Not safe for use by several threads.

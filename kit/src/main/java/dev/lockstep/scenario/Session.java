@@ -177,7 +177,7 @@ public final class Session implements AutoCloseable {
 
   /**
    * Returns the invariants of the spec that the models of the protocol check, each with whether it
-   * holds now. TLC evaluates them.
+   * holds now.
    */
   public SequencedMap<String, Boolean> invariants() throws ScenarioException, SpecException {
     return stage().invariants(files);

@@ -27,8 +27,8 @@ public record Property<M>(String name, BiPredicate<World<M>, World<M>> holds) {
   }
 
   /**
-   * Returns the invariants of the spec itself that a run with faults must keep, as TLC evaluates
-   * them.
+   * Returns the invariants of the spec itself that a run with faults must keep, as the engine
+   * evaluates them.
    */
   public static <M> List<Property<M>> ofSpec(SpecInvariants<M> invariants) {
     return invariants.despiteLoss().stream()

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 
 /**
  * A subject that is made of what a binding knows. What must hold are the invariants and action
- * properties of the spec, as TLC evaluates them, and a node logs its own part of the spec's
- * variables. Left to say is how long nodes wait and when a run is over.
+ * properties of the spec, and a node logs its own part of the spec's variables. Left to say is how
+ * long nodes wait and when a run is over.
  *
  * <pre>{@code
  * Simulated.of(binding, Map.of("Server", servers))

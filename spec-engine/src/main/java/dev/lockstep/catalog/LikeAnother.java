@@ -1,6 +1,5 @@
 package dev.lockstep.catalog;
 
-import java.util.Map;
 import static java.util.stream.Collectors.joining;
 
 import dev.lockstep.tlc.Configuration;
@@ -10,6 +9,7 @@ import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -35,12 +35,13 @@ final class LikeAnother {
    * @param other the source of the model that it is like
    * @throws IllegalStateException if TLC cannot read one of the two configurations
    */
-  static SpecSource source(Model model, Model.Like like, SpecSource other, Map<SpecSource, Configuration> known) {
+  static SpecSource source(
+      Model model, Model.Like like, SpecSource other, Map<SpecSource, Configuration> known) {
     List<String> lines =
         like.but().stream().filter(line -> !line.strip().equals(SYMMETRY)).toList();
     String but = String.join("\n", lines) + "\n";
     Configuration original = read(other, known);
-Configuration changed =
+    Configuration changed =
         changed(
             lines.size() < like.but().size() ? withoutSymmetry(original) : original,
             read(new SpecSource(model.module(), other.directories(), model.config(), but), known),
@@ -55,9 +56,14 @@ Configuration changed =
         model.module(), other.directories(), model.config(), about + changed.text());
   }
 
-  private static Configuration read(SpecSource source, Map<SpecSource, Configuration> known) { try { Configuration read = known.get(source);
-if (read == null) { read = Configuration.of(source); known.put(source, read); }
-return read;
+  private static Configuration read(SpecSource source, Map<SpecSource, Configuration> known) {
+    try {
+      Configuration read = known.get(source);
+      if (read == null) {
+        read = Configuration.of(source);
+        known.put(source, read);
+      }
+      return read;
     } catch (SpecException e) {
       throw new IllegalStateException(
           "the configuration of a model cannot be read: " + e.getMessage(), e);

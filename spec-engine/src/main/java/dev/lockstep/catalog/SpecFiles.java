@@ -1,8 +1,7 @@
 package dev.lockstep.catalog;
 
-import java.util.concurrent.ConcurrentHashMap;
-import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ConfigValue;
+import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.value.TlaValue;
@@ -20,6 +19,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The files of a protocol in a temporary directory, which goes away with {@link #close} or, at the
@@ -33,9 +33,9 @@ public final class SpecFiles implements AutoCloseable {
   private final SortedSet<String> inherited;
 
   /** Those that were read: many models are like the same one. */
-private final Map<SpecSource, Configuration> configurations = new ConcurrentHashMap<>();
+  private final Map<SpecSource, Configuration> configurations = new ConcurrentHashMap<>();
 
-private SpecFiles(Protocol protocol, SortedSet<String> inherited) {
+  private SpecFiles(Protocol protocol, SortedSet<String> inherited) {
     this.protocol = protocol;
     this.inherited = Collections.unmodifiableSortedSet(inherited);
     this.temporary = TemporaryDirectory.create("lockstep-specs-");

@@ -9,7 +9,7 @@ import java.util.Locale;
 public enum Engine {
   /** Lockstep's own engine, and TLC for what that cannot decide. */
   AUTO,
-  /** Lockstep's own engine. What it cannot decide is refused, with the reason. */
+  /** Lockstep's own engine. A check that it cannot decide is refused, with the reason. */
   LOCKSTEP,
   /** TLC alone. */
   TLC;

@@ -29,10 +29,10 @@ public interface Spec extends AutoCloseable {
 
   /**
    * Loads a spec for an engine. The answers are the same with each. {@link Engine#AUTO} turns to
-   * Lockstep's evaluator after the first questions, {@link Engine#LOCKSTEP} at once. With both,
-   * TLC answers what that cannot, and recomputes a sample of the answers and each false predicate;
-   * if it differs, the question throws {@link IllegalStateException}. A TLC other than the bundled
-   * one answers alone.
+   * Lockstep's evaluator after the first questions, {@link Engine#LOCKSTEP} at once. With both, TLC
+   * answers what that cannot, and recomputes a sample of the answers and each false predicate; if
+   * it differs, the question throws {@link IllegalStateException}. A TLC other than the bundled one
+   * answers alone.
    *
    * @throws SpecException as {@link #load(SpecSource)} does
    */

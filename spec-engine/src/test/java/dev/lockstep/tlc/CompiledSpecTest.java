@@ -137,9 +137,10 @@ final class CompiledSpecTest extends SmallModels {
         "INIT Init NEXT Next ACTION_CONSTRAINT NotAlong"
       })
   void a_seed_gives_the_same_behaviours_with_both_engines(String config) throws Exception {
+    SpecSource typed = SearchFixture.grid(directory, 4, config);
     SpecSource source =
-        TestSpecs.source(
-            directory, "Grid", SearchFixture.GRID, "CONSTANTS N = 4 Typed = one\n" + config);
+        new SpecSource(
+            "Grid", typed.directories(), "Grid.cfg", typed.config().replace("t_one", "one"));
     Search plan = new Search.Simulation(7, 30, OptionalLong.of(100), false);
     ModelChecker.Options options = ModelChecker.Options.deterministic();
 

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.internal.evaluation;
 
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +19,9 @@ public final class Attempts {
   private volatile boolean isGivenUp;
   private volatile @Nullable String reason;
 
-  /** Says whether the attempt with a number from 1 is in the sample: two for each doubling. */
+  /** Says whether the attempt with a number from 1 is in the sample: the powers of two. */
   public static boolean isSampled(long number) {
-    return number >>> Long.numberOfTrailingZeros(number) <= 3;
+    return Long.bitCount(number) == 1;
   }
 
   /** Counts an attempt, and returns its number. */
@@ -30,7 +31,7 @@ public final class Attempts {
 
   /** Notes that an attempt has ended without an answer. */
   public void failed(Throwable cause) {
-    reason = cause instanceof StackOverflowError ? "a recursion is too deep" : cause.getMessage();
+    reason = cause instanceof EvaluationException ? cause.getMessage() : cause.toString();
     if (failures.incrementAndGet() > FEW + attempts.get() / 4) {
       isGivenUp = true;
     }

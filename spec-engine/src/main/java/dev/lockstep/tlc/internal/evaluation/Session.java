@@ -4,6 +4,7 @@ import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.code.Formula;
 import dev.lockstep.evaluator.internal.code.Relation;
 import dev.lockstep.evaluator.internal.code.StateSink;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;

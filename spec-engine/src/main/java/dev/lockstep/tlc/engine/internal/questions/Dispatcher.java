@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.questions;
 
-import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.EngineErrors;
@@ -59,9 +58,11 @@ final class Dispatcher {
     T byLockstep(Program program, Session session);
 
     /** Returns for how many simple questions it counts. */
-default int cost() { return 1; }
+    default int cost() {
+      return 1;
+    }
 
-/** Says whether a verdict may rest on this answer alone. */
+    /** Says whether a verdict may rest on this answer alone. */
     default boolean isViolation(T answer) {
       return false;
     }
@@ -105,7 +106,12 @@ default int cost() { return 1; }
     T ours;
     try {
       ours = states.spec.lock().ask(() -> byLockstep(question));
-    } catch (EvaluationException | StackOverflowError e) {
+    } catch (OutOfMemoryError e) {
+      // TLC does not list some sets that Lockstep's evaluator does.
+      topic.attempts.giveUp("memory ran out");
+      return question.byTlc();
+    } catch (RuntimeException | StackOverflowError e) {
+      // Also what a filter throws, which is then reported as it is with TLC alone.
       topic.attempts.failed(e);
       return question.byTlc();
     }

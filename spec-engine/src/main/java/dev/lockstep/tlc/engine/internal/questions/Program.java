@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.questions;
 
 import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.compilation.Scope;
 import dev.lockstep.tlc.engine.internal.compilation.Translator;

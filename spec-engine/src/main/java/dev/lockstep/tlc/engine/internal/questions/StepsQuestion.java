@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class StepsQuestion implements Dispatcher.Question<List<SpecStep>> {
 
   /** About how many instances of actions a spec has. */
-private static final int ALL_ACTIONS = 50;
+  private static final int ALL_ACTIONS = 50;
 
-private final DualState from;
+  private final DualState from;
   private final NextRelation.Selection selection;
   private final Predicate<SpecState> accepts;
   private @Nullable List<SpecStep> ours;
@@ -34,9 +34,11 @@ private final DualState from;
   }
 
   @Override
-public int cost() { return selection.isAll() ? ALL_ACTIONS : 1; }
+  public int cost() {
+    return selection.isAll() ? ALL_ACTIONS : 1;
+  }
 
-@Override
+  @Override
   public List<SpecStep> byLockstep(Program program, Session session) {
     Predicate<SpecState> summing =
         target -> {
