@@ -27,7 +27,7 @@ final class Choice extends Step.Branching {
     this.slot = isAssignment ? term.operand(0).slot() : term.slot();
     Term items = term.operand(isAssignment ? 1 : 0);
     this.isSet = items.op() == Op.AS_SET;
-    this.collection = compiler.compile(isSet ? items.operand(0) : items);
+    this.collection = isAssignment ? compiler.compile(items) : compiler.selections.items(term);
     this.factors = items.op() == Op.COMBINATIONS ? compiler.compile(items.operand(0)) : null;
     this.body = body;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.code;
 
+import java.util.function.Supplier;
 import dev.lockstep.evaluator.internal.term.ForeignOperator;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Primitives;
@@ -19,9 +20,14 @@ final class Compiler {
   /** What is cheaper than this, beside one for each slot of the key, is computed each time. */
   private static final int MEMO_COST = Integer.getInteger("mc", 3);
 
-  final Warnings warnings = new Warnings();
+  /** From this cost on, an operand may gain from a finer key than its user has. */
+private static final int DEAR = Integer.getInteger("dear", 20);
+
+final Warnings warnings = new Warnings();
   final FreeSlots free = new FreeSlots();
-  private final Primitives primitives;
+  final Selections selections;
+private final Inputs inputs = new Inputs(this);
+private final Primitives primitives;
   private final MemoBudget budget;
   private final IdentityHashMap<Term, Node> plainNodes = new IdentityHashMap<>();
   private final IdentityHashMap<Term, Node> memos = new IdentityHashMap<>();
@@ -29,6 +35,7 @@ final class Compiler {
   Compiler(Terms terms, MemoBudget budget) {
     this.primitives = terms.primitives();
     this.budget = budget;
+this.selections = new Selections(this, terms.variables());
   }
 
   /** Returns the node of a term, with a memo if that may pay. */
@@ -39,14 +46,16 @@ final class Compiler {
     }
     Node memo = memos.get(term);
     if (memo == null) {
-      memo = memo(plain(term), slots, term.cost(), term.isBoolean());
+      Supplier<Input[]> finer = new Supplier<>() {
+ @Override public Input[] get() { return inputs.finerThanSlots(term); }
+};
+memo = new Memo(plain(term), slots, finer, term.cost(), term.isBoolean(), budget);
       memos.put(term, memo);
     }
     return memo;
   }
 
-  Node memo(Node node, int[] slots, int cost, boolean isBoolean) {
-    return new Memo(node, slots, cost, isBoolean, budget);
+  Node memo(Node node, int slot, int cost) { return new Memo(node, new int[] {slot}, null, cost, false, budget);
   }
 
   /** Returns a node that is compiled when it first runs, which it may never do. */
@@ -77,7 +86,7 @@ final class Compiler {
   /** An operand that reads all that its only user does would miss whenever that misses. */
   private Node operand(Term operand, Term user) {
     return !operand.isShared()
-            && user.op().boundSlots() == 0
+            && operand.cost() < DEAR && user.op().boundSlots() == 0
             && Arrays.equals(free.of(operand), free.of(user))
         ? plain(operand)
         : compile(operand);
@@ -134,7 +143,7 @@ final class Compiler {
     Op op = term.op();
     Term items = term.operand(0);
     boolean isChecked = items.op() == Op.AS_SET;
-    Node collection = compile(isChecked ? items.operand(0) : items);
+    Node collection = selections.items(term);
     boolean isSet = isChecked || items.isLazy() || op == Op.FUNCTION;
     Loops loop = new Loops(term.slot(), collection, isSet, compile(term.body()));
     return switch (op) {

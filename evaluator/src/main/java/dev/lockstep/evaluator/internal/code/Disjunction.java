@@ -45,7 +45,7 @@ final class Disjunction extends Step.Branching {
     }
     List<Node> memos = new ArrayList<>();
     for (Map.Entry<Integer, Mask> mask : bySlot.entrySet()) {
-      memos.add(compiler.memo(mask.getValue(), new int[] {mask.getKey()}, MAX_GUARD_COST, false));
+      memos.add(compiler.memo(mask.getValue(), mask.getKey(), MAX_GUARD_COST));
     }
     return memos.toArray(new Node[0]);
   }

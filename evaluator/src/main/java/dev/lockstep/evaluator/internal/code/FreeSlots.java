@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.code;
 
+import java.util.Objects;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.term.Term;
@@ -16,7 +17,21 @@ public final class FreeSlots {
   private final IdentityHashMap<Term, int[]> ofTerms = new IdentityHashMap<>();
   private final Map<Recursion, int[]> ofRecursions = new HashMap<>();
 
-  /** Returns the slots in ascending order. The array must not be changed. */
+  private final Map<Integer, Term> slotTerms = new HashMap<>();
+
+/** Returns the term of a slot that was found to be free in some term. */
+Term termOf(int slot) { return Objects.requireNonNull(slotTerms.get(slot)); }
+
+/** Returns the slots that a term binds in its last operand. */
+static int[] boundBy(Term term) {
+ return switch (term.op().boundSlots()) {
+  case 0 -> term.op() == Op.ENABLED ? (int[]) term.detail() : NONE;
+  case 1 -> new int[] {term.slot()};
+  default -> new int[] {term.slot(), term.slot() + 1};
+ };
+}
+
+/** Returns the slots in ascending order. The array must not be changed. */
   public int[] of(Term term) {
     int[] free = ofTerms.get(term);
     if (free == null) {
@@ -29,22 +44,19 @@ public final class FreeSlots {
   private int[] compute(Term term) {
     Op op = term.op();
     if (op == Op.SLOT || op == Op.PRIMED) {
-      return new int[] {term.slot()};
+      slotTerms.put(term.slot(), term);
+return new int[] {term.slot()};
     }
     int[] free = op == Op.CALL ? of((Recursion) term.detail()) : NONE;
     Term[] operands = term.operands();
     for (int i = 0; i < operands.length; i++) {
       int[] own = of(operands[i]);
-      for (int j = 0; i == operands.length - 1 && j < op.boundSlots(); j++) {
-        own = without(own, term.slot() + j);
-      }
-      free = union(free, own);
-    }
-    return op == Op.ENABLED ? without(free, (int[]) term.detail()) : free;
+      free = union(free, i == operands.length - 1 ? without(own, boundBy(term)) : own); }
+return free;
   }
 
   /** Returns what a recursion reads beside its parameters. */
-  private int[] of(Recursion recursion) {
+  int[] of(Recursion recursion) {
     int[] free = ofRecursions.get(recursion);
     if (free == null) {
       // Its calls of itself add nothing. What is found on that assumption is right only for it.
@@ -53,6 +65,7 @@ public final class FreeSlots {
       inside.ofRecursions.put(recursion, NONE);
       free = without(inside.of(recursion.body()), recursion.parameters());
       ofRecursions.put(recursion, free);
+slotTerms.putAll(inside.slotTerms);
     }
     return free;
   }

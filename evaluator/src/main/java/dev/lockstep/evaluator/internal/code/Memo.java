@@ -1,5 +1,7 @@
 package dev.lockstep.evaluator.internal.code;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
 
@@ -14,7 +16,14 @@ import dev.lockstep.evaluator.internal.value.Value;
 final class Memo extends Node {
 
   private static final int MAX_SIZE = 1 << Integer.getInteger("mb", 14);
-  private static final int GROWTH = 4;
+  
+/** A table that has to be larger than this gets the finer key, if there is one. */
+private static final int MAX_COARSE_SIZE = Integer.getInteger("cs", 1024);
+
+/** A finer key pays if the node costs this much for each of its inputs. */
+private static final int INPUT_COST = Integer.getInteger("ic", 6);
+
+private static final int GROWTH = 4;
   private static final int ENTRY_BYTES = 12;
 
   /** What a look into a large table costs, in the units of {@link Term#cost}. */
@@ -31,13 +40,20 @@ final class Memo extends Node {
 
   private final Node node;
   private final int[] slots;
-  private final int saving;
+  private final int cost;
   private final MemoBudget budget;
 
   /** A boolean is kept in the lowest bit of its key, and needs no second array. */
   private final boolean isBoolean;
 
-  private long[] keys = new long[1];
+  /** Gives the parts of the slots that the node reads; null once it was asked. */
+private @Nullable Supplier<Input[]> finer;
+
+/** What the key is made of instead of the slots. */
+private Input @Nullable [] inputs;
+
+private Input @Nullable [] foundInputs;
+private long[] keys = new long[1];
   private Value[] values;
   private long hits;
   private long misses;
@@ -46,17 +62,27 @@ final class Memo extends Node {
   private long grantedBytes = Long.MAX_VALUE;
   private int pauses;
 
-  Memo(Node node, int[] slots, int cost, boolean isBoolean, MemoBudget budget) {
+  Memo(Node node, int[] slots, @Nullable Supplier<Input[]> finer, int cost, boolean isBoolean, MemoBudget budget) {
     this.node = node;
-    this.slots = slots;
-    this.saving = Math.min(cost, MAX_SAVING);
+    this.slots = slots; this.finer = finer;
+    this.cost = cost;
     this.isBoolean = isBoolean;
     this.budget = budget;
     this.values = isBoolean ? NO_VALUES : new Value[1];
   }
 
   private long key(Value[] frame) {
-    long key = ODD;
+ return inputs == null ? key(slots, frame) : key(inputs, frame);
+}
+
+/** It begins with another number than the key of slots, whose entries are still in the table. */
+private static long key(Input[] inputs, Value[] frame) {
+ long key = -ODD;
+ for (Input input : inputs) { key = (key ^ (key >>> 29)) * ODD + input.hash(frame); }
+ return key;
+}
+
+private static long key(int[] slots, Value[] frame) { long key = ODD;
     for (int slot : slots) {
       Value value = frame[slot];
       key = (key ^ (key >>> 29)) * ODD + (value == null ? 0 : value.hash());
@@ -112,10 +138,15 @@ final class Memo extends Node {
   private void review() {
     int size = keys.length;
     int wanted = hits < ENOUGH_HITS * misses ? Math.min(GROWTH * size, MAX_SIZE) : size;
-    long entryBytes = ENTRY_BYTES + 2 * storedBytes / misses;
+    if (finer != null && wanted > MAX_COARSE_SIZE) {
+ Input[] found = finer.get();
+ finer = null;
+ if (found.length > 0 && cost >= INPUT_COST * found.length) { foundInputs = found; wanted = size; hits = misses; }
+}
+long entryBytes = ENTRY_BYTES + 2 * storedBytes / misses;
     long granted = budget.exchange(size > 1 ? grantedBytes : 0, wanted * entryBytes);
     int next = Integer.highestOneBit((int) (granted / entryBytes));
-    boolean isUseless = next <= size && hits * saving < (hits + misses) * LOOKUP_COST;
+    boolean isUseless = next <= size && hits * Math.min(cost, MAX_SAVING) < (hits + misses) * LOOKUP_COST;
     if (isUseless || next <= 1) {
       budget.exchange(granted, 0);
       grantedBytes = Long.MAX_VALUE;
@@ -125,8 +156,8 @@ final class Memo extends Node {
       grantedBytes = granted;
       missesToReview = next;
     }
-    hits = 0;
-    misses = 0;
+    inputs = next > 1 ? foundInputs : null;
+hits = 0; misses = 0;
     storedBytes = 0;
     if (next != size) {
       resize(next);

@@ -23,6 +23,7 @@ public final class Term {
   final boolean isLazy;
 
   private final int cost;
+private final boolean hasCall;
 
   /** How many terms have it as an operand. It only steers memos, so a stale number does no harm. */
   int parents;
@@ -34,9 +35,9 @@ public final class Term {
     this.detail = detail;
     this.operands = operands;
     long sum = op.cost;
-    for (Term operand : operands) {
-      sum += operand.cost;
-    }
+    boolean calls = op == Op.CALL || op == Op.FOREIGN;
+for (Term operand : operands) { sum += operand.cost; calls |= operand.hasCall; }
+this.hasCall = calls;
     if (op.form() == Op.Form.LOOP) {
       sum += ROUNDS * (1L + body().cost);
     }
@@ -87,7 +88,10 @@ public final class Term {
     return cost;
   }
 
-  public boolean isLazy() {
+  /** Says whether it has a recursion or a foreign operator in it, which may take any time. */
+public boolean hasCall() { return hasCall; }
+
+public boolean isLazy() {
     return isLazy;
   }
 

@@ -166,7 +166,8 @@ public final class Value {
     return mix(hash + (index + 2L) * GAMMA);
   }
 
-  long hashAsElement() {
+  /** Returns what it adds to the hash of a set. */
+public long hashAsElement() {
     return mix(hash + GAMMA);
   }
 

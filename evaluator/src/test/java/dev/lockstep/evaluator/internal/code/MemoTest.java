@@ -20,7 +20,7 @@ final class MemoTest {
             return Sets.range(frame[0].asInteger(), frame[1].asInteger());
           }
         };
-    return new Memo(range, new int[] {0, 1}, 50, false, new MemoBudget(bytes));
+    return new Memo(range, new int[] {0, 1}, null, 50, false, new MemoBudget(bytes));
   }
 
   private static void ask(Memo memo, int times) {

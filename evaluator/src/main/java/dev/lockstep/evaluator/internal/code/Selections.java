@@ -1,0 +1,154 @@
+package dev.lockstep.evaluator.internal.code;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Value;
+/**
+ * Finds the loops that can use a {@link SetIndex}: those over a part of the state whose body begins
+ * with tests of the element alone. The body keeps these tests. An element is left out only if the
+ * body would have done nothing for it, and would not have failed.
+ */
+final class Selections {
+
+  /** Tests run also for loops that would not have, so they must be cheap. */
+  private static final int MAX_TEST_COST = 5_000;
+
+  private final Compiler compiler;
+  private final int stateSlots;
+  private final Map<Term, SetIndex> indexes = new HashMap<>();
+  private final Map<Term, SetIndex.@Nullable Selection> ofLoops = new HashMap<>();
+  private final Map<List<Object>, SetIndex.Selection> ofTests = new HashMap<>();
+
+  Selections(Compiler compiler, int variables) {
+    this.compiler = compiler;
+    this.stateSlots = 2 * variables;
+  }
+
+  /** Returns what a loop goes through, without the check that it is a set. */
+  static Term collection(Term loop) {
+    Term items = loop.operand(0);
+    return items.op() == Op.AS_SET ? items.operand(0) : items;
+  }
+
+  /** Returns the node of a loop's {@link #collection}, or of as much of it as matters. */
+  Node items(Term loop) {
+    Node whole = compiler.compile(collection(loop));
+    SetIndex.Selection selection = of(loop);
+    if (selection == null) {
+      return whole;
+    }
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        return selection.of(whole.value(frame), frame);
+      }
+    };
+  }
+
+  SetIndex.@Nullable Selection of(Term loop) {
+    if (!ofLoops.containsKey(loop)) {
+      ofLoops.put(loop, isOverState(loop) ? create(loop) : null);
+    }
+    return ofLoops.get(loop);
+  }
+
+  private boolean isOverState(Term loop) {
+    int[] slots = compiler.free.of(loop.operand(0));
+    return loop.operand(0).op() == Op.AS_SET
+        && slots.length == 1
+        && slots[0] < stateSlots
+        && Inputs.isPath(collection(loop));
+  }
+
+  private SetIndex.@Nullable Selection create(Term loop) {
+    // MULTIPLY is missing, as its order depends on which element is the first.
+    Value neutral =
+        switch (loop.op()) {
+          case EXISTS, ACTION_EXISTS, FILTER, CHOOSE -> Value.FALSE;
+          case FOR_ALL -> Value.TRUE;
+          case SUM -> Value.of(0);
+          default -> null;
+        };
+    List<Object> key = new ArrayList<>(List.of(collection(loop), loop.slot()));
+    Node test = neutral == null ? null : mayDiffer(loop.body(), neutral, loop.slot(), key);
+    if (test == null) {
+      return null;
+    }
+    if (!ofTests.containsKey(key)) {
+      SetIndex index = indexes.getOrDefault(collection(loop), new SetIndex());
+      indexes.put(collection(loop), index);
+      ofTests.put(key, index.select(loop.slot(), test));
+    }
+    return ofTests.get(key);
+  }
+
+  /**
+   * Returns a test of the slot that is false only if the term has the given value, or null.
+   *
+   * @param key is extended by what identifies the test
+   */
+  private @Nullable Node mayDiffer(Term term, Value value, int slot, List<Object> key) {
+    Term[] of = term.operands();
+    if (term.op() == Op.GUARD) {
+      return mayDiffer(of[1], Value.of(0), slot, key);
+    } else if (isLocal(term, slot)) {
+      Collections.addAll(key, term, value.hash());
+      return differs(compiler.plain(term), value);
+    }
+    boolean isTruth = value.kind() == Value.BOOLEAN;
+    return switch (term.op()) {
+      case AND, ACTION_AND -> isTruth ? junction(of, value, !value.asBoolean(), slot, key) : null;
+      case OR, ACTION_OR -> isTruth ? junction(of, value, value.asBoolean(), slot, key) : null;
+      case PLUS -> isTruth ? null : junction(of, value, false, slot, key);
+      case NOT -> isTruth ? mayDiffer(of[0], Value.of(!value.asBoolean()), slot, key) : null;
+      case IF, ACTION_IF -> {
+        Value otherwise = of[2].constant();
+        yield (otherwise != null && otherwise.is(value)) ? mayDiffer(of[0], Value.FALSE, slot, key) : null;
+      }
+      default -> null;
+    };
+  }
+
+  /** For a term that has the value if the first such operand decides, or else if all have it. */
+  private @Nullable Node junction(Term[] operands, Value value, boolean oneDecides, int slot, List<Object> key) {
+    List<Node> tests = new ArrayList<>();
+    List<Object> parts = new ArrayList<>(List.of(oneDecides));
+    for (Term operand : operands) {
+      Node test = mayDiffer(operand, value, slot, parts);
+      if (test != null) {
+        tests.add(test);
+      } else if (!oneDecides) {
+        return null;
+      }
+      if (oneDecides && !isLocal(operand, slot)) {
+        break;
+      }
+    }
+    key.add(parts);
+    return tests.isEmpty() ? null : Conditions.junction(tests.toArray(new Node[0]), !oneDecides);
+  }
+
+  private boolean isLocal(Term term, int slot) {
+    return !term.assigns()
+        && !term.hasCall()
+        && term.cost() <= MAX_TEST_COST
+        && FreeSlots.without(compiler.free.of(term), slot).length == 0;
+  }
+
+  private static Node differs(Node node, Value value) {
+    return new Node.Condition() {
+      @Override
+      boolean test(Value[] frame) {
+        return value.kind() == Value.BOOLEAN
+            ? node.test(frame) != value.asBoolean()
+            : node.value(frame).asInteger() != value.asInteger();
+      }
+    };
+  }
+}
