@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -9,7 +10,10 @@ import java.util.List;
 /** Makes the steps of an action, from its end to its beginning. */
 final class ActionCompiler {
 
-  private final Compiler compiler;
+  private static final int MAX_UNFOLDINGS = 10_000;
+
+private final Compiler compiler;
+private int unfoldings;
 
   /** Whether only the existence of a step matters, so that no way is gone twice. */
   private final boolean isEnabled;
@@ -27,12 +31,19 @@ final class ActionCompiler {
       case ACTION_EXISTS -> new Choice(action, compile(action.body(), next), next, compiler);
       case ACTION_FOR_ALL -> new UniversalStep(action, next, compiler, this);
       case PICK -> new Choice(action, next, next, compiler);
-      case GUARD -> guard(action, next);
+      case ACTION_CALL -> new RecursiveStep(action, next, compiler, this);
+case GUARD -> guard(action, next);
       default -> new Conjunction(List.of(action), next, compiler);
     };
   }
 
-  private Step conjunction(List<Term> conjuncts, Step next) {
+  /** Compiles the body of a recursive action once more. */
+Step unfold(Recursion recursion, Step next) {
+ if (++unfoldings > MAX_UNFOLDINGS) { throw EvaluationException.unsupported("a recursive action with too many calls"); }
+ return compile(recursion.body(), next);
+}
+
+private Step conjunction(List<Term> conjuncts, Step next) {
     Step rest = next;
     for (int end = conjuncts.size(); end > 0; ) {
       int start = end;

@@ -21,12 +21,11 @@ final class Binders {
     }
   }
 
-  private static Value with(Value[] frame, int slot, Value bound, Node body) {
+  @SuppressWarnings("NullAway") // a slot may be empty
+private static Value with(Value[] frame, int slot, @Nullable Value bound, Node body) {
     Value outer = frame[slot];
     frame[slot] = bound;
-    Value result = body.value(frame);
-    frame[slot] = outer;
-    return result;
+    try { return body.value(frame); } finally { frame[slot] = outer; }
   }
 
   static Node let(int slot, Node bound, Node body) {
@@ -38,7 +37,17 @@ final class Binders {
     };
   }
 
-  static Node call(Compiler compiler, Recursion recursion, Node[] arguments) {
+  static Node argument(int slot, Node argument, Node body) {
+ return new Node() {
+  @Override Value evaluate(Value[] frame) {
+   Value value;
+   try { value = argument.value(frame); } catch (EvaluationException e) { value = null; }
+   return with(frame, slot, value, body);
+  }
+ };
+}
+
+static Node call(Compiler compiler, Recursion recursion, Node[] arguments) {
     int[] parameters = recursion.parameters();
     return new Node() {
       private @Nullable Node body;

@@ -28,7 +28,9 @@ final Warnings warnings = new Warnings();
   final Selections selections;
 private final Inputs inputs = new Inputs(this);
 private final Primitives primitives;
-  private final MemoBudget budget;
+  final MemoBudget budget;
+final Thresholds thresholds = new Thresholds();
+final int maxCoarseSize = thresholds.maxCoarseSize();
   private final IdentityHashMap<Term, Node> plainNodes = new IdentityHashMap<>();
   private final IdentityHashMap<Term, Node> memos = new IdentityHashMap<>();
 
@@ -46,17 +48,19 @@ this.selections = new Selections(this, terms.variables());
     }
     Node memo = memos.get(term);
     if (memo == null) {
-      Supplier<Input[]> finer = new Supplier<>() {
- @Override public Input[] get() { return inputs.finerThanSlots(term); }
-};
-memo = new Memo(plain(term), slots, finer, term.cost(), term.isBoolean(), budget);
-      memos.put(term, memo);
+      memo = new Memo(plain(term), slots, term.cost(), term, this);
+memos.put(term, memo);
     }
     return memo;
   }
 
-  Node memo(Node node, int slot, int cost) { return new Memo(node, new int[] {slot}, null, cost, false, budget);
-  }
+  Node memo(Node node, int slot, int cost) { return new Memo(node, new int[] {slot}, cost, null, this); }
+
+/** Returns the inputs of a term, if they make a better key for its memo than its slots do. */
+Input @Nullable [] finerKey(Term term) {
+ Input[] found = inputs.finerThanSlots(term);
+ return (found.length > 0 && term.cost() >= thresholds.costPerInput() * found.length) ? found : null;
+}
 
   /** Returns a node that is compiled when it first runs, which it may never do. */
   Node deferred(Term term) {
@@ -124,7 +128,7 @@ memo = new Memo(plain(term), slots, finer, term.cost(), term.isBoolean(), budget
       case PAIRS_EQUAL -> Conditions.pairsEqual(of);
       case LESS -> Conditions.atMost(of[0], 1, of[1]);
       case AT_MOST -> Conditions.atMost(of[0], 0, of[1]);
-      case IN -> Conditions.member(of[0], of[1]);
+      case IN -> Conditions.member(of[0], selections.items(term));
       case APPLY -> {
         Value key = term.operand(1).constant();
         yield key == null ? Operations.apply(of[0], of[1]) : Operations.field(of[0], key);
@@ -132,9 +136,10 @@ memo = new Memo(plain(term), slots, finer, term.cost(), term.isBoolean(), budget
       case SET_OF -> Operations.setOf(of);
       case FUNCTION_OF -> Operations.functionOf((Value) term.detail(), of);
       case FOREIGN -> Operations.foreign((ForeignOperator) term.detail(), of);
-      case CALL -> Binders.call(this, (Recursion) term.detail(), of);
+      case CALL, ACTION_CALL -> Binders.call(this, (Recursion) term.detail(), of);
       case LET -> Binders.let(term.slot(), of[0], of[1]);
-      case EXCEPT -> Binders.except(term.slot(), of, warnings);
+      case ARGUMENT -> Binders.argument(term.slot(), of[0], of[1]);
+case EXCEPT -> Binders.except(term.slot(), of, warnings);
       default -> Operations.strict(primitives, term.op(), of);
     };
   }

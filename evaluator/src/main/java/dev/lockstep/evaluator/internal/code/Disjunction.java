@@ -64,7 +64,7 @@ final class Disjunction extends Step.Branching {
       }
       return true;
     }
-    if (term.assigns() || term.cost() > MAX_GUARD_COST || !isPlain(term)) {
+    if (term.assigns() || term.cost() > MAX_GUARD_COST || term.hasCall()) {
       return false;
     }
     int[] slots = compiler.free.of(term);
@@ -79,16 +79,6 @@ final class Disjunction extends Step.Branching {
     mask.add(
         bit, compiler.plain(term.op() == Op.GUARD ? term.body() : term), term.op() == Op.GUARD);
     return true;
-  }
-
-  /** Says whether a term binds nothing, so that the frame is intact if it fails. */
-  private static boolean isPlain(Term term) {
-    for (Term operand : term.operands()) {
-      if (!isPlain(operand)) {
-        return false;
-      }
-    }
-    return term.op().boundSlots() == 0 && term.op() != Op.ENABLED;
   }
 
   @Override

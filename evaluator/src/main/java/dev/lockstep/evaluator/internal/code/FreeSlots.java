@@ -47,7 +47,7 @@ static int[] boundBy(Term term) {
       slotTerms.put(term.slot(), term);
 return new int[] {term.slot()};
     }
-    int[] free = op == Op.CALL ? of((Recursion) term.detail()) : NONE;
+    int[] free = op.isCall() ? of((Recursion) term.detail()) : NONE;
     Term[] operands = term.operands();
     for (int i = 0; i < operands.length; i++) {
       int[] own = of(operands[i]);

@@ -36,10 +36,10 @@ final class Inputs {
     return term.constant() != null || isPath(term);
   }
 
-  private static boolean isInput(Term term) {
+  private boolean isInput(Term term) {
     return switch (term.op()) {
       case LENGTH -> isPath(term.operand(0));
-      case IN -> isPath(term.operand(1)) && isKey(term.operand(0));
+      case IN -> isPath(term.operand(1)) && isKey(term.operand(0)) && compiler.selections.of(term) == null;
       default -> isPath(term);
     };
   }
@@ -79,20 +79,21 @@ final class Inputs {
 
   private Set<Input> ofOperands(Term term) {
     Set<Input> inputs = new LinkedHashSet<>();
-    if (term.op() == Op.CALL) {
+    if (term.op().isCall()) {
       for (int slot : compiler.free.of((Recursion) term.detail())) {
         inputs.add(input(compiler.free.termOf(slot)));
       }
     }
     Term[] operands = term.operands();
-    SetIndex.Selection selection = term.op().form() == Op.Form.LOOP ? compiler.selections.of(term) : null;
+    SetIndex.Selection selection = compiler.selections.of(term);
     if (selection != null) {
       Term set = Selections.collection(term);
       Input input = known.getOrDefault(selection, new Input(set, input(set), null, selection));
       known.put(selection, input);
       inputs.add(input);
     }
-    for (int i = selection == null ? 0 : 1; i < operands.length; i++) {
+    for (int i = 0; i < operands.length; i++) {
+if (selection != null && i == Selections.position(term)) { continue; }
       int[] bound = i == operands.length - 1 ? FreeSlots.boundBy(term) : new int[0];
       for (Input input : of(operands[i])) {
         addOutside(input, bound, inputs);

@@ -35,14 +35,14 @@ final class Loops {
   /** Returns the first item for which the body has a truth value. */
   private @Nullable Value first(Value[] frame, boolean truth) {
     Value outer = frame[slot];
+try {
     for (Value item : items(frame)) {
       frame[slot] = item;
       if (body.test(frame) == truth) {
-        frame[slot] = outer;
         return item;
       }
     }
-    frame[slot] = outer;
+    } finally { frame[slot] = outer; }
     return null;
   }
 
@@ -78,13 +78,14 @@ final class Loops {
         Value[] kept = new Value[items.length];
         int size = 0;
         Value outer = frame[slot];
+try {
         for (Value item : items) {
           frame[slot] = item;
           if (body.test(frame)) {
             kept[size++] = item;
           }
         }
-        frame[slot] = outer;
+        } finally { frame[slot] = outer; }
         if (size == items.length) {
           return all;
         }
@@ -102,11 +103,12 @@ final class Loops {
         Value[] items = items(all);
         Value[] results = new Value[items.length];
         Value outer = frame[slot];
+try {
         for (int i = 0; i < items.length; i++) {
           frame[slot] = items[i];
           results[i] = body.value(frame);
         }
-        frame[slot] = outer;
+        } finally { frame[slot] = outer; }
         return op == Op.FUNCTION
             ? Value.function(all, results)
             : op == Op.SET_MAP ? Sets.of(results) : Value.sequence(results);
@@ -120,11 +122,12 @@ final class Loops {
       Value evaluate(Value[] frame) {
         long sum = 0;
         Value outer = frame[slot];
+try {
         for (Value item : items(frame)) {
           frame[slot] = item;
           sum += body.value(frame).asInteger();
         }
-        frame[slot] = outer;
+        } finally { frame[slot] = outer; }
         return Integers.exact(sum);
       }
     };
@@ -142,11 +145,12 @@ final class Loops {
         Value[] items = items(frame);
         long product = 1;
         Value outer = frame[slot];
+try {
         for (int i = 0; i < items.length && product != 0 && product == (int) product; i++) {
           frame[slot] = conjunct(items, i);
           product *= body.value(frame).asInteger();
         }
-        frame[slot] = outer;
+        } finally { frame[slot] = outer; }
         return Integers.exact(product);
       }
     };
@@ -157,10 +161,7 @@ final class Loops {
     Value outerSecond = frame[slot + 1];
     frame[slot] = first;
     frame[slot + 1] = second;
-    Value result = body.value(frame);
-    frame[slot] = outerFirst;
-    frame[slot + 1] = outerSecond;
-    return result;
+    try { return body.value(frame); } finally { frame[slot] = outerFirst; frame[slot + 1] = outerSecond; }
   }
 
   Node fold(Node base) {

@@ -1,39 +1,38 @@
 package dev.lockstep.evaluator.internal.code;
 
 import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
-
 /**
  * Remembers the values of a node by a hash of the slots that it reads. Most expressions read few
- * variables, and these have few values however many states there are.
+ * variables, and these have few values however many states there are. Where they have many, the key
+ * becomes a hash of the {@link Inputs}.
  *
  * <p>The table is direct-mapped, and a new entry replaces the old one. After as many misses as it
  * has entries, it is reviewed: it grows while misses are frequent, shrinks to what the budget
- * allows, and keeps only the last value for a while if it saves less than it costs.
+ * allows, and is dropped for a while if it saves less than it costs.
  */
 final class Memo extends Node {
 
   private static final int MAX_SIZE = 1 << Integer.getInteger("mb", 14);
-  
-/** A table that has to be larger than this gets the finer key, if there is one. */
-private static final int MAX_COARSE_SIZE = Integer.getInteger("cs", 1024);
 
-/** A finer key pays if the node costs this much for each of its inputs. */
-private static final int INPUT_COST = Integer.getInteger("ic", 6);
+  /** A large table is outside the processor's caches, and slower than a cheap node. */
+  private static final int ENTRIES_PER_COST = Integer.getInteger("ec", 256);
 
-private static final int GROWTH = 4;
+  private static final int GROWTH = 4;
   private static final int ENTRY_BYTES = 12;
 
   /** What a look into a large table costs, in the units of {@link Term#cost}. */
   private static final int LOOKUP_COST = Integer.getInteger("lc", 8);
 
   /** Parts of the node have memos, too, so a hit seldom saves more than this. */
-  private static final int MAX_SAVING = Integer.getInteger("ms", 60);
+  private static final int MAX_SAVING = Integer.getInteger("ms", 40);
 
   /** With so many hits for each miss, a larger table would not pay. */
   private static final int ENOUGH_HITS = Integer.getInteger("eh", 32);
+
+  /** The first pause, in multiples of the table's size. Each further one is four times as long. */
+  private static final long PAUSE = 32;
 
   private static final long ODD = 0x9E3779B97F4A7C15L;
   private static final Value[] NO_VALUES = {};
@@ -41,20 +40,21 @@ private static final int GROWTH = 4;
   private final Node node;
   private final int[] slots;
   private final int cost;
-  private final MemoBudget budget;
+  private final Compiler compiler;
 
   /** A boolean is kept in the lowest bit of its key, and needs no second array. */
   private final boolean isBoolean;
 
-  /** Gives the parts of the slots that the node reads; null once it was asked. */
-private @Nullable Supplier<Input[]> finer;
+  /** Without its last value, a {@code LET} that is used twice at each level would take too long. */
+  private final boolean keepsLast;
 
-/** What the key is made of instead of the slots. */
-private Input @Nullable [] inputs;
+  /** The term, until its inputs were looked for. */
+  private @Nullable Term unrefined;
 
-private Input @Nullable [] foundInputs;
-private long[] keys = new long[1];
+  private Input @Nullable [] inputs;
+  private long[] keys = new long[1];
   private Value[] values;
+  private long callsToSkip;
   private long hits;
   private long misses;
   private long missesToReview = 1;
@@ -62,32 +62,41 @@ private long[] keys = new long[1];
   private long grantedBytes = Long.MAX_VALUE;
   private int pauses;
 
-  Memo(Node node, int[] slots, @Nullable Supplier<Input[]> finer, int cost, boolean isBoolean, MemoBudget budget) {
+  /** Creates one for a node, which may be that of a term. */
+  Memo(Node node, int[] slots, int cost, @Nullable Term term, Compiler compiler) {
     this.node = node;
-    this.slots = slots; this.finer = finer;
+    this.slots = slots;
     this.cost = cost;
-    this.isBoolean = isBoolean;
-    this.budget = budget;
+    this.compiler = compiler;
+    this.unrefined = term;
+    this.isBoolean = term != null && term.isBoolean();
+    this.keepsLast = term != null && cost > MAX_SAVING && (term.isShared() || term.hasCall());
     this.values = isBoolean ? NO_VALUES : new Value[1];
   }
 
   private long key(Value[] frame) {
- return inputs == null ? key(slots, frame) : key(inputs, frame);
-}
-
-/** It begins with another number than the key of slots, whose entries are still in the table. */
-private static long key(Input[] inputs, Value[] frame) {
- long key = -ODD;
- for (Input input : inputs) { key = (key ^ (key >>> 29)) * ODD + input.hash(frame); }
- return key;
-}
-
-private static long key(int[] slots, Value[] frame) { long key = ODD;
+    if (inputs != null) {
+      return key(inputs, frame);
+    }
+    long key = ODD;
     for (int slot : slots) {
       Value value = frame[slot];
-      key = (key ^ (key >>> 29)) * ODD + (value == null ? 0 : value.hash());
+      key = extended(key, value == null ? 0 : value.hash());
     }
     return key;
+  }
+
+  /** It begins with another number than the key of slots, whose entries are still in the table. */
+  private static long key(Input[] inputs, Value[] frame) {
+    long key = -ODD;
+    for (Input input : inputs) {
+      key = extended(key, input.hash(frame));
+    }
+    return key;
+  }
+
+  private static long extended(long key, long hash) {
+    return (key ^ (key >>> 29)) * ODD + hash;
   }
 
   private static int place(long key, long[] table) {
@@ -96,75 +105,84 @@ private static long key(int[] slots, Value[] frame) { long key = ODD;
 
   @Override
   Value evaluate(Value[] frame) {
-    if (isBoolean) {
-      return Value.of(test(frame));
+    if (callsToSkip > 0) {
+      callsToSkip--;
+      return node.evaluate(frame);
     }
-    long key = key(frame);
+    long key = key(frame) & ~1L;
     int place = place(key, keys);
-    if (keys[place] == key) {
-      hits++;
-      return values[place];
+    long entry = keys[place];
+    if ((entry & ~1L) != key) {
+      return store(key, node.evaluate(frame));
     }
-    Value value = node.value(frame);
-    storedBytes += 4L * value.weight();
-    if (++misses > missesToReview || storedBytes > grantedBytes) {
-      review();
-    }
-    place = place(key, keys);
-    keys[place] = key;
-    values[place] = value;
-    return value;
+    hits++;
+    return isBoolean ? Value.of(entry != key) : values[place];
   }
 
   @Override
   boolean test(Value[] frame) {
-    if (!isBoolean) {
-      return evaluate(frame).asBoolean();
-    }
-    long key = key(frame) & ~1L;
-    long entry = keys[place(key, keys)];
-    if ((entry & ~1L) == key) {
-      hits++;
-      return (entry & 1) != 0;
-    }
-    boolean truth = node.test(frame);
-    if (++misses > missesToReview) {
+    return evaluate(frame).asBoolean();
+  }
+
+  private Value store(long key, Value value) {
+    storedBytes += isBoolean ? 0 : 4L * value.weight();
+    if (++misses > missesToReview || storedBytes > grantedBytes) {
       review();
     }
-    keys[place(key, keys)] = truth ? key | 1 : key;
-    return truth;
+    int place = place(key, keys);
+    if (isBoolean) {
+      keys[place] = value.asBoolean() ? key | 1 : key;
+    } else {
+      keys[place] = key;
+      values[place] = value;
+    }
+    return value;
   }
 
   private void review() {
     int size = keys.length;
-    int wanted = hits < ENOUGH_HITS * misses ? Math.min(GROWTH * size, MAX_SIZE) : size;
-    if (finer != null && wanted > MAX_COARSE_SIZE) {
- Input[] found = finer.get();
- finer = null;
- if (found.length > 0 && cost >= INPUT_COST * found.length) { foundInputs = found; wanted = size; hits = misses; }
-}
-long entryBytes = ENTRY_BYTES + 2 * storedBytes / misses;
-    long granted = budget.exchange(size > 1 ? grantedBytes : 0, wanted * entryBytes);
+    int most = Math.min(MAX_SIZE, ENTRIES_PER_COST * cost);
+    int wanted = hits < ENOUGH_HITS * misses ? Math.min(GROWTH * size, most) : size;
+    boolean isRefined = wanted > compiler.maxCoarseSize && refine();
+    long entryBytes = ENTRY_BYTES + 2 * storedBytes / misses;
+    long granted = compiler.budget.exchange(size > 1 ? grantedBytes : 0, wanted * entryBytes);
     int next = Integer.highestOneBit((int) (granted / entryBytes));
-    boolean isUseless = next <= size && hits * Math.min(cost, MAX_SAVING) < (hits + misses) * LOOKUP_COST;
-    if (isUseless || next <= 1) {
-      budget.exchange(granted, 0);
-      grantedBytes = Long.MAX_VALUE;
-      missesToReview = isUseless ? (16L * size) << Math.min(pauses++, 20) : MAX_SAVING;
-      next = 1;
-    } else {
+    long lookupCost = LOOKUP_COST + (inputs == null ? 0 : inputs.length);
+    boolean pays = hits * Math.min(cost, MAX_SAVING) >= (hits + misses) * lookupCost;
+    if (next > 1 && (next > size || isRefined || pays)) {
       grantedBytes = granted;
       missesToReview = next;
-    }
-    inputs = next > 1 ? foundInputs : null;
-hits = 0; misses = 0;
-    storedBytes = 0;
-    if (next != size) {
       resize(next);
+    } else {
+      compiler.budget.exchange(granted, 0);
+      pause();
     }
+    hits = 0;
+    misses = 0;
+    storedBytes = 0;
+  }
+
+  private boolean refine() {
+    if (unrefined == null) {
+      return false;
+    }
+    inputs = compiler.finerKey(unrefined);
+    unrefined = null;
+    return inputs != null;
+  }
+
+  private void pause() {
+    long calls = (PAUSE * keys.length) << Math.min(2 * pauses++, 20);
+    callsToSkip = keepsLast ? 0 : calls;
+    missesToReview = keepsLast ? calls : 1;
+    grantedBytes = Long.MAX_VALUE;
+    resize(1);
   }
 
   private void resize(int size) {
+    if (size == keys.length) {
+      return;
+    }
     long[] newKeys = new long[size];
     Value[] newValues = isBoolean ? NO_VALUES : new Value[size];
     for (int i = 0; i < keys.length; i++) {

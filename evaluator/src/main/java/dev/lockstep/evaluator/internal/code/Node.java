@@ -4,7 +4,7 @@ import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import org.jspecify.annotations.Nullable;
 
-/** A compiled expression. It leaves the frame as it found it. */
+/** A compiled expression. It leaves the frame as it found it; unless {@link dev.lockstep.evaluator.internal.term.Term#hasCall}, also if it fails. */
 abstract class Node {
 
   // Most operands are slots or constants. With these fields, reading them is no virtual call.
@@ -47,7 +47,7 @@ abstract class Node {
 
     @Override
     Value evaluate(Value[] frame) {
-      throw EvaluationException.error("a variable is read before it has a value");
+      throw EvaluationException.error("a variable or an argument has no value");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.value.Order;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -30,9 +31,12 @@ final class Selections {
     this.stateSlots = 2 * variables;
   }
 
-  /** Returns what a loop goes through, without the check that it is a set. */
+  /** Returns which operand is the set. A test of membership counts as a loop. */
+static int position(Term loop) { return loop.op() == Op.IN ? 1 : 0; }
+
+/** Returns what a loop goes through, without the check that it is a set. */
   static Term collection(Term loop) {
-    Term items = loop.operand(0);
+    Term items = loop.operand(position(loop));
     return items.op() == Op.AS_SET ? items.operand(0) : items;
   }
 
@@ -59,15 +63,15 @@ final class Selections {
   }
 
   private boolean isOverState(Term loop) {
-    int[] slots = compiler.free.of(loop.operand(0));
-    return loop.operand(0).op() == Op.AS_SET
-        && slots.length == 1
+    if (loop.op() != Op.IN && (loop.op().form() != Op.Form.LOOP || loop.operand(0).op() != Op.AS_SET)) { return false; }
+int[] slots = compiler.free.of(collection(loop)); return slots.length == 1
         && slots[0] < stateSlots
         && Inputs.isPath(collection(loop));
   }
 
   private SetIndex.@Nullable Selection create(Term loop) {
-    // MULTIPLY is missing, as its order depends on which element is the first.
+    if (loop.op() == Op.IN) { return ofRecord(loop.operand(0), loop.operand(1)); }
+// MULTIPLY is missing, as its order depends on which element is the first.
     Value neutral =
         switch (loop.op()) {
           case EXISTS, ACTION_EXISTS, FILTER, CHOOSE -> Value.FALSE;
@@ -77,16 +81,24 @@ final class Selections {
         };
     List<Object> key = new ArrayList<>(List.of(collection(loop), loop.slot()));
     Node test = neutral == null ? null : mayDiffer(loop.body(), neutral, loop.slot(), key);
-    if (test == null) {
-      return null;
-    }
-    if (!ofTests.containsKey(key)) {
-      SetIndex index = indexes.getOrDefault(collection(loop), new SetIndex());
-      indexes.put(collection(loop), index);
-      ofTests.put(key, index.select(loop.slot(), test));
-    }
-    return ofTests.get(key);
-  }
+return test == null ? null : select(collection(loop), loop.slot(), test, key); }
+
+/** A record is neither equal to one with other fields nor incomparable with it. */
+private SetIndex.@Nullable Selection ofRecord(Term element, Term set) {
+ Value constant = element.constant();
+ Value fields = element.op() == Op.FUNCTION_OF ? (Value) element.detail() : (constant != null && Order.isRecord(constant)) ? constant.domain() : null;
+ if (fields == null || fields.items()[0].kind() != Value.STRING) { return null; }
+ Node test = new Node.Condition() {
+  @Override boolean test(Value[] frame) { return !Order.isRecord(frame[0]) || frame[0].domain().is(fields); }
+ };
+ return select(set, 0, test, List.of(set, fields.hash()));
+}
+
+private SetIndex.Selection select(Term set, int slot, Node test, List<Object> key) {
+ if (!indexes.containsKey(set)) { indexes.put(set, new SetIndex(compiler.thresholds.usesBeforeIndex())); }
+ if (!ofTests.containsKey(key)) { ofTests.put(key, indexes.get(set).select(slot, test)); }
+ return ofTests.get(key);
+}
 
   /**
    * Returns a test of the slot that is false only if the term has the given value, or null.

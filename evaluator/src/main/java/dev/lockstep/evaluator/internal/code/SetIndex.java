@@ -17,9 +17,6 @@ final class SetIndex {
   /** A larger set would push its own elements out of the table, and is not indexed. */
   private static final int MAX_ELEMENTS = 256;
 
-  /** An index does not pay in a short run. */
-  private static final int USES_BEFORE = 200;
-
   private static final int TABLE_SIZE = 1 << 12;
   private static final int[] NONE = {};
 
@@ -29,9 +26,11 @@ final class SetIndex {
   private long[] sums = {};
   private Value[] scratch = {};
   private long indexedHash;
-  private long usesToSkip = USES_BEFORE;
-  private int hits;
-  private int misses;
+  private long usesToSkip;
+  private long lookups;
+private int misses;
+
+SetIndex(int usesBefore) { this.usesToSkip = usesBefore; }
 
   /** Adds the selection of the elements that may pass a test, which reads only their slot. */
   Selection select(int slot, Node test) {
@@ -67,7 +66,7 @@ final class SetIndex {
   private int[] wantedBy(Value element) {
     long hash = element.hash();
     int place = (int) hash & (TABLE_SIZE - 1);
-    hits++;
+    lookups++;
     if (elementHashes[place] == hash) {
       return wantedBy[place];
     }
@@ -77,8 +76,8 @@ final class SetIndex {
   private int[] classify(Value element, int place) {
     if (++misses == TABLE_SIZE) {
       // Elements that seldom come again are not worth the tests of loops that do not run.
-      usesToSkip = hits >= 0 && hits < 4 * TABLE_SIZE ? 16L * TABLE_SIZE * sums.length : 0;
-      hits = 0;
+      usesToSkip = lookups < 4L * TABLE_SIZE ? 16L * TABLE_SIZE * sums.length : 0;
+      lookups = 0;
       misses = 0;
     }
     int[] wanted = new int[sums.length];

@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.term;
 
+import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -237,7 +238,12 @@ public final class LazySets {
    * Returns {@code function[key]}. A function that is written out is evaluated at that key only.
    */
   public Term application(Term function, Term key) {
-    if (function.op != Op.FUNCTION) {
+    Value known = key.constant();
+if (known != null && function.isTupleOfLeaves()) {
+ int index = Sets.indexOf(((Value) function.detail()).items(), known);
+ if (index >= 0) { return function.operand(index); }
+}
+if (function.op != Op.FUNCTION) {
       return terms.apply(Op.APPLY, function, key);
     }
     Term value = terms.bind(Op.LET, function.slot, key, function.body());

@@ -4,7 +4,7 @@ package dev.lockstep.evaluator.internal.term;
 public enum Op {
   CONSTANT(Form.OTHER, 0),
   SLOT(Form.OTHER, 0),
-  /** A slot that an action assigns, and that is empty until then. */
+  /** A slot that may be empty, as a primed variable is until an action assigns it. */
   PRIMED(Form.OTHER, 0),
   /** Throws the exception that is its detail. */
   FAIL(Form.OTHER, 0),
@@ -95,6 +95,8 @@ public enum Op {
   BAG_DIFFERENCE(Form.STRICT, 20),
 
   LET(Form.BINDER, 1),
+/** A {@link #LET} whose slot stays empty if the value fails, for the body may not need it. */
+ARGUMENT(Form.BINDER, 1),
   /** Function, keys of the path, new value. The slot is that of the old value. */
   EXCEPT(Form.BINDER, 7),
   FOR_ALL(Form.LOOP, 3, true),
@@ -125,6 +127,7 @@ public enum Op {
   ACTION_AND(Form.OTHER, 1, true),
   ACTION_OR(Form.OTHER, 1, true),
   ACTION_IF(Form.OTHER, 1, true),
+ACTION_CALL(Form.OTHER, 200),
   ACTION_EXISTS(Form.LOOP, 3, true),
   ACTION_FOR_ALL(Form.LOOP, 3, true);
 
@@ -153,7 +156,10 @@ public enum Op {
     this.isBoolean = isBoolean;
   }
 
-  public Form form() {
+  /** Says whether its detail is a {@link Recursion}. */
+public boolean isCall() { return this == CALL || this == ACTION_CALL; }
+
+public Form form() {
     return form;
   }
 

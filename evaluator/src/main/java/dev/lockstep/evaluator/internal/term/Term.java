@@ -35,7 +35,7 @@ private final boolean hasCall;
     this.detail = detail;
     this.operands = operands;
     long sum = op.cost;
-    boolean calls = op == Op.CALL || op == Op.FOREIGN;
+    boolean calls = op.isCall() || op == Op.FOREIGN || op == Op.ENABLED;
 for (Term operand : operands) { sum += operand.cost; calls |= operand.hasCall; }
 this.hasCall = calls;
     if (op.form() == Op.Form.LOOP) {
@@ -88,8 +88,20 @@ this.hasCall = calls;
     return cost;
   }
 
-  /** Says whether it has a recursion or a foreign operator in it, which may take any time. */
+  /** Says whether it has a recursion, a foreign operator or ENABLED in it, which may take any time. */
 public boolean hasCall() { return hasCall; }
+
+/** Says whether it is a set or a function that is best not listed before its use is known. */
+public boolean isUnlisted() { return isLazy || op == Op.RANGE || op == Op.FUNCTION; }
+
+/** Says whether it is worth a slot as an argument, and harmless where the operator ignores it. */
+public boolean canBeComputedEarly() { return cost > 0 && !isUnlisted() && !hasCall && !isTupleOfLeaves(); }
+
+/** Says whether it is a tuple or a record of slots and constants, which cannot fail. */
+boolean isTupleOfLeaves() {
+ for (Term operand : operands) { if (operand.op != Op.SLOT && operand.op != Op.CONSTANT) { return false; } }
+ return op == Op.FUNCTION_OF;
+}
 
 public boolean isLazy() {
     return isLazy;
@@ -105,7 +117,7 @@ public boolean isLazy() {
       case CONSTANT -> ((Value) detail()).kind() == Value.BOOLEAN;
       case FAIL -> true;
       case IF -> operands[1].isBoolean() && operands[2].isBoolean();
-      case LET -> body().isBoolean();
+      case LET, ARGUMENT -> body().isBoolean();
       default -> op.isBoolean;
     };
   }

@@ -321,8 +321,8 @@ public final class Terms {
     return make(Op.INFINITE_SET, NO_SLOT, test);
   }
 
-  public Term call(Recursion recursion, Term... arguments) {
-    return make(Op.CALL, NO_SLOT, recursion, arguments);
+  /** Returns a {@link Op#CALL} or an {@link Op#ACTION_CALL}. */
+public Term call(Op op, Recursion recursion, Term... arguments) { return make(op, NO_SLOT, recursion, arguments);
   }
 
   public Term foreign(ForeignOperator operator, Term... arguments) {

@@ -30,7 +30,7 @@ private static final int SMALL = 16;
       Value value = values[i];
       int place = size;
       int order = -1;
-      while (place > 0 && (order = Order.compare(values[place - 1], value)) > 0) {
+      while (place > 0 && (order = OrderCache.compare(values[place - 1], value)) > 0) {
         place--;
       }
       if (order != 0) {
@@ -114,7 +114,7 @@ private static int scan(Value[] elements, Value value) {
     int high = elements.length;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      int order = Order.compare(elements[middle], value);
+      int order = OrderCache.compare(elements[middle], value);
       if (order == 0) {
         return middle;
       } else if (order < 0) {
@@ -178,7 +178,7 @@ private static int scan(Value[] elements, Value value) {
     int size = 0;
     for (int i = 0, j = 0; i < lefts.length || j < rights.length; ) {
       int order =
-          i == lefts.length ? 1 : j == rights.length ? -1 : Order.compare(lefts[i], rights[j]);
+          i == lefts.length ? 1 : j == rights.length ? -1 : OrderCache.compare(lefts[i], rights[j]);
       both[size++] = order <= 0 ? lefts[i] : rights[j];
       i += order <= 0 ? 1 : 0;
       j += order >= 0 ? 1 : 0;

@@ -81,9 +81,9 @@ public final class Value {
     return truth ? TRUE : FALSE;
   }
 
-  public static Value of(int integer) {
-    int place = integer - LEAST_CACHED;
-    if (place < 0 || place >= INTEGERS.length) {
+  private static boolean isCached(int integer) { return integer >= LEAST_CACHED && integer < LEAST_CACHED + INTEGERS.length; }
+
+public static Value of(int integer) { int place = integer - LEAST_CACHED; if (!isCached(integer)) {
       return atom(INTEGER, integer, "");
     }
     Value known = INTEGERS[place];
@@ -173,7 +173,7 @@ public long hashAsElement() {
 
   /** Returns about how many words of four bytes it would take if it shared nothing. */
   public int weight() {
-    return kind >= SET ? number : 1;
+    return kind >= SET ? number : (kind == INTEGER && !isCached(number)) ? HEADER_WEIGHT : 1;
   }
 
   public byte kind() {

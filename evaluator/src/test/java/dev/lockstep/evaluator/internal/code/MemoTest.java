@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Terms;
 import java.util.Random;
 import dev.lockstep.evaluator.internal.value.Sets;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ final class MemoTest {
             return Sets.range(frame[0].asInteger(), frame[1].asInteger());
           }
         };
-    return new Memo(range, new int[] {0, 1}, null, 50, false, new MemoBudget(bytes));
+    return new Memo(range, new int[] {0, 1}, 50, null, new Compiler(new Terms(1), new MemoBudget(bytes)));
   }
 
   private static void ask(Memo memo, int times) {

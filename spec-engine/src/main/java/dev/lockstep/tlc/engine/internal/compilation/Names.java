@@ -33,28 +33,19 @@ import tlc2.value.impl.OpValue;
  */
 final class Names {
 
-  /** A recursion that passes new operators to itself is translated anew each time, up to here. */
-  private static final int MAX_NESTED_RECURSIONS = 4;
-
-  /** What was evaluated before it was bound, and so cannot be primed any more. */
-  record Evaluated(Term term, Mode mode) {}
-
-  /** A recursion whose body is being translated. */
-  private record Open(List<Object> key, Recursion recursion, int depth) {}
-
   private final Translator translator;
   private final Terms terms;
   private final ConstantValues constants;
   private final Library library;
-  private final Set<OpDefNode> ofModules = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final Map<List<Object>, Term> inlined = new HashMap<>();
-  private final Map<List<Object>, Recursion> recursions = new HashMap<>();
+private final OperatorCalls calls;
   private final IdentityHashMap<Context, Scope> scopes = new IdentityHashMap<>();
 
   Names(Translator translator) {
     this.translator = translator;
     this.terms = translator.terms;
-    this.constants = new ConstantValues(translator, ofModules);
+    Set<OpDefNode> ofModules = Collections.newSetFromMap(new IdentityHashMap<>());
+this.calls = new OperatorCalls(translator, ofModules);
+this.constants = new ConstantValues(translator, ofModules);
     this.library = new Library(translator);
     for (ModuleNode module : translator.tool.getSpecProcessor().getModuleTbl().getModuleNodes()) {
       Collections.addAll(ofModules, module.getOpDefs());
@@ -128,17 +119,16 @@ final class Names {
     } else if (isVariable(meaning)) {
       return translator.slots.variable((SymbolNode) meaning, mode);
     } else if (meaning instanceof OpDefNode definition) {
-      return defined(definition, arguments, scope, mode, isAction);
+      if (definition.getBody() != null) { return calls.apply(definition, arguments, scope, mode, isAction); }
+return isAction ? terms.unsupported("a built-in operator as the argument of an action") : translator.builtIn(definition, values(arguments, scope, mode));
     } else if (meaning instanceof OpValue operator) {
       return library.apply(operator, arguments, scope, mode);
     } else if (meaning instanceof IValue value) {
       return constants.of(value);
     } else if (meaning instanceof Evaluated evaluated) {
-      return evaluated.mode() == mode
-          ? evaluated.term()
-          : terms.unsupported("a prime or ENABLED around the argument of a recursion");
-    } else if (meaning instanceof ThmOrAssumpDefNode theorem) {
-      Scope inner = bind(theorem.getParams(), arguments, scope);
+      return evaluated.in(mode);
+} else if (meaning instanceof ThmOrAssumpDefNode theorem) {
+      Scope inner = OperatorCalls.bind(theorem.getParams(), arguments, scope);
       return translator.translate(theorem.getBody(), inner, mode, isAction);
     }
     return terms.error("a name has no value");
@@ -156,98 +146,4 @@ final class Names {
     return values;
   }
 
-  private static Scope bind(FormalParamNode[] parameters, Object[] arguments, Scope scope) {
-    Scope inner = scope;
-    for (int i = 0; i < arguments.length; i++) {
-      inner = inner.bind(parameters[i], arguments[i]);
-    }
-    return inner;
-  }
-
-  private Term defined(
-      OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean isAction) {
-    if (definition.getBody() == null) {
-      return isAction
-          ? terms.unsupported("a built-in operator as the argument of an action")
-          : translator.builtIn(definition, values(arguments, scope, mode));
-    } else if (definition.getInRecursive() && !(definition.getBody() instanceof SubstInNode)) {
-      Term value = call(definition, arguments, scope, mode, false);
-      return isAction
-          ? translator.actions.guard(value, call(definition, arguments, scope, mode, true))
-          : value;
-    }
-    // An action's slots stay bound while the rest runs, so its term does not fit everywhere.
-    boolean isReusable = !isAction && ofModules.contains(definition);
-    List<Object> key = key(definition, scope, mode);
-    Collections.addAll(key, arguments);
-    Term term = isReusable ? inlined.get(key) : null;
-    if (term == null) {
-      Scope inner = bind(definition.getParams(), arguments, scope);
-      term = translator.translate(definition.getBody(), inner, mode, isAction);
-      if (isReusable && areTerms(arguments)) {
-        inlined.put(key, term);
-      }
-    }
-    return term;
-  }
-
-  private static boolean areTerms(Object[] meanings) {
-    for (Object meaning : meanings) {
-      if (!(meaning instanceof Term)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static List<Object> key(OpDefNode definition, Scope scope, Mode mode) {
-    List<Object> key = new ArrayList<>();
-    Collections.addAll(key, definition.getUid(), scope.boundary(), mode);
-    return key;
-  }
-
-  /** Returns the call of a recursive operator, or in how many ways that is true as an action. */
-  private Term call(
-      OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean countsWays) {
-    List<Object> key = key(definition, scope, mode);
-    key.add(countsWays);
-    List<Term> values = new ArrayList<>();
-    for (int i = 0; i < arguments.length; i++) {
-      if (definition.getParams()[i].getArity() > 0) {
-        key.add(arguments[i]);
-      } else {
-        values.add(value(arguments[i], scope, mode));
-      }
-    }
-    Open open = (Open) scope.find(definition.getBody());
-    Recursion recursion =
-        open != null && open.key().equals(key) ? open.recursion() : recursions.get(key);
-    if (recursion == null) {
-      int depth = open == null ? 0 : open.depth() + 1;
-      if (depth == MAX_NESTED_RECURSIONS) {
-        return terms.unsupported("a recursion that passes new operators to itself");
-      }
-      int[] parameters = new int[values.size()];
-      Object[] bound = arguments.clone();
-      for (int i = 0, count = 0; i < bound.length; i++) {
-        if (definition.getParams()[i].getArity() == 0) {
-          parameters[count] = terms.newSlot();
-          bound[i] = new Evaluated(terms.slot(parameters[count++]), mode);
-        }
-      }
-      recursion = new Recursion(parameters);
-      if (ofModules.contains(definition) && values.size() == arguments.length) {
-        recursions.put(key, recursion);
-      }
-      Scope inner =
-          bind(definition.getParams(), bound, scope)
-              .bind(definition.getBody(), new Open(key, recursion, depth));
-      Term body = translator.translate(definition.getBody(), inner, mode, countsWays);
-      recursion.define(
-          body.assigns()
-              ? terms.unsupported("a recursive operator that gives variables their values")
-              : countsWays ? translator.actions.ways(body) : body);
-    }
-    return terms.call(recursion, values.toArray(new Term[0]));
-  }
 }

@@ -1,0 +1,82 @@
+package dev.lockstep.evaluator.internal.code;
+
+import java.util.LinkedHashSet;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.evaluator.internal.term.Recursion;
+import java.util.Set;
+import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Value;
+/**
+ * The call of a recursive action. Its body is compiled when it first runs, anew for each depth, as
+ * the rest of the action differs.
+ */
+final class RecursiveStep extends Step.Branching {
+
+  private final Recursion recursion;
+  private final ActionCompiler actions;
+  private final Node[] arguments;
+
+  /** The parameters, and then the other slots that are still bound at the end of the body. */
+  private final int[] slots;
+
+  private @Nullable Step body;
+
+  /** What the caller has in these slots. */
+  private Value[] ofCaller = {};
+
+  RecursiveStep(Term call, Step next, Compiler compiler, ActionCompiler actions) {
+    super(compiler.deferred(call), next);
+    this.recursion = (Recursion) call.detail();
+    this.actions = actions;
+    this.arguments = new Node[call.operands().length];
+    Set<Integer> bound = new LinkedHashSet<>();
+    for (int i = 0; i < arguments.length; i++) {
+      arguments[i] = compiler.compile(call.operand(i));
+      bound.add(recursion.parameters()[i]);
+    }
+    addBound(recursion.body(), bound);
+    this.slots = bound.stream().mapToInt(Integer::intValue).toArray();
+  }
+
+  private static void addBound(Term action, Set<Integer> bound) {
+    if (action.assigns()) {
+      if (action.op().boundSlots() > 0) {
+        bound.add(action.slot());
+      }
+      for (Term operand : action.operands()) {
+        addBound(operand, bound);
+      }
+    }
+  }
+
+  @Override
+  boolean run(Value[] frame, int unassigned) {
+    if (unassigned == 0) {
+      return check(frame, unassigned);
+    }
+    if (body == null) {
+      body = actions.unfold(recursion, new Return());
+    }
+    Value[] outer = ofCaller;
+    Value[] values = Sets.copy(Node.values(arguments, frame), slots.length);
+    ofCaller = values;
+    boolean stops = runWith(values, body, frame, unassigned);
+    ofCaller = outer;
+    return stops;
+  }
+
+  private boolean runWith(Value[] values, Step step, Value[] frame, int unassigned) {
+    Binders.exchange(frame, slots, values);
+    boolean stops = step.run(frame, unassigned);
+    Binders.exchange(frame, slots, values);
+    return stops;
+  }
+
+  private final class Return extends Step {
+    @Override
+    boolean run(Value[] frame, int unassigned) {
+      return runWith(ofCaller, next, frame, unassigned);
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package dev.lockstep.evaluator.internal.value;
+
+/**
+ * Remembers the {@link Order} of elements that are records, tuples or sets. A hash decides all about
+ * a value's order, so specs may share a table. Threads mostly have one each; if they share one, each
+ * entry is a single word that is right by itself.
+ */
+final class OrderCache {
+
+  private static final int SIZE = 1 << 13;
+  private static final long[][] TABLES = new long[64][];
+
+  private OrderCache() {}
+
+  static int compare(Value left, Value right) {
+    if (left.hash == right.hash) {
+      return 0;
+    } else if (left.isAtom()) {
+      return left.kind == right.kind ? Integer.compare(left.number, right.number) : Order.compare(left, right);
+    }
+    long[] table = table();
+    long key = (Value.mix(left.hash) + right.hash) & ~1L;
+    int place = (int) (key >>> 32) & (SIZE - 1);
+    long entry = table[place];
+    if ((entry & ~1L) != key) {
+      entry = Order.compare(left, right) > 0 ? key | 1 : key;
+      table[place] = entry;
+    }
+    return entry == key ? -1 : 1;
+  }
+
+  private static long[] table() {
+    int own = (int) Thread.currentThread().threadId() & (TABLES.length - 1);
+    long[] table = TABLES[own];
+    if (table == null) {
+      table = new long[SIZE];
+      TABLES[own] = table;
+    }
+    return table;
+  }
+}

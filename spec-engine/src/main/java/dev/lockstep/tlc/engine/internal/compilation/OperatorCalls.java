@@ -1,0 +1,199 @@
+package dev.lockstep.tlc.engine.internal.compilation;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import tla2sany.semantic.FormalParamNode;
+import java.util.HashMap;
+import tla2sany.semantic.LevelConstants;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.evaluator.internal.term.Op;
+import tla2sany.semantic.OpDefNode;
+import dev.lockstep.evaluator.internal.term.Recursion;
+import java.util.Set;
+import tla2sany.semantic.SubstInNode;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
+/** Translates the application of an operator that the spec defines. */
+final class OperatorCalls {
+
+  /** A recursion that passes new operators to itself is translated anew each time, up to here. */
+  private static final int MAX_NESTED_RECURSIONS = 4;
+
+  /** An operator that costs this much is remembered by the values of its arguments. */
+  private static final int BY_VALUE_COST = Integer.getInteger("bv", 60);
+
+  /** What is asked of a recursive operator. */
+  private enum Use {
+    VALUE,
+    WAYS,
+    ACTION
+  }
+
+  /** A recursion whose body is being translated. */
+  private record Open(List<Object> key, Recursion recursion, int depth) {}
+
+  private final Translator translator;
+  private final Terms terms;
+  private final Set<OpDefNode> ofModules;
+  private final Map<List<Object>, Term> inlined = new HashMap<>();
+  private final Map<List<Object>, Recursion> recursions = new HashMap<>();
+  private final Map<Integer, Term> parameterSlots = new HashMap<>();
+  private final Map<List<Object>, Evaluated> parameters = new HashMap<>();
+
+  /** Creates one that knows which definitions are not inside a {@code LET}. */
+  OperatorCalls(Translator translator, Set<OpDefNode> ofModules) {
+    this.translator = translator;
+    this.terms = translator.terms;
+    this.ofModules = ofModules;
+  }
+
+  static Scope bind(FormalParamNode[] parameters, Object[] arguments, Scope scope) {
+    Scope inner = scope;
+    for (int i = 0; i < arguments.length; i++) {
+      inner = inner.bind(parameters[i], arguments[i]);
+    }
+    return inner;
+  }
+
+  Term apply(OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean isAction) {
+    if (definition.getInRecursive() && !(definition.getBody() instanceof SubstInNode)) {
+      return recursive(definition, arguments, scope, mode, isAction);
+    } else if (isAction || !ofModules.contains(definition)) {
+      // An action's slots stay bound while the rest runs, so its term does not fit everywhere.
+      Scope inner = bind(definition.getParams(), arguments, scope);
+      return translator.translate(definition.getBody(), inner, mode, isAction);
+    }
+    Term call = byValue(definition, arguments, scope, mode);
+    return call != null ? call : inline(definition, arguments, scope, mode);
+  }
+
+  private Term inline(OpDefNode definition, Object[] arguments, Scope scope, Mode mode) {
+    List<Object> key = key(definition, scope, mode);
+    boolean isReusable = true;
+    for (Object argument : arguments) {
+      key.add(argument);
+      isReusable &= !(argument instanceof Closure);
+    }
+    Term term = isReusable ? inlined.get(key) : null;
+    if (term == null) {
+      Scope inner = bind(definition.getParams(), arguments, scope);
+      term = translator.translate(definition.getBody(), inner, mode, false);
+      if (isReusable) {
+        inlined.put(key, term);
+      }
+    }
+    return term;
+  }
+
+  private static List<Object> key(OpDefNode definition, Scope scope, Mode mode) {
+    List<Object> key = new ArrayList<>();
+    Collections.addAll(key, definition.getUid(), scope.boundary(), mode);
+    return key;
+  }
+
+  /**
+   * Returns a call that evaluates its arguments first, or null if that is wrong or useless. All such
+   * calls share the body's memos, which inlining would key by whatever the arguments read.
+   */
+  private @Nullable Term byValue(OpDefNode definition, Object[] arguments, Scope scope, Mode mode) {
+    Object[] bound = arguments.clone();
+    Map<Evaluated, Term> computed = new LinkedHashMap<>();
+    List<Evaluated> all = new ArrayList<>();
+    for (int i = 0; i < bound.length; i++) {
+      FormalParamNode formal = definition.getParams()[i];
+      if (formal.getArity() > 0) {
+        return null;
+      } else if (arguments[i] instanceof Closure argument) {
+        Term value = argument.expression(translator, scope, mode);
+        boolean isComputed = value.canBeComputedEarly();
+        Evaluated parameter = parameter(formal, isComputed ? slot(formal) : value, mode);
+        bound[i] = parameter;
+        all.add(parameter);
+        if (isComputed) {
+          computed.put(parameter, value);
+        }
+      }
+    }
+    Term call = inline(definition, bound, scope, mode);
+    for (Evaluated parameter : all) {
+      if (parameter.isMisused()) {
+        return null;
+      }
+    }
+    if (!computed.isEmpty() && (call.cost() < BY_VALUE_COST || call.isUnlisted())) {
+      return null;
+    }
+    for (Map.Entry<Evaluated, Term> argument : computed.entrySet()) {
+      call = terms.bind(Op.ARGUMENT, argument.getKey().term.slot(), argument.getValue(), call);
+    }
+    return call;
+  }
+
+  private Term slot(FormalParamNode formal) {
+    if (!parameterSlots.containsKey(formal.getUid())) {
+      parameterSlots.put(formal.getUid(), terms.primed(terms.newSlot()));
+    }
+    return parameterSlots.get(formal.getUid());
+  }
+
+  private Evaluated parameter(FormalParamNode formal, Term value, Mode mode) {
+    Evaluated fresh = new Evaluated(value, mode);
+    Evaluated known = parameters.putIfAbsent(List.of(formal.getUid(), value, mode), fresh);
+    return known != null ? known : fresh;
+  }
+
+  private Term recursive(OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean isAction) {
+    int assigning = mode == Mode.PRIMED ? LevelConstants.VariableLevel : LevelConstants.ActionLevel;
+    if (isAction && definition.getLevel() >= assigning) {
+      return call(definition, arguments, scope, mode, Use.ACTION);
+    }
+    Term value = call(definition, arguments, scope, mode, Use.VALUE);
+    return isAction ? translator.actions.guard(value, call(definition, arguments, scope, mode, Use.WAYS)) : value;
+  }
+
+  private Term call(OpDefNode definition, Object[] arguments, Scope scope, Mode mode, Use use) {
+    List<Object> key = key(definition, scope, mode);
+    key.add(use);
+    List<Term> values = new ArrayList<>();
+    for (int i = 0; i < arguments.length; i++) {
+      if (definition.getParams()[i].getArity() > 0) {
+        key.add(arguments[i]);
+      } else {
+        values.add(translator.names.value(arguments[i], scope, mode));
+      }
+    }
+    Open open = (Open) scope.find(definition.getBody());
+    Recursion recursion = (open != null && open.key().equals(key)) ? open.recursion() : recursions.get(key);
+    if (recursion == null) {
+      int depth = open == null ? 0 : open.depth() + 1;
+      if (depth == MAX_NESTED_RECURSIONS) {
+        return terms.unsupported("a recursion that passes new operators to itself");
+      }
+      int[] slots = new int[values.size()];
+      Object[] bound = arguments.clone();
+      for (int i = 0, count = 0; i < bound.length; i++) {
+        if (definition.getParams()[i].getArity() == 0) {
+          slots[count] = terms.newSlot();
+          bound[i] = new Evaluated(terms.slot(slots[count++]), mode);
+        }
+      }
+      recursion = new Recursion(slots);
+      if (ofModules.contains(definition) && values.size() == arguments.length) {
+        recursions.put(key, recursion);
+      }
+      Scope inner = bind(definition.getParams(), bound, scope).bind(definition.getBody(), new Open(key, recursion, depth));
+      Term body = translator.translate(definition.getBody(), inner, mode, use != Use.VALUE);
+      recursion.define(use == Use.WAYS ? ways(body) : body);
+    }
+    return terms.call(use == Use.ACTION ? Op.ACTION_CALL : Op.CALL, recursion, values.toArray(new Term[0]));
+  }
+
+  private Term ways(Term body) {
+    return body.assigns()
+        ? terms.unsupported("a recursive operator whose argument gives variables their values")
+        : translator.actions.ways(body);
+  }
+}
