@@ -30,7 +30,7 @@ private final Inputs inputs = new Inputs(this);
 private final Primitives primitives;
   final MemoBudget budget;
 final Thresholds thresholds = new Thresholds();
-final int maxCoarseSize = thresholds.maxCoarseSize();
+
   private final IdentityHashMap<Term, Node> plainNodes = new IdentityHashMap<>();
   private final IdentityHashMap<Term, Node> memos = new IdentityHashMap<>();
 

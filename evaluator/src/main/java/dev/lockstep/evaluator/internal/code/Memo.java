@@ -143,7 +143,7 @@ final class Memo extends Node {
     int size = keys.length;
     int most = Math.min(MAX_SIZE, ENTRIES_PER_COST * cost);
     int wanted = hits < ENOUGH_HITS * misses ? Math.min(GROWTH * size, most) : size;
-    boolean isRefined = wanted > compiler.maxCoarseSize && refine();
+    boolean isRefined = wanted > compiler.thresholds.maxCoarseSize() && refine();
     long entryBytes = ENTRY_BYTES + 2 * storedBytes / misses;
     long granted = compiler.budget.exchange(size > 1 ? grantedBytes : 0, wanted * entryBytes);
     int next = Integer.highestOneBit((int) (granted / entryBytes));

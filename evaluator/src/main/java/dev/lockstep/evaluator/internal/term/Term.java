@@ -94,8 +94,8 @@ public boolean hasCall() { return hasCall; }
 /** Says whether it is a set or a function that is best not listed before its use is known. */
 public boolean isUnlisted() { return isLazy || op == Op.RANGE || op == Op.FUNCTION; }
 
-/** Says whether it is worth a slot as an argument, and harmless where the operator ignores it. */
-public boolean canBeComputedEarly() { return cost > 0 && !isUnlisted() && !hasCall && !isTupleOfLeaves(); }
+/** Says whether it is worth a slot as an argument. */
+public boolean deservesSlot() { return cost > 0 && !isUnlisted() && !isTupleOfLeaves(); }
 
 /** Says whether it is a tuple or a record of slots and constants, which cannot fail. */
 boolean isTupleOfLeaves() {

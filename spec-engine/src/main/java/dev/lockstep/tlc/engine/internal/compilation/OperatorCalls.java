@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
+import dev.lockstep.evaluator.internal.term.Strictness;
 import java.util.ArrayList;
 import java.util.Collections;
 import tla2sany.semantic.FormalParamNode;
@@ -38,7 +39,8 @@ final class OperatorCalls {
   private final Translator translator;
   private final Terms terms;
   private final Set<OpDefNode> ofModules;
-  private final Map<List<Object>, Term> inlined = new HashMap<>();
+  private final Strictness strictness = new Strictness();
+private final Map<List<Object>, Term> inlined = new HashMap<>();
   private final Map<List<Object>, Recursion> recursions = new HashMap<>();
   private final Map<Integer, Term> parameterSlots = new HashMap<>();
   private final Map<List<Object>, Evaluated> parameters = new HashMap<>();
@@ -108,7 +110,7 @@ final class OperatorCalls {
         return null;
       } else if (arguments[i] instanceof Closure argument) {
         Term value = argument.expression(translator, scope, mode);
-        boolean isComputed = value.canBeComputedEarly();
+        boolean isComputed = value.deservesSlot();
         Evaluated parameter = parameter(formal, isComputed ? slot(formal) : value, mode);
         bound[i] = parameter;
         all.add(parameter);
@@ -126,8 +128,16 @@ final class OperatorCalls {
     if (!computed.isEmpty() && (call.cost() < BY_VALUE_COST || call.isUnlisted())) {
       return null;
     }
-    for (Map.Entry<Evaluated, Term> argument : computed.entrySet()) {
-      call = terms.bind(Op.ARGUMENT, argument.getKey().term.slot(), argument.getValue(), call);
+    Term body = call;
+for (Map.Entry<Evaluated, Term> argument : computed.entrySet()) {
+      int slot = argument.getKey().term.slot();
+Term value = argument.getValue();
+boolean isNeeded = strictness.needs(body, slot);
+if (!isNeeded && value.hasCall()) {
+ // It might not end where the operator does without it.
+ return null;
+}
+call = terms.bind(isNeeded ? Op.LET : Op.ARGUMENT, slot, value, call);
     }
     return call;
   }

@@ -1,0 +1,44 @@
+package dev.lockstep.evaluator.internal.term;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+/** Finds out whether a term reads a slot on every way to a value. */
+public final class Strictness {
+
+  private final Map<List<Integer>, Boolean> known = new HashMap<>();
+
+  /** Says whether the term is sure to read a slot that nothing in it binds, unless it fails. */
+  public boolean needs(Term term, int slot) {
+    List<Integer> key = List.of(term.id, slot);
+    Boolean needs = known.get(key);
+    if (needs == null) {
+      needs = compute(term, slot);
+      known.put(key, needs);
+    }
+    return needs;
+  }
+
+  private boolean compute(Term term, int slot) {
+    Term[] of = term.operands;
+    return switch (term.op) {
+      case SLOT, PRIMED -> term.slot == slot;
+      case FAIL -> true;
+      case IF -> needs(of[0], slot) || (needs(of[1], slot) && needs(of[2], slot));
+      case ARGUMENT -> needs(of[1], slot) || (needs(of[1], term.slot) && needs(of[0], slot));
+      case AND, OR, EXCEPT -> needs(of[0], slot);
+      case LET, CALL, FOREIGN, PAIRS_EQUAL, SET_OF, FUNCTION_OF -> anyNeeds(of, slot);
+      default ->
+          term.op.form() == Op.Form.LOOP ? needs(of[0], slot) : term.op.form() == Op.Form.STRICT && anyNeeds(of, slot);
+    };
+  }
+
+  private boolean anyNeeds(Term[] terms, int slot) {
+    for (Term term : terms) {
+      if (needs(term, slot)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
