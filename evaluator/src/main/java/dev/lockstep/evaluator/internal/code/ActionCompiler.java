@@ -12,8 +12,8 @@ final class ActionCompiler {
 
   private static final int MAX_UNFOLDINGS = 10_000;
 
-private final Compiler compiler;
-private int unfoldings;
+  private final Compiler compiler;
+  private int unfoldings;
 
   /** Whether only the existence of a step matters, so that no way is gone twice. */
   private final boolean isEnabled;
@@ -32,18 +32,20 @@ private int unfoldings;
       case ACTION_FOR_ALL -> new UniversalStep(action, next, compiler, this);
       case PICK -> new Choice(action, next, next, compiler);
       case ACTION_CALL -> new RecursiveStep(action, next, compiler, this);
-case GUARD -> guard(action, next);
+      case GUARD -> guard(action, next);
       default -> new Conjunction(List.of(action), next, compiler);
     };
   }
 
   /** Compiles the body of a recursive action once more. */
-Step unfold(Recursion recursion, Step next) {
- if (++unfoldings > MAX_UNFOLDINGS) { throw EvaluationException.unsupported("a recursive action with too many calls"); }
- return compile(recursion.body(), next);
-}
+  Step unfold(Recursion recursion, Step next) {
+    if (++unfoldings > MAX_UNFOLDINGS) {
+      throw EvaluationException.unsupported("a recursive action with too many calls");
+    }
+    return compile(recursion.body(), next);
+  }
 
-private Step conjunction(List<Term> conjuncts, Step next) {
+  private Step conjunction(List<Term> conjuncts, Step next) {
     Step rest = next;
     for (int end = conjuncts.size(); end > 0; ) {
       int start = end;

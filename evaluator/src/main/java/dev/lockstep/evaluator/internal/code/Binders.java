@@ -22,10 +22,14 @@ final class Binders {
   }
 
   @SuppressWarnings("NullAway") // a slot may be empty
-private static Value with(Value[] frame, int slot, @Nullable Value bound, Node body) {
+  private static Value with(Value[] frame, int slot, @Nullable Value bound, Node body) {
     Value outer = frame[slot];
     frame[slot] = bound;
-    try { return body.value(frame); } finally { frame[slot] = outer; }
+    try {
+      return body.value(frame);
+    } finally {
+      frame[slot] = outer;
+    }
   }
 
   static Node let(int slot, Node bound, Node body) {
@@ -38,16 +42,21 @@ private static Value with(Value[] frame, int slot, @Nullable Value bound, Node b
   }
 
   static Node argument(int slot, Node argument, Node body) {
- return new Node() {
-  @Override Value evaluate(Value[] frame) {
-   Value value;
-   try { value = argument.value(frame); } catch (EvaluationException e) { value = null; }
-   return with(frame, slot, value, body);
+    return new Node() {
+      @Override
+      Value evaluate(Value[] frame) {
+        Value value;
+        try {
+          value = argument.value(frame);
+        } catch (EvaluationException e) {
+          value = null;
+        }
+        return with(frame, slot, value, body);
+      }
+    };
   }
- };
-}
 
-static Node call(Compiler compiler, Recursion recursion, Node[] arguments) {
+  static Node call(Compiler compiler, Recursion recursion, Node[] arguments) {
     int[] parameters = recursion.parameters();
     return new Node() {
       private @Nullable Node body;

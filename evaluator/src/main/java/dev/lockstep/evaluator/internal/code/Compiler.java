@@ -1,6 +1,5 @@
 package dev.lockstep.evaluator.internal.code;
 
-import java.util.function.Supplier;
 import dev.lockstep.evaluator.internal.term.ForeignOperator;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Primitives;
@@ -11,7 +10,6 @@ import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the nodes of expressions, and decides which of them get a {@link Memo}. */
@@ -21,15 +19,15 @@ final class Compiler {
   private static final int MEMO_COST = Integer.getInteger("mc", 3);
 
   /** From this cost on, an operand may gain from a finer key than its user has. */
-private static final int DEAR = Integer.getInteger("dear", 20);
+  private static final int DEAR = Integer.getInteger("dear", 20);
 
-final Warnings warnings = new Warnings();
+  final Warnings warnings = new Warnings();
   final FreeSlots free = new FreeSlots();
   final Selections selections;
-private final Inputs inputs = new Inputs(this);
-private final Primitives primitives;
+  private final Inputs inputs = new Inputs(this);
+  private final Primitives primitives;
   final MemoBudget budget;
-final Thresholds thresholds = new Thresholds();
+  final Thresholds thresholds = new Thresholds();
 
   private final IdentityHashMap<Term, Node> plainNodes = new IdentityHashMap<>();
   private final IdentityHashMap<Term, Node> memos = new IdentityHashMap<>();
@@ -37,7 +35,7 @@ final Thresholds thresholds = new Thresholds();
   Compiler(Terms terms, MemoBudget budget) {
     this.primitives = terms.primitives();
     this.budget = budget;
-this.selections = new Selections(this, terms.variables());
+    this.selections = new Selections(this, terms.variables());
   }
 
   /** Returns the node of a term, with a memo if that may pay. */
@@ -49,18 +47,22 @@ this.selections = new Selections(this, terms.variables());
     Node memo = memos.get(term);
     if (memo == null) {
       memo = new Memo(plain(term), slots, term.cost(), term, this);
-memos.put(term, memo);
+      memos.put(term, memo);
     }
     return memo;
   }
 
-  Node memo(Node node, int slot, int cost) { return new Memo(node, new int[] {slot}, cost, null, this); }
+  Node memo(Node node, int slot, int cost) {
+    return new Memo(node, new int[] {slot}, cost, null, this);
+  }
 
-/** Returns the inputs of a term, if they make a better key for its memo than its slots do. */
-Input @Nullable [] finerKey(Term term) {
- Input[] found = inputs.finerThanSlots(term);
- return (found.length > 0 && term.cost() >= thresholds.costPerInput() * found.length) ? found : null;
-}
+  /** Returns the inputs of a term, if they make a better key for its memo than its slots do. */
+  Input @Nullable [] finerKey(Term term) {
+    Input[] found = inputs.finerThanSlots(term);
+    return (found.length > 0 && term.cost() >= thresholds.costPerInput() * found.length)
+        ? found
+        : null;
+  }
 
   /** Returns a node that is compiled when it first runs, which it may never do. */
   Node deferred(Term term) {
@@ -90,7 +92,8 @@ Input @Nullable [] finerKey(Term term) {
   /** An operand that reads all that its only user does would miss whenever that misses. */
   private Node operand(Term operand, Term user) {
     return !operand.isShared()
-            && operand.cost() < DEAR && user.op().boundSlots() == 0
+            && operand.cost() < DEAR
+            && user.op().boundSlots() == 0
             && Arrays.equals(free.of(operand), free.of(user))
         ? plain(operand)
         : compile(operand);
@@ -139,7 +142,7 @@ Input @Nullable [] finerKey(Term term) {
       case CALL, ACTION_CALL -> Binders.call(this, (Recursion) term.detail(), of);
       case LET -> Binders.let(term.slot(), of[0], of[1]);
       case ARGUMENT -> Binders.argument(term.slot(), of[0], of[1]);
-case EXCEPT -> Binders.except(term.slot(), of, warnings);
+      case EXCEPT -> Binders.except(term.slot(), of, warnings);
       default -> Operations.strict(primitives, term.op(), of);
     };
   }

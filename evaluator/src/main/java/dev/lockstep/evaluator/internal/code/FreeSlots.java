@@ -1,6 +1,5 @@
 package dev.lockstep.evaluator.internal.code;
 
-import java.util.Objects;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.term.Term;
@@ -8,6 +7,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /** The slots on which the value of a term depends. */
 public final class FreeSlots {
@@ -19,19 +19,21 @@ public final class FreeSlots {
 
   private final Map<Integer, Term> slotTerms = new HashMap<>();
 
-/** Returns the term of a slot that was found to be free in some term. */
-Term termOf(int slot) { return Objects.requireNonNull(slotTerms.get(slot)); }
+  /** Returns the term of a slot that was found to be free in some term. */
+  Term termOf(int slot) {
+    return Objects.requireNonNull(slotTerms.get(slot));
+  }
 
-/** Returns the slots that a term binds in its last operand. */
-static int[] boundBy(Term term) {
- return switch (term.op().boundSlots()) {
-  case 0 -> term.op() == Op.ENABLED ? (int[]) term.detail() : NONE;
-  case 1 -> new int[] {term.slot()};
-  default -> new int[] {term.slot(), term.slot() + 1};
- };
-}
+  /** Returns the slots that a term binds in its last operand. */
+  static int[] boundBy(Term term) {
+    return switch (term.op().boundSlots()) {
+      case 0 -> term.op() == Op.ENABLED ? (int[]) term.detail() : NONE;
+      case 1 -> new int[] {term.slot()};
+      default -> new int[] {term.slot(), term.slot() + 1};
+    };
+  }
 
-/** Returns the slots in ascending order. The array must not be changed. */
+  /** Returns the slots in ascending order. The array must not be changed. */
   public int[] of(Term term) {
     int[] free = ofTerms.get(term);
     if (free == null) {
@@ -45,14 +47,15 @@ static int[] boundBy(Term term) {
     Op op = term.op();
     if (op == Op.SLOT || op == Op.PRIMED) {
       slotTerms.put(term.slot(), term);
-return new int[] {term.slot()};
+      return new int[] {term.slot()};
     }
     int[] free = op.isCall() ? of((Recursion) term.detail()) : NONE;
     Term[] operands = term.operands();
     for (int i = 0; i < operands.length; i++) {
       int[] own = of(operands[i]);
-      free = union(free, i == operands.length - 1 ? without(own, boundBy(term)) : own); }
-return free;
+      free = union(free, i == operands.length - 1 ? without(own, boundBy(term)) : own);
+    }
+    return free;
   }
 
   /** Returns what a recursion reads beside its parameters. */
@@ -65,7 +68,7 @@ return free;
       inside.ofRecursions.put(recursion, NONE);
       free = without(inside.of(recursion.body()), recursion.parameters());
       ofRecursions.put(recursion, free);
-slotTerms.putAll(inside.slotTerms);
+      slotTerms.putAll(inside.slotTerms);
     }
     return free;
   }
@@ -84,7 +87,7 @@ slotTerms.putAll(inside.slotTerms);
   }
 
   static int[] union(int[] left, int[] right) {
-    if (left.length == 0 || right.length == 0 ) {
+    if (left.length == 0 || right.length == 0) {
       return left.length == 0 ? right : left;
     }
     int[] both = new int[left.length + right.length];

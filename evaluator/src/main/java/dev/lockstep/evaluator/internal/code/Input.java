@@ -1,15 +1,16 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Functions;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.value.Sets;
-import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
+import org.jspecify.annotations.Nullable;
+
 /**
- * A part of a slot's value, such as {@code log[i]}, {@code Len(log[i])} or the messages of one type.
- * Reading it never fails: a part that is missing was not read by whatever has a value.
+ * A part of a slot's value, such as {@code log[i]}, {@code Len(log[i])} or the messages of one
+ * type. Reading it never fails: a part that is missing was not read by whatever has a value.
  */
 final class Input {
 
@@ -28,7 +29,11 @@ final class Input {
   private final @Nullable Value constant;
   private int lastIndex;
 
-  Input(Term path, @Nullable Input whole, @Nullable Input key, SetIndex.@Nullable Selection selection) {
+  Input(
+      Term path,
+      @Nullable Input whole,
+      @Nullable Input key,
+      SetIndex.@Nullable Selection selection) {
     this.path = path;
     this.whole = whole;
     this.key = key;

@@ -1,13 +1,14 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Recursion;
+import dev.lockstep.evaluator.internal.term.Term;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.evaluator.internal.term.Op;
-import dev.lockstep.evaluator.internal.term.Recursion;
 import java.util.Set;
-import dev.lockstep.evaluator.internal.term.Term;
+import org.jspecify.annotations.Nullable;
+
 /** Finds the parts of slots that decide the value of a term: a finer key for its {@link Memo}. */
 final class Inputs {
 
@@ -39,7 +40,8 @@ final class Inputs {
   private boolean isInput(Term term) {
     return switch (term.op()) {
       case LENGTH -> isPath(term.operand(0));
-      case IN -> isPath(term.operand(1)) && isKey(term.operand(0)) && compiler.selections.of(term) == null;
+      case IN ->
+          isPath(term.operand(1)) && isKey(term.operand(0)) && compiler.selections.of(term) == null;
       default -> isPath(term);
     };
   }
@@ -62,7 +64,10 @@ final class Inputs {
       int whole = path.op() == Op.IN ? 1 : 0;
       input =
           new Input(
-              path, count > 0 ? input(path.operand(whole)) : null, count > 1 ? input(path.operand(1 - whole)) : null, null);
+              path,
+              count > 0 ? input(path.operand(whole)) : null,
+              count > 1 ? input(path.operand(1 - whole)) : null,
+              null);
       known.put(path, input);
     }
     return input;
@@ -93,7 +98,9 @@ final class Inputs {
       inputs.add(input);
     }
     for (int i = 0; i < operands.length; i++) {
-if (selection != null && i == Selections.position(term)) { continue; }
+      if (selection != null && i == Selections.position(term)) {
+        continue;
+      }
       int[] bound = i == operands.length - 1 ? FreeSlots.boundBy(term) : new int[0];
       for (Input input : of(operands[i])) {
         addOutside(input, bound, inputs);

@@ -35,14 +35,16 @@ final class Loops {
   /** Returns the first item for which the body has a truth value. */
   private @Nullable Value first(Value[] frame, boolean truth) {
     Value outer = frame[slot];
-try {
-    for (Value item : items(frame)) {
-      frame[slot] = item;
-      if (body.test(frame) == truth) {
-        return item;
+    try {
+      for (Value item : items(frame)) {
+        frame[slot] = item;
+        if (body.test(frame) == truth) {
+          return item;
+        }
       }
+    } finally {
+      frame[slot] = outer;
     }
-    } finally { frame[slot] = outer; }
     return null;
   }
 
@@ -78,14 +80,16 @@ try {
         Value[] kept = new Value[items.length];
         int size = 0;
         Value outer = frame[slot];
-try {
-        for (Value item : items) {
-          frame[slot] = item;
-          if (body.test(frame)) {
-            kept[size++] = item;
+        try {
+          for (Value item : items) {
+            frame[slot] = item;
+            if (body.test(frame)) {
+              kept[size++] = item;
+            }
           }
+        } finally {
+          frame[slot] = outer;
         }
-        } finally { frame[slot] = outer; }
         if (size == items.length) {
           return all;
         }
@@ -103,12 +107,14 @@ try {
         Value[] items = items(all);
         Value[] results = new Value[items.length];
         Value outer = frame[slot];
-try {
-        for (int i = 0; i < items.length; i++) {
-          frame[slot] = items[i];
-          results[i] = body.value(frame);
+        try {
+          for (int i = 0; i < items.length; i++) {
+            frame[slot] = items[i];
+            results[i] = body.value(frame);
+          }
+        } finally {
+          frame[slot] = outer;
         }
-        } finally { frame[slot] = outer; }
         return op == Op.FUNCTION
             ? Value.function(all, results)
             : op == Op.SET_MAP ? Sets.of(results) : Value.sequence(results);
@@ -122,12 +128,14 @@ try {
       Value evaluate(Value[] frame) {
         long sum = 0;
         Value outer = frame[slot];
-try {
-        for (Value item : items(frame)) {
-          frame[slot] = item;
-          sum += body.value(frame).asInteger();
+        try {
+          for (Value item : items(frame)) {
+            frame[slot] = item;
+            sum += body.value(frame).asInteger();
+          }
+        } finally {
+          frame[slot] = outer;
         }
-        } finally { frame[slot] = outer; }
         return Integers.exact(sum);
       }
     };
@@ -145,12 +153,14 @@ try {
         Value[] items = items(frame);
         long product = 1;
         Value outer = frame[slot];
-try {
-        for (int i = 0; i < items.length && product != 0 && product == (int) product; i++) {
-          frame[slot] = conjunct(items, i);
-          product *= body.value(frame).asInteger();
+        try {
+          for (int i = 0; i < items.length && product != 0 && product == (int) product; i++) {
+            frame[slot] = conjunct(items, i);
+            product *= body.value(frame).asInteger();
+          }
+        } finally {
+          frame[slot] = outer;
         }
-        } finally { frame[slot] = outer; }
         return Integers.exact(product);
       }
     };
@@ -161,7 +171,12 @@ try {
     Value outerSecond = frame[slot + 1];
     frame[slot] = first;
     frame[slot + 1] = second;
-    try { return body.value(frame); } finally { frame[slot] = outerFirst; frame[slot + 1] = outerSecond; }
+    try {
+      return body.value(frame);
+    } finally {
+      frame[slot] = outerFirst;
+      frame[slot + 1] = outerSecond;
+    }
   }
 
   Node fold(Node base) {

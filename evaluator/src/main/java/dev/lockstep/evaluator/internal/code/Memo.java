@@ -1,8 +1,9 @@
 package dev.lockstep.evaluator.internal.code;
 
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Remembers the values of a node by a hash of the slots that it reads. Most expressions read few
  * variables, and these have few values however many states there are. Where they have many, the key

@@ -4,7 +4,10 @@ import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import org.jspecify.annotations.Nullable;
 
-/** A compiled expression. It leaves the frame as it found it; unless {@link dev.lockstep.evaluator.internal.term.Term#hasCall}, also if it fails. */
+/**
+ * A compiled expression. It leaves the frame as it found it; unless {@link
+ * dev.lockstep.evaluator.internal.term.Term#hasCall}, also if it fails.
+ */
 abstract class Node {
 
   // Most operands are slots or constants. With these fields, reading them is no virtual call.

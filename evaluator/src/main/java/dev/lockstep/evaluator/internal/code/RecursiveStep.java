@@ -1,12 +1,13 @@
 package dev.lockstep.evaluator.internal.code;
 
-import java.util.LinkedHashSet;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.evaluator.internal.term.Recursion;
-import java.util.Set;
-import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The call of a recursive action. Its body is compiled when it first runs, anew for each depth, as
  * the rest of the action differs.

@@ -1,15 +1,16 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Order;
+import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.evaluator.internal.term.Op;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.evaluator.internal.value.Value;
+
 /**
  * Finds the loops that can use a {@link SetIndex}: those over a part of the state whose body begins
  * with tests of the element alone. The body keeps these tests. An element is left out only if the
@@ -32,9 +33,11 @@ final class Selections {
   }
 
   /** Returns which operand is the set. A test of membership counts as a loop. */
-static int position(Term loop) { return loop.op() == Op.IN ? 1 : 0; }
+  static int position(Term loop) {
+    return loop.op() == Op.IN ? 1 : 0;
+  }
 
-/** Returns what a loop goes through, without the check that it is a set. */
+  /** Returns what a loop goes through, without the check that it is a set. */
   static Term collection(Term loop) {
     Term items = loop.operand(position(loop));
     return items.op() == Op.AS_SET ? items.operand(0) : items;
@@ -63,15 +66,19 @@ static int position(Term loop) { return loop.op() == Op.IN ? 1 : 0; }
   }
 
   private boolean isOverState(Term loop) {
-    if (loop.op() != Op.IN && (loop.op().form() != Op.Form.LOOP || loop.operand(0).op() != Op.AS_SET)) { return false; }
-int[] slots = compiler.free.of(collection(loop)); return slots.length == 1
-        && slots[0] < stateSlots
-        && Inputs.isPath(collection(loop));
+    if (loop.op() != Op.IN
+        && (loop.op().form() != Op.Form.LOOP || loop.operand(0).op() != Op.AS_SET)) {
+      return false;
+    }
+    int[] slots = compiler.free.of(collection(loop));
+    return slots.length == 1 && slots[0] < stateSlots && Inputs.isPath(collection(loop));
   }
 
   private SetIndex.@Nullable Selection create(Term loop) {
-    if (loop.op() == Op.IN) { return ofRecord(loop.operand(0), loop.operand(1)); }
-// MULTIPLY is missing, as its order depends on which element is the first.
+    if (loop.op() == Op.IN) {
+      return ofRecord(loop.operand(0), loop.operand(1));
+    }
+    // MULTIPLY is missing, as its order depends on which element is the first.
     Value neutral =
         switch (loop.op()) {
           case EXISTS, ACTION_EXISTS, FILTER, CHOOSE -> Value.FALSE;
@@ -81,24 +88,38 @@ int[] slots = compiler.free.of(collection(loop)); return slots.length == 1
         };
     List<Object> key = new ArrayList<>(List.of(collection(loop), loop.slot()));
     Node test = neutral == null ? null : mayDiffer(loop.body(), neutral, loop.slot(), key);
-return test == null ? null : select(collection(loop), loop.slot(), test, key); }
+    return test == null ? null : select(collection(loop), loop.slot(), test, key);
+  }
 
-/** A record is neither equal to one with other fields nor incomparable with it. */
-private SetIndex.@Nullable Selection ofRecord(Term element, Term set) {
- Value constant = element.constant();
- Value fields = element.op() == Op.FUNCTION_OF ? (Value) element.detail() : (constant != null && Order.isRecord(constant)) ? constant.domain() : null;
- if (fields == null || fields.items()[0].kind() != Value.STRING) { return null; }
- Node test = new Node.Condition() {
-  @Override boolean test(Value[] frame) { return !Order.isRecord(frame[0]) || frame[0].domain().is(fields); }
- };
- return select(set, 0, test, List.of(set, fields.hash()));
-}
+  /** A record is neither equal to one with other fields nor incomparable with it. */
+  private SetIndex.@Nullable Selection ofRecord(Term element, Term set) {
+    Value constant = element.constant();
+    Value fields =
+        element.op() == Op.FUNCTION_OF
+            ? (Value) element.detail()
+            : (constant != null && Order.isRecord(constant)) ? constant.domain() : null;
+    if (fields == null || fields.items()[0].kind() != Value.STRING) {
+      return null;
+    }
+    Node test =
+        new Node.Condition() {
+          @Override
+          boolean test(Value[] frame) {
+            return !Order.isRecord(frame[0]) || frame[0].domain().is(fields);
+          }
+        };
+    return select(set, 0, test, List.of(set, fields.hash()));
+  }
 
-private SetIndex.Selection select(Term set, int slot, Node test, List<Object> key) {
- if (!indexes.containsKey(set)) { indexes.put(set, new SetIndex(compiler.thresholds.usesBeforeIndex())); }
- if (!ofTests.containsKey(key)) { ofTests.put(key, indexes.get(set).select(slot, test)); }
- return ofTests.get(key);
-}
+  private SetIndex.Selection select(Term set, int slot, Node test, List<Object> key) {
+    if (!indexes.containsKey(set)) {
+      indexes.put(set, new SetIndex(compiler.thresholds.usesBeforeIndex()));
+    }
+    if (!ofTests.containsKey(key)) {
+      ofTests.put(key, indexes.get(set).select(slot, test));
+    }
+    return ofTests.get(key);
+  }
 
   /**
    * Returns a test of the slot that is false only if the term has the given value, or null.
@@ -121,14 +142,17 @@ private SetIndex.Selection select(Term set, int slot, Node test, List<Object> ke
       case NOT -> isTruth ? mayDiffer(of[0], Value.of(!value.asBoolean()), slot, key) : null;
       case IF, ACTION_IF -> {
         Value otherwise = of[2].constant();
-        yield (otherwise != null && otherwise.is(value)) ? mayDiffer(of[0], Value.FALSE, slot, key) : null;
+        yield (otherwise != null && otherwise.is(value))
+            ? mayDiffer(of[0], Value.FALSE, slot, key)
+            : null;
       }
       default -> null;
     };
   }
 
   /** For a term that has the value if the first such operand decides, or else if all have it. */
-  private @Nullable Node junction(Term[] operands, Value value, boolean oneDecides, int slot, List<Object> key) {
+  private @Nullable Node junction(
+      Term[] operands, Value value, boolean oneDecides, int slot, List<Object> key) {
     List<Node> tests = new ArrayList<>();
     List<Object> parts = new ArrayList<>(List.of(oneDecides));
     for (Term operand : operands) {

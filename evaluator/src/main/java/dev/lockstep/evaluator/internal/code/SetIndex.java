@@ -1,12 +1,13 @@
 package dev.lockstep.evaluator.internal.code;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Selects, in one pass over a set, the elements that matter to each of the loops over it. Specs go
  * through their messages many times a state, and each loop wants few of them. Which loops want an
@@ -28,9 +29,11 @@ final class SetIndex {
   private long indexedHash;
   private long usesToSkip;
   private long lookups;
-private int misses;
+  private int misses;
 
-SetIndex(int usesBefore) { this.usesToSkip = usesBefore; }
+  SetIndex(int usesBefore) {
+    this.usesToSkip = usesBefore;
+  }
 
   /** Adds the selection of the elements that may pass a test, which reads only their slot. */
   Selection select(int slot, Node test) {

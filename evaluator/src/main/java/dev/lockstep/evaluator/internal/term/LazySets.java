@@ -239,11 +239,13 @@ public final class LazySets {
    */
   public Term application(Term function, Term key) {
     Value known = key.constant();
-if (known != null && function.isTupleOfLeaves()) {
- int index = Sets.indexOf(((Value) function.detail()).items(), known);
- if (index >= 0) { return function.operand(index); }
-}
-if (function.op != Op.FUNCTION) {
+    if (known != null && function.isTupleOfLeaves()) {
+      int index = Sets.indexOf(((Value) function.detail()).items(), known);
+      if (index >= 0) {
+        return function.operand(index);
+      }
+    }
+    if (function.op != Op.FUNCTION) {
       return terms.apply(Op.APPLY, function, key);
     }
     Term value = terms.bind(Op.LET, function.slot, key, function.body());

@@ -95,8 +95,8 @@ public enum Op {
   BAG_DIFFERENCE(Form.STRICT, 20),
 
   LET(Form.BINDER, 1),
-/** A {@link #LET} whose slot stays empty if the value fails, for the body may not need it. */
-ARGUMENT(Form.BINDER, 1),
+  /** A {@link #LET} whose slot stays empty if the value fails, for the body may not need it. */
+  ARGUMENT(Form.BINDER, 1),
   /** Function, keys of the path, new value. The slot is that of the old value. */
   EXCEPT(Form.BINDER, 7),
   FOR_ALL(Form.LOOP, 3, true),
@@ -127,7 +127,7 @@ ARGUMENT(Form.BINDER, 1),
   ACTION_AND(Form.OTHER, 1, true),
   ACTION_OR(Form.OTHER, 1, true),
   ACTION_IF(Form.OTHER, 1, true),
-ACTION_CALL(Form.OTHER, 200),
+  ACTION_CALL(Form.OTHER, 200),
   ACTION_EXISTS(Form.LOOP, 3, true),
   ACTION_FOR_ALL(Form.LOOP, 3, true);
 
@@ -157,9 +157,11 @@ ACTION_CALL(Form.OTHER, 200),
   }
 
   /** Says whether its detail is a {@link Recursion}. */
-public boolean isCall() { return this == CALL || this == ACTION_CALL; }
+  public boolean isCall() {
+    return this == CALL || this == ACTION_CALL;
+  }
 
-public Form form() {
+  public Form form() {
     return form;
   }
 

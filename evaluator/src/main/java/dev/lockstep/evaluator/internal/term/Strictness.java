@@ -3,6 +3,7 @@ package dev.lockstep.evaluator.internal.term;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+
 /** Finds out whether a term reads a slot on every way to a value. */
 public final class Strictness {
 
@@ -29,7 +30,9 @@ public final class Strictness {
       case AND, OR, EXCEPT -> needs(of[0], slot);
       case LET, CALL, FOREIGN, PAIRS_EQUAL, SET_OF, FUNCTION_OF -> anyNeeds(of, slot);
       default ->
-          term.op.form() == Op.Form.LOOP ? needs(of[0], slot) : term.op.form() == Op.Form.STRICT && anyNeeds(of, slot);
+          term.op.form() == Op.Form.LOOP
+              ? needs(of[0], slot)
+              : term.op.form() == Op.Form.STRICT && anyNeeds(of, slot);
     };
   }
 

@@ -23,7 +23,7 @@ public final class Term {
   final boolean isLazy;
 
   private final int cost;
-private final boolean hasCall;
+  private final boolean hasCall;
 
   /** How many terms have it as an operand. It only steers memos, so a stale number does no harm. */
   int parents;
@@ -36,8 +36,11 @@ private final boolean hasCall;
     this.operands = operands;
     long sum = op.cost;
     boolean calls = op.isCall() || op == Op.FOREIGN || op == Op.ENABLED;
-for (Term operand : operands) { sum += operand.cost; calls |= operand.hasCall; }
-this.hasCall = calls;
+    for (Term operand : operands) {
+      sum += operand.cost;
+      calls |= operand.hasCall;
+    }
+    this.hasCall = calls;
     if (op.form() == Op.Form.LOOP) {
       sum += ROUNDS * (1L + body().cost);
     }
@@ -88,22 +91,34 @@ this.hasCall = calls;
     return cost;
   }
 
-  /** Says whether it has a recursion, a foreign operator or ENABLED in it, which may take any time. */
-public boolean hasCall() { return hasCall; }
+  /**
+   * Says whether it has a recursion, a foreign operator or ENABLED in it, which may take any time.
+   */
+  public boolean hasCall() {
+    return hasCall;
+  }
 
-/** Says whether it is a set or a function that is best not listed before its use is known. */
-public boolean isUnlisted() { return isLazy || op == Op.RANGE || op == Op.FUNCTION; }
+  /** Says whether it is a set or a function that is best not listed before its use is known. */
+  public boolean isUnlisted() {
+    return isLazy || op == Op.RANGE || op == Op.FUNCTION;
+  }
 
-/** Says whether it is worth a slot as an argument. */
-public boolean deservesSlot() { return cost > 0 && !isUnlisted() && !isTupleOfLeaves(); }
+  /** Says whether it is worth a slot as an argument. */
+  public boolean deservesSlot() {
+    return cost > 0 && !isUnlisted() && !isTupleOfLeaves();
+  }
 
-/** Says whether it is a tuple or a record of slots and constants, which cannot fail. */
-boolean isTupleOfLeaves() {
- for (Term operand : operands) { if (operand.op != Op.SLOT && operand.op != Op.CONSTANT) { return false; } }
- return op == Op.FUNCTION_OF;
-}
+  /** Says whether it is a tuple or a record of slots and constants, which cannot fail. */
+  boolean isTupleOfLeaves() {
+    for (Term operand : operands) {
+      if (operand.op != Op.SLOT && operand.op != Op.CONSTANT) {
+        return false;
+      }
+    }
+    return op == Op.FUNCTION_OF;
+  }
 
-public boolean isLazy() {
+  public boolean isLazy() {
     return isLazy;
   }
 

@@ -322,7 +322,8 @@ public final class Terms {
   }
 
   /** Returns a {@link Op#CALL} or an {@link Op#ACTION_CALL}. */
-public Term call(Op op, Recursion recursion, Term... arguments) { return make(op, NO_SLOT, recursion, arguments);
+  public Term call(Op op, Recursion recursion, Term... arguments) {
+    return make(op, NO_SLOT, recursion, arguments);
   }
 
   public Term foreign(ForeignOperator operator, Term... arguments) {

@@ -46,8 +46,12 @@ public final class Order {
         Value[] otherKeys = two.domain().items;
         int key = firstDifference(keys, otherKeys);
         if (key <= index) {
- // TLC holds the keys of a sequence only against integers, not even against model values.
- if (isStrict && keys[key].kind != otherKeys[key].kind && (keys[key].kind == Value.INTEGER || otherKeys[key].kind == Value.INTEGER)) { throw incomparable(); }
+          // TLC holds the keys of a sequence only against integers, not even against model values.
+          if (isStrict
+              && keys[key].kind != otherKeys[key].kind
+              && (keys[key].kind == Value.INTEGER || otherKeys[key].kind == Value.INTEGER)) {
+            throw incomparable();
+          }
           ones = keys;
           twos = otherKeys;
           index = key;

@@ -1,9 +1,9 @@
 package dev.lockstep.evaluator.internal.value;
 
 /**
- * Remembers the {@link Order} of elements that are records, tuples or sets. A hash decides all about
- * a value's order, so specs may share a table. Threads mostly have one each; if they share one, each
- * entry is a single word that is right by itself.
+ * Remembers the {@link Order} of elements that are records, tuples or sets. A hash decides all
+ * about a value's order, so specs may share a table. Threads mostly have one each; if they share
+ * one, each entry is a single word that is right by itself.
  */
 final class OrderCache {
 
@@ -16,7 +16,9 @@ final class OrderCache {
     if (left.hash == right.hash) {
       return 0;
     } else if (left.isAtom()) {
-      return left.kind == right.kind ? Integer.compare(left.number, right.number) : Order.compare(left, right);
+      return left.kind == right.kind
+          ? Integer.compare(left.number, right.number)
+          : Order.compare(left, right);
     }
     long[] table = table();
     long key = (Value.mix(left.hash) + right.hash) & ~1L;

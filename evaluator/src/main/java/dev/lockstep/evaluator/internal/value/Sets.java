@@ -11,10 +11,10 @@ public final class Sets {
   public static final int MAX_SIZE = 1_000_000;
 
   /** Up to this size, looking at each element is faster than bisecting. */
-private static final int MAX_SCANNED = 48;
+  private static final int MAX_SCANNED = 48;
 
-/** Up to this size, sorting by insertion is fastest. */
-private static final int SMALL = 16;
+  /** Up to this size, sorting by insertion is fastest. */
+  private static final int SMALL = 16;
 
   private static final Value[] ONE_TO = new Value[256];
 
@@ -96,19 +96,27 @@ private static final int SMALL = 16;
   public static int indexOf(Value[] elements, Value value) {
     int size = elements.length;
     int index = scan(elements, value);
- if (index >= 0 || size == 0 || (size <= MAX_SCANNED && value.isAtom() && value.kind == elements[size - 1].kind)) { return index; }
+    if (index >= 0
+        || size == 0
+        || (size <= MAX_SCANNED && value.isAtom() && value.kind == elements[size - 1].kind)) {
+      return index;
+    }
     // Also for a value that is absent: it is comparable with all if it is with its neighbours.
     return search(elements, value);
   }
 
   /** Returns the index of a value, or -1 if it is absent or the elements are many. */
-private static int scan(Value[] elements, Value value) {
- long hash = value.hash;
- for (int i = 0, end = elements.length <= MAX_SCANNED ? elements.length : 0; i < end; i++) { if (elements[i].hash == hash) { return i; } }
- return -1;
-}
+  private static int scan(Value[] elements, Value value) {
+    long hash = value.hash;
+    for (int i = 0, end = elements.length <= MAX_SCANNED ? elements.length : 0; i < end; i++) {
+      if (elements[i].hash == hash) {
+        return i;
+      }
+    }
+    return -1;
+  }
 
-/** Returns the index of a value, or the complement of the index at which it belongs. */
+  /** Returns the index of a value, or the complement of the index at which it belongs. */
   static int search(Value[] elements, Value value) {
     int low = 0;
     int high = elements.length;
@@ -127,7 +135,9 @@ private static int scan(Value[] elements, Value value) {
   }
 
   public static Value with(Value set, Value element) {
- if (scan(set.elements(), element) >= 0) { return set; }
+    if (scan(set.elements(), element) >= 0) {
+      return set;
+    }
     int index = search(set.elements(), element);
     return index >= 0 ? set : inserted(set, ~index, element);
   }

@@ -81,9 +81,13 @@ public final class Value {
     return truth ? TRUE : FALSE;
   }
 
-  private static boolean isCached(int integer) { return integer >= LEAST_CACHED && integer < LEAST_CACHED + INTEGERS.length; }
+  private static boolean isCached(int integer) {
+    return integer >= LEAST_CACHED && integer < LEAST_CACHED + INTEGERS.length;
+  }
 
-public static Value of(int integer) { int place = integer - LEAST_CACHED; if (!isCached(integer)) {
+  public static Value of(int integer) {
+    int place = integer - LEAST_CACHED;
+    if (!isCached(integer)) {
       return atom(INTEGER, integer, "");
     }
     Value known = INTEGERS[place];
@@ -167,7 +171,7 @@ public static Value of(int integer) { int place = integer - LEAST_CACHED; if (!i
   }
 
   /** Returns what it adds to the hash of a set. */
-public long hashAsElement() {
+  public long hashAsElement() {
     return mix(hash + GAMMA);
   }
 

@@ -1,11 +1,12 @@
 package dev.lockstep.evaluator.internal.code;
 
-import dev.lockstep.evaluator.internal.term.Terms;
-import java.util.Random;
-import dev.lockstep.evaluator.internal.value.Sets;
-import org.junit.jupiter.api.Test;
-import dev.lockstep.evaluator.internal.value.Value;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 final class MemoTest {
   private static final long SEED = Long.getLong("seed", 1);
@@ -21,7 +22,8 @@ final class MemoTest {
             return Sets.range(frame[0].asInteger(), frame[1].asInteger());
           }
         };
-    return new Memo(range, new int[] {0, 1}, 50, null, new Compiler(new Terms(1), new MemoBudget(bytes)));
+    return new Memo(
+        range, new int[] {0, 1}, 50, null, new Compiler(new Terms(1), new MemoBudget(bytes)));
   }
 
   private static void ask(Memo memo, int times) {

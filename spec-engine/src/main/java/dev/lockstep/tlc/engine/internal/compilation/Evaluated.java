@@ -1,7 +1,8 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
-import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+
 /** What was evaluated before a name was bound to it, and so cannot be primed any more. */
 final class Evaluated {
 
@@ -17,7 +18,8 @@ final class Evaluated {
   Term in(Mode use) {
     if (use != mode) {
       isMisused = true;
-      throw EvaluationException.unsupported("a prime or ENABLED around the argument of a recursion");
+      throw EvaluationException.unsupported(
+          "a prime or ENABLED around the argument of a recursion");
     }
     return term;
   }

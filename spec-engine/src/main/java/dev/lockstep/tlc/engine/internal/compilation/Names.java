@@ -1,15 +1,10 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
-import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.FormalParamNode;
@@ -19,7 +14,6 @@ import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
 import tlc2.util.Context;
@@ -37,15 +31,15 @@ final class Names {
   private final Terms terms;
   private final ConstantValues constants;
   private final Library library;
-private final OperatorCalls calls;
+  private final OperatorCalls calls;
   private final IdentityHashMap<Context, Scope> scopes = new IdentityHashMap<>();
 
   Names(Translator translator) {
     this.translator = translator;
     this.terms = translator.terms;
     Set<OpDefNode> ofModules = Collections.newSetFromMap(new IdentityHashMap<>());
-this.calls = new OperatorCalls(translator, ofModules);
-this.constants = new ConstantValues(translator, ofModules);
+    this.calls = new OperatorCalls(translator, ofModules);
+    this.constants = new ConstantValues(translator, ofModules);
     this.library = new Library(translator);
     for (ModuleNode module : translator.tool.getSpecProcessor().getModuleTbl().getModuleNodes()) {
       Collections.addAll(ofModules, module.getOpDefs());
@@ -119,15 +113,19 @@ this.constants = new ConstantValues(translator, ofModules);
     } else if (isVariable(meaning)) {
       return translator.slots.variable((SymbolNode) meaning, mode);
     } else if (meaning instanceof OpDefNode definition) {
-      if (definition.getBody() != null) { return calls.apply(definition, arguments, scope, mode, isAction); }
-return isAction ? terms.unsupported("a built-in operator as the argument of an action") : translator.builtIn(definition, values(arguments, scope, mode));
+      if (definition.getBody() != null) {
+        return calls.apply(definition, arguments, scope, mode, isAction);
+      }
+      return isAction
+          ? terms.unsupported("a built-in operator as the argument of an action")
+          : translator.builtIn(definition, values(arguments, scope, mode));
     } else if (meaning instanceof OpValue operator) {
       return library.apply(operator, arguments, scope, mode);
     } else if (meaning instanceof IValue value) {
       return constants.of(value);
     } else if (meaning instanceof Evaluated evaluated) {
       return evaluated.in(mode);
-} else if (meaning instanceof ThmOrAssumpDefNode theorem) {
+    } else if (meaning instanceof ThmOrAssumpDefNode theorem) {
       Scope inner = OperatorCalls.bind(theorem.getParams(), arguments, scope);
       return translator.translate(theorem.getBody(), inner, mode, isAction);
     }
@@ -145,5 +143,4 @@ return isAction ? terms.unsupported("a built-in operator as the argument of an a
     }
     return values;
   }
-
 }

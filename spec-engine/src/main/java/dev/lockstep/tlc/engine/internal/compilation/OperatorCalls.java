@@ -1,22 +1,23 @@
 package dev.lockstep.tlc.engine.internal.compilation;
 
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.term.Strictness;
+import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.term.Terms;
 import java.util.ArrayList;
 import java.util.Collections;
-import tla2sany.semantic.FormalParamNode;
 import java.util.HashMap;
-import tla2sany.semantic.LevelConstants;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.evaluator.internal.term.Op;
-import tla2sany.semantic.OpDefNode;
-import dev.lockstep.evaluator.internal.term.Recursion;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SubstInNode;
-import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.evaluator.internal.term.Terms;
+
 /** Translates the application of an operator that the spec defines. */
 final class OperatorCalls {
 
@@ -40,7 +41,7 @@ final class OperatorCalls {
   private final Terms terms;
   private final Set<OpDefNode> ofModules;
   private final Strictness strictness = new Strictness();
-private final Map<List<Object>, Term> inlined = new HashMap<>();
+  private final Map<List<Object>, Term> inlined = new HashMap<>();
   private final Map<List<Object>, Recursion> recursions = new HashMap<>();
   private final Map<Integer, Term> parameterSlots = new HashMap<>();
   private final Map<List<Object>, Evaluated> parameters = new HashMap<>();
@@ -97,8 +98,8 @@ private final Map<List<Object>, Term> inlined = new HashMap<>();
   }
 
   /**
-   * Returns a call that evaluates its arguments first, or null if that is wrong or useless. All such
-   * calls share the body's memos, which inlining would key by whatever the arguments read.
+   * Returns a call that evaluates its arguments first, or null if that is wrong or useless. All
+   * such calls share the body's memos, which inlining would key by whatever the arguments read.
    */
   private @Nullable Term byValue(OpDefNode definition, Object[] arguments, Scope scope, Mode mode) {
     Object[] bound = arguments.clone();
@@ -129,15 +130,15 @@ private final Map<List<Object>, Term> inlined = new HashMap<>();
       return null;
     }
     Term body = call;
-for (Map.Entry<Evaluated, Term> argument : computed.entrySet()) {
+    for (Map.Entry<Evaluated, Term> argument : computed.entrySet()) {
       int slot = argument.getKey().term.slot();
-Term value = argument.getValue();
-boolean isNeeded = strictness.needs(body, slot);
-if (!isNeeded && value.hasCall()) {
- // It might not end where the operator does without it.
- return null;
-}
-call = terms.bind(isNeeded ? Op.LET : Op.ARGUMENT, slot, value, call);
+      Term value = argument.getValue();
+      boolean isNeeded = strictness.needs(body, slot);
+      if (!isNeeded && value.hasCall()) {
+        // It might not end where the operator does without it.
+        return null;
+      }
+      call = terms.bind(isNeeded ? Op.LET : Op.ARGUMENT, slot, value, call);
     }
     return call;
   }
@@ -155,13 +156,16 @@ call = terms.bind(isNeeded ? Op.LET : Op.ARGUMENT, slot, value, call);
     return known != null ? known : fresh;
   }
 
-  private Term recursive(OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean isAction) {
+  private Term recursive(
+      OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean isAction) {
     int assigning = mode == Mode.PRIMED ? LevelConstants.VariableLevel : LevelConstants.ActionLevel;
     if (isAction && definition.getLevel() >= assigning) {
       return call(definition, arguments, scope, mode, Use.ACTION);
     }
     Term value = call(definition, arguments, scope, mode, Use.VALUE);
-    return isAction ? translator.actions.guard(value, call(definition, arguments, scope, mode, Use.WAYS)) : value;
+    return isAction
+        ? translator.actions.guard(value, call(definition, arguments, scope, mode, Use.WAYS))
+        : value;
   }
 
   private Term call(OpDefNode definition, Object[] arguments, Scope scope, Mode mode, Use use) {
@@ -176,7 +180,8 @@ call = terms.bind(isNeeded ? Op.LET : Op.ARGUMENT, slot, value, call);
       }
     }
     Open open = (Open) scope.find(definition.getBody());
-    Recursion recursion = (open != null && open.key().equals(key)) ? open.recursion() : recursions.get(key);
+    Recursion recursion =
+        (open != null && open.key().equals(key)) ? open.recursion() : recursions.get(key);
     if (recursion == null) {
       int depth = open == null ? 0 : open.depth() + 1;
       if (depth == MAX_NESTED_RECURSIONS) {
@@ -194,11 +199,14 @@ call = terms.bind(isNeeded ? Op.LET : Op.ARGUMENT, slot, value, call);
       if (ofModules.contains(definition) && values.size() == arguments.length) {
         recursions.put(key, recursion);
       }
-      Scope inner = bind(definition.getParams(), bound, scope).bind(definition.getBody(), new Open(key, recursion, depth));
+      Scope inner =
+          bind(definition.getParams(), bound, scope)
+              .bind(definition.getBody(), new Open(key, recursion, depth));
       Term body = translator.translate(definition.getBody(), inner, mode, use != Use.VALUE);
       recursion.define(use == Use.WAYS ? ways(body) : body);
     }
-    return terms.call(use == Use.ACTION ? Op.ACTION_CALL : Op.CALL, recursion, values.toArray(new Term[0]));
+    return terms.call(
+        use == Use.ACTION ? Op.ACTION_CALL : Op.CALL, recursion, values.toArray(new Term[0]));
   }
 
   private Term ways(Term body) {

@@ -182,9 +182,9 @@ final class Quantifiers {
     List<Bound> bounds = bounds(binder, scope, mode);
     Term key = terms.slot(terms.newSlot());
     Recursion recursion = new Recursion(new int[] {key.slot()});
-    Term function = terms.bind(Op.FUNCTION, key.slot(), domain(bounds), terms.call(Op.CALL, recursion, key));
-    Scope inner =
-        scope.bind(binder.getUnbdedQuantSymbols()[0], new Evaluated(function, mode));
+    Term function =
+        terms.bind(Op.FUNCTION, key.slot(), domain(bounds), terms.call(Op.CALL, recursion, key));
+    Scope inner = scope.bind(binder.getUnbdedQuantSymbols()[0], new Evaluated(function, mode));
     recursion.define(body(bounds, key, binder, inner, mode, false));
     return function;
   }
