@@ -44,12 +44,13 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
    * Begins with an empty graph.
    *
    * @param folder where edges go once they take half of {@code memoryBytes}; what is kept for each
-   *     state stays in the heap
+   *     state stays in the heap, and beyond a quarter of it counts as an {@link OutOfMemoryError}
    */
   public LivenessCheck(Model model, Propositions propositions, Path folder, long memoryBytes) {
     this.model = model;
     this.propositions = propositions;
-    this.graph = new StateGraph(propositions.words(), folder, memoryBytes / 2);
+    long tableBytes = Runtime.getRuntime().maxMemory() / 4;
+    this.graph = new StateGraph(propositions.words(), folder, memoryBytes / 2, tableBytes);
     this.memoryBytes = memoryBytes;
   }
 

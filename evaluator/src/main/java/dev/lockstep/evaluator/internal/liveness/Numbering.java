@@ -27,6 +27,10 @@ final class Numbering {
     return size;
   }
 
+  long bytes() {
+    return (long) Long.BYTES * keys.length + (long) Integer.BYTES * slots.length;
+  }
+
   long[] key(int number) {
     return Arrays.copyOfRange(keys, number * width, (number + 1) * width);
   }

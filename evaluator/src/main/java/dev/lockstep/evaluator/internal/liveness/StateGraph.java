@@ -21,6 +21,7 @@ final class StateGraph implements AutoCloseable {
   private static final int CACHED_STATES = 1 << 15;
 
   private final int labelWords;
+  private final long tableBytes;
   private final Numbering states = new Numbering(1);
   private final Numbering labels;
   private final IntList initial = new IntList();
@@ -31,7 +32,15 @@ final class StateGraph implements AutoCloseable {
   private long[] addresses = new long[16];
   private int expanded;
 
-  StateGraph(int labelWords, Path folder, long edgeBytes) {
+  /**
+   * Creates an empty one.
+   *
+   * @param edgeBytes beyond so many, edges go to a file in {@code folder}
+   * @param tableBytes beyond so many for states and labels, {@link #add} throws {@link
+   *     OutOfMemoryError}: the collector would labour for minutes before it did
+   */
+  StateGraph(int labelWords, Path folder, long edgeBytes, long tableBytes) {
+    this.tableBytes = tableBytes;
     this.labelWords = labelWords;
     this.labels = new Numbering(labelWords);
     this.rows = new Pages(folder, edgeBytes);
@@ -53,6 +62,9 @@ final class StateGraph implements AutoCloseable {
     }
     for (int at = 0; at < length; ) {
       at = addState(batch, at);
+    }
+    if (states.bytes() + labels.bytes() + (long) Long.BYTES * addresses.length > tableBytes) {
+      throw new OutOfMemoryError("the graph of states has outgrown its share of the heap");
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.evaluator.internal.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.evaluator.internal.liveness.Lasso.Step;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -113,9 +114,23 @@ final class LassoSearchTest {
     }
   }
 
+  @Test
+  void gives_up_when_the_states_outgrow_their_share() {
+    try (StateGraph graph = new StateGraph(1, folder, Long.MAX_VALUE, 10_000)) {
+      assertThatThrownBy(
+              () -> {
+                for (long key = 0; key < 1000; key++) {
+                  graph.add(new long[] {1, key, 0}, 3);
+                }
+              })
+          .isInstanceOf(OutOfMemoryError.class);
+      assertThat(graph.size()).isGreaterThan(200);
+    }
+  }
+
   /** State 0 is initial, and the first edge of each state stutters. */
   private StateGraph graph(List<List<Edge>> edges, long edgeBytes) {
-    StateGraph graph = new StateGraph(1, folder.resolve("edges"), edgeBytes);
+    StateGraph graph = new StateGraph(1, folder.resolve("edges"), edgeBytes, Long.MAX_VALUE);
     graph.addInitial(0);
     for (int state = 0; state < graph.size(); state++) {
       List<Edge> row = edges.get((int) graph.key(state));
