@@ -211,7 +211,8 @@ class BundledModulesTest {
 
     TestSpecs.write(directory, "FiniteSetsExt", OWN_SETS);
     SpecSource own = source("EXTENDS FiniteSetsExt", "Max({}) = 42");
-    Result second = ModelChecker.check(own, Options.deterministic(), world, used -> {});
+    Result second =
+        ModelChecker.check(own, Options.deterministic(), Engine.AUTO, world, used -> {});
     assertThat(second.verdict()).isEqualTo(Verdict.HOLDS);
   }
 
