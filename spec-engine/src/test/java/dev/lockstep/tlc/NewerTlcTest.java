@@ -170,7 +170,12 @@ class NewerTlcTest {
 
     SearchResult found =
         ModelChecker.search(
-            source("INVARIANT Smoke"), Options.deterministic(), hundred, WORLD, used -> {});
+            source("INVARIANT Smoke"),
+            Options.deterministic(),
+            hundred,
+            Engine.TLC,
+            WORLD,
+            used -> {});
 
     assertThat(found.result().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(found.result().warnings())
