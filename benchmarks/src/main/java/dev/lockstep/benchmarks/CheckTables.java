@@ -23,7 +23,7 @@ final class CheckTables {
   private static final String SCALED_CONFIG =
       """
       SPECIFICATION Spec
-      CONSTANTS RM = {rm1, rm2, rm3, rm4} RMCrash <- NeverOf
+      CONSTANTS RM = {rm1, rm2, rm3, rm4, rm5, rm6} LoseMessage <- NeverOf
       INVARIANTS TypeOK OneDecision CommitOnlyIfAllVotedYes
       PROPERTIES DecisionStable ACSpec
       CHECK_DEADLOCK FALSE

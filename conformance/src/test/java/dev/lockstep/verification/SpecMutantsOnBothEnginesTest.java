@@ -38,18 +38,22 @@ class SpecMutantsOnBothEnginesTest {
   private static final String UNFINISHED = "unfinished";
 
   @ProtocolTest(having = Having.SPEC, from = Level.LONG)
-  void both_engines_say_the_same_of_each_mutant_in_the_smallest_model(
-      String name, @TempDir Path folder) throws Exception {
+  void both_engines_say_the_same_of_each_mutant(String name, @TempDir Path folder)
+      throws Exception {
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol(name);
-    Model smallest = Level.QUICK.models(protocol).getFirst();
+    // Below LONG only the example runs, whose smallest compared model would take a minute.
+    Model small =
+        Level.current() == Level.LONG
+            ? Level.QUICK.models(protocol).getFirst()
+            : protocol.model("one-participant");
     Options unlimited = Options.deterministic().withFingerprintBytes(1 << 25);
     Options limited =
-        unlimited.withBudget(BUDGET).withMostStates(10_000 + 4 * smallest.total().orElseThrow());
+        unlimited.withBudget(BUDGET).withMostStates(10_000 + 4 * small.total().orElseThrow());
     SoftAssertions softly = new SoftAssertions();
     int compared = 0;
     try (SpecFiles files = catalog.extract(protocol)) {
-      MutationModel model = MutationModel.of(files, smallest);
+      MutationModel model = MutationModel.of(files, small);
       List<SpecMutant> mutants =
           MutationPlan.of(
                   List.of(model),
@@ -63,7 +67,7 @@ class SpecMutantsOnBothEnginesTest {
         if (!expected.equals(UNFINISHED)) {
           softly
               .assertThat(outcome(source, unlimited, Engine.AUTO))
-              .as("%s %s %s", name, smallest.name(), mutant)
+              .as("%s %s %s", name, small.name(), mutant)
               .isEqualTo(expected);
           compared++;
         }
@@ -86,10 +90,7 @@ class SpecMutantsOnBothEnginesTest {
     }
     String verdict = result.verdict() + " " + result.property().orElse("");
     // TLC looks for lassos by the clock, and does not find the shortest.
-    return result
-            .violation()
-            .filter(found -> found.kind() == ModelChecker.Kind.TEMPORAL_PROPERTY)
-            .isPresent()
+    return result.loopsBackTo().isPresent()
         ? verdict
         : "%s, %d states of %d, a trace of %d"
             .formatted(verdict, result.distinct(), result.generated(), result.trace().size());

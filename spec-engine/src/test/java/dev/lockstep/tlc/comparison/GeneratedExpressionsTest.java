@@ -50,26 +50,6 @@ class GeneratedExpressionsTest {
           "Set(Set(Int))",
           "Set(Rec(Int,Int))");
 
-  private static final String MODULE =
-      """
-      ---- MODULE Expressions ----
-      EXTENDS Integers, Sequences, FiniteSets, Bags, TLC, BagsExt, SequencesExt
-      CONSTANTS m1, m2, m3, A_one, A_two, B_one
-      VARIABLES %s
-      Node == {m3, m1, m2}
-      First(a, b) == a
-      Apply(F(_), a) == F(a)
-      Twice(F(_), a) == Apply(F, F(a))
-      Pick(S) == CHOOSE a \\in S : TRUE
-      RECURSIVE IsEven(_), IsOdd(_)
-      IsEven(n) == n <= 0 \\/ IsOdd(n - 1)
-      IsOdd(n) == n > 0 /\\ IsEven(n - 1)
-      Init == %s
-      Next == UNCHANGED <<%1$s>>
-      %s
-      ====
-      """;
-
   private static final String CONFIG =
       "INIT Init NEXT Next CONSTANTS m2 = m2 m1 = m1 m3 = m3 A_one = A_one A_two = A_two B_one ="
           + " B_one";
@@ -122,7 +102,7 @@ class GeneratedExpressionsTest {
         SpecSource.ofFiles(
             Files.writeString(
                 folder.resolve("Expressions.tla"),
-                MODULE.formatted(declared, states(grammar, variables), definitions)),
+                module(declared, states(grammar, variables), definitions)),
             Files.writeString(folder.resolve("Expressions.cfg"), CONFIG),
             List.of());
     Bridges.call(
@@ -131,6 +111,28 @@ class GeneratedExpressionsTest {
         source,
         expressions,
         findings);
+  }
+
+  private static String module(String variables, String states, CharSequence definitions) {
+    return """
+    ---- MODULE Expressions ----
+    EXTENDS Integers, Sequences, FiniteSets, Bags, TLC, BagsExt, SequencesExt
+    CONSTANTS m1, m2, m3, A_one, A_two, B_one
+    VARIABLES %s
+    Node == {m3, m1, m2}
+    First(a, b) == a
+    Apply(F(_), a) == F(a)
+    Twice(F(_), a) == Apply(F, F(a))
+    Pick(S) == CHOOSE a \\in S : TRUE
+    RECURSIVE IsEven(_), IsOdd(_)
+    IsEven(n) == n <= 0 \\/ IsOdd(n - 1)
+    IsOdd(n) == n > 0 /\\ IsEven(n - 1)
+    Init == %s
+    Next == UNCHANGED <<%1$s>>
+    %s
+    ====
+    """
+        .formatted(variables, states, definitions);
   }
 
   private static String states(Grammar grammar, List<Name> variables) {

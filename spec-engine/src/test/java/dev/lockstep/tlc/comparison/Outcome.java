@@ -17,7 +17,8 @@ import java.util.Optional;
  *
  * @param verdict the name of a {@link Verdict}, or {@link #ERROR}
  * @param length the states of a counterexample to safety; lassos may differ
- * @param counts distinct and generated states; none at a lasso, for which TLC looks by the clock
+ * @param counts distinct and generated states; none at a lasso, for which TLC looks by the clock,
+ *     nor at a false {@code Assert}, which ends the search in the middle of an action
  */
 record Outcome(String verdict, String property, int length, List<Long> counts) {
 
@@ -41,10 +42,13 @@ record Outcome(String verdict, String property, int length, List<Long> counts) {
     String verdict = result.verdict().name();
     String property =
         result.violation().map(found -> found.kind() + " " + found.property()).orElse("");
-    return result
-            .violation()
-            .filter(found -> found.kind() == ModelChecker.Kind.TEMPORAL_PROPERTY)
-            .isPresent()
+    if (result
+        .violation()
+        .filter(found -> found.kind() == ModelChecker.Kind.ASSERTION)
+        .isPresent()) {
+      return new Outcome(verdict, property, result.trace().size(), List.of());
+    }
+    return result.loopsBackTo().isPresent()
         ? new Outcome(verdict, property, 0, List.of())
         : new Outcome(
             verdict,
