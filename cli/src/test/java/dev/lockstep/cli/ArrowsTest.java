@@ -227,8 +227,11 @@ class ArrowsTest {
     "coverage,    syntax evaluation",
     "symmetry,    loading evaluation",
     "checking,    syntax loading evaluation",
+    "compilation, ''",
+    "temporal,    evaluation checking compilation",
+    "questions,   loading evaluation compilation",
     "exhaustive,  loading evaluation checking compilation temporal",
-    "simulation,  loading evaluation checking",
+    "simulation,  loading evaluation checking questions",
     "distributed, loading evaluation checking"
   })
   void a_package_of_the_engine_uses_only_those_that_it_is_built_on(String name, String used) {

@@ -14,7 +14,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
-import dev.lockstep.tlc.internal.CrossChecked;
+import dev.lockstep.tlc.internal.evaluation.CrossChecked;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

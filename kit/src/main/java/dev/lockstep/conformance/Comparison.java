@@ -10,7 +10,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.CrossChecked;
+import dev.lockstep.tlc.internal.evaluation.CrossChecked;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
-import dev.lockstep.tlc.internal.CrossChecked;
+import dev.lockstep.tlc.internal.evaluation.CrossChecked;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;

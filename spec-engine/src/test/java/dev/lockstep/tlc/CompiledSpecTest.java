@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.lockstep.tlc.internal.CrossChecked;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.evaluation.CrossChecked;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -170,12 +170,13 @@ class NewerTlcTest {
 
     SearchResult found =
         ModelChecker.search(
-            source("INVARIANT Smoke"),
-            Options.deterministic(),
-            hundred,
-            Engine.TLC,
-            WORLD,
-            used -> {});
+                source("INVARIANT Smoke"),
+                Options.deterministic(),
+                hundred,
+                Engine.TLC,
+                WORLD,
+                used -> {})
+            .search();
 
     assertThat(found.result().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(found.result().warnings())
