@@ -14,19 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A fault of Lockstep's engine is reported as one, and is no verdict. */
 final class CrossCheckTest extends SmallModels {
 
-  private static final String MODEL =
-      """
-      VARIABLE x
-      Init == x = 0
-      Start == x' = 0
-      Next == x' = (x + 1) %% 3
-      Inv == x < %d
-      Step == x' < %d
-      Steps == [][Step]_x
-      Bound == x < %d
-      %s
-      """;
-
   @Test
   void a_right_translation_passes() throws Exception {
     assertThat(planted(9, 9, 9, "").verdict()).isEqualTo(Verdict.HOLDS);
@@ -61,7 +48,18 @@ final class CrossCheckTest extends SmallModels {
   private Result planted(int invariant, int step, int bound, String fault) throws SpecException {
     SpecSource source =
         source(
-            MODEL.formatted(invariant, step, bound, fault),
+            """
+            VARIABLE x
+            Init == x = 0
+            Start == x' = 0
+            Next == x' = (x + 1) %% 3
+            Inv == x < %d
+            Step == x' < %d
+            Steps == [][Step]_x
+            Bound == x < %d
+            %s
+            """
+                .formatted(invariant, step, bound, fault),
             "INIT Init NEXT Next INVARIANT Inv PROPERTY Steps CONSTRAINT Bound");
     TlcWorld world = TlcWorld.take();
     try {
