@@ -20,12 +20,27 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 
 /** A {@link Spec} gives the same answers with Lockstep's evaluator as with TLC's. */
 final class EvaluatorsTest {
 
   private static final long SEED = 1;
   private static final int STEPS = 60;
+
+  /** Starts the optimizations at once that otherwise begin only in long runs. */
+  private static final String EAGER = "lockstep.evaluator.eager";
+
+  @BeforeAll
+  static void optimizeAtOnce() {
+    System.setProperty(EAGER, "true");
+  }
+
+  @AfterAll
+  static void optimizeAsUsual() {
+    System.clearProperty(EAGER);
+  }
 
   @ProtocolTest(having = ProtocolTest.Having.SPEC)
   void both_evaluators_agree_along_a_random_walk(String name) throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.evaluation.CrossChecked;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
@@ -109,6 +110,22 @@ final class CompiledSpecTest extends SmallModels {
       assertThatThrownBy(() -> spec.successors(at(spec, 0), forTheFirstWhoAsks))
           .isInstanceOf(EngineErrors.Disagreement.class)
           .hasMessageContainingAll("Up in the state {x=0}", "a bug in Lockstep");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\\E a, b, c \\in 1..(x + 1) : a + b + c = 3 /\\ x' = 1",
+        "(\\A a, b, c \\in 1..(x + 1) : a + b + c > 0) = TRUE /\\ x' = 1"
+      })
+  void a_time_limit_ends_an_evaluation_and_the_spec_stays_usable(String next) throws Exception {
+    try (Spec spec = Spec.load(counter("Next == " + next), Engine.LOCKSTEP)) {
+      assertThat(spec.successors(at(spec, 0))).hasSize(1);
+      assertThat(TimeLimit.within(Duration.ZERO, () -> spec.successors(at(spec, 50_000))))
+          .isEmpty();
+      assertThat(spec.successors(at(spec, 1))).hasSize(1);
+      assertThat(((CrossChecked) spec).fallbacks()).isEmpty();
     }
   }
 

@@ -1,10 +1,14 @@
 package dev.lockstep.evaluator.internal.value;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The evaluator has no answer, so TLC has to give it. The message is the reason for that; what a
  * user reads about an error in a spec comes from TLC.
  */
 public final class EvaluationException extends RuntimeException {
+
+  private static volatile @Nullable Runnable timeLimit;
 
   private final boolean isUnsupported;
 
@@ -23,11 +27,20 @@ public final class EvaluationException extends RuntimeException {
     return new EvaluationException(what, true);
   }
 
-  /** Ends an evaluation in its middle if the thread was interrupted. */
+  /** Ends an evaluation in its middle if the thread was interrupted, or its time is up. */
   public static void throwIfInterrupted() {
+    Runnable check = timeLimit;
+    if (check != null) {
+      check.run();
+    }
     if (Thread.currentThread().isInterrupted()) {
       throw error("the evaluation was interrupted");
     }
+  }
+
+  /** Has all long evaluations run a check, which throws if the calling thread has no time left. */
+  public static void setTimeLimit(Runnable check) {
+    timeLimit = check;
   }
 
   public boolean isUnsupported() {

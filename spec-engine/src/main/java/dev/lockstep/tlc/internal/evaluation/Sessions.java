@@ -3,6 +3,8 @@ package dev.lockstep.tlc.internal.evaluation;
 import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.tlc.internal.TimeLimit;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -19,6 +21,10 @@ public final class Sessions {
       Math.min(
           8L << 20,
           Runtime.getRuntime().maxMemory() / 128 / Runtime.getRuntime().availableProcessors());
+
+  static {
+    EvaluationException.setTimeLimit(TimeLimit::check);
+  }
 
   private final Terms terms;
   private final int variables;

@@ -30,7 +30,7 @@ public final class SketchFilter {
   private static boolean fits(Sketch sketch, Value value) {
     byte kind = value.kind();
     if (sketch instanceof Sketch.Text text) {
-      return kind == Value.STRING || kind == Value.MODEL_VALUE
+      return (kind == Value.STRING || kind == Value.MODEL_VALUE)
           ? value.text().equals(text.text())
           : !value.isAtom();
     } else if (sketch instanceof Sketch.Whole whole) {

@@ -126,7 +126,7 @@ public final class DualState implements SpecState, EngineState.Source {
     if (!(other instanceof DualState that) || states != that.states) {
       return false;
     }
-    return vector == null || that.vector == null
+    return (vector == null || that.vector == null)
         ? reference().equals(that.reference())
         : hash() == that.hash();
   }

@@ -25,7 +25,7 @@ final class SuccessorWalk extends StepWalk {
   /** Up to how many steps a new one is compared with each. */
   private static final int FEW = 64;
 
-  private record Found(Value[] target, @Nullable Binding binding, @Nullable Path path) {}
+  private record Found(DualState target, @Nullable Binding binding, @Nullable Path path) {}
 
   private final Predicate<SpecState> accepts;
   private final List<Found> waiting = new ArrayList<>();
@@ -52,7 +52,7 @@ final class SuccessorWalk extends StepWalk {
   protected void visit(StepTree.Leaf leaf, @Nullable Binding binding, @Nullable Path path) {
     List<Value[]> targets = session.targets(leaf.action());
     for (int i = 0; i < targets.size(); i++) {
-      waiting.add(new Found(targets.get(i), binding, path));
+      waiting.add(new Found(state.states.of(targets.get(i)), binding, path));
     }
     if (waiting.size() > MAX_WAITING) {
       flush();
@@ -62,7 +62,7 @@ final class SuccessorWalk extends StepWalk {
 
   private void flush() {
     for (Found found : waiting) {
-      DualState target = state.states.of(found.target());
+      DualState target = found.target();
       if (accepts.test(target)) {
         Binding.restore(found.binding(), session);
         SpecStep step = new SpecStep(calls(found.path()), target);
