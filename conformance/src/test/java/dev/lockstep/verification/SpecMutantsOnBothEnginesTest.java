@@ -83,7 +83,8 @@ class SpecMutantsOnBothEnginesTest {
     try {
       result = ModelChecker.search(source, options, Search.PLAIN, engine).result();
     } catch (SpecException e) {
-      return "error: " + e.getMessage();
+      // TLC may append a second error, which it meets while it looks for the place of the first.
+      return "error: " + String.valueOf(e.getMessage()).split("; ", 2)[0];
     }
     if (result.verdict() == Verdict.INCONCLUSIVE) {
       return UNFINISHED;

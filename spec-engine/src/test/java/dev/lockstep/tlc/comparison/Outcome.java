@@ -33,8 +33,9 @@ record Outcome(String verdict, String property, int length, List<Long> counts) {
       EngineResult found = ModelChecker.search(source, options, Search.PLAIN, engine);
       return new Answer(of(found.result()), found.fallback());
     } catch (SpecException e) {
-      return new Answer(
-          new Outcome(ERROR, String.valueOf(e.getMessage()), 0, List.of()), Optional.empty());
+      // TLC may append a second error, which it meets while it looks for the place of the first.
+      String first = String.valueOf(e.getMessage()).split("; ", 2)[0];
+      return new Answer(new Outcome(ERROR, first, 0, List.of()), Optional.empty());
     }
   }
 

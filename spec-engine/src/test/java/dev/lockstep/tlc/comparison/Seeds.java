@@ -28,6 +28,9 @@ final class Seeds {
   private static final Path KEPT = Path.of("target", "differences");
   private static final long STACK_BYTES = 16 << 20;
 
+  /** Starts at once the optimizations that otherwise begin only in long runs. */
+  private static final String EAGER = "lockstep.evaluator.eager";
+
   /** A generated input can be too costly for an engine, which must not stall a long run. */
   private static final long MINUTES_PER_SEED = 3;
 
@@ -86,6 +89,8 @@ final class Seeds {
               comparison.run(seed, folder, findings);
               return findings;
             });
+    String before = System.getProperty(EAGER, "false");
+    System.setProperty(EAGER, String.valueOf(seed % 2 == 0));
     Thread.ofPlatform().daemon().stackSize(STACK_BYTES).start(task);
     try {
       task.get(MINUTES_PER_SEED, TimeUnit.MINUTES);
@@ -95,6 +100,7 @@ final class Seeds {
       findings.difference(trace.toString());
     } finally {
       task.cancel(true);
+      System.setProperty(EAGER, before);
     }
   }
 
