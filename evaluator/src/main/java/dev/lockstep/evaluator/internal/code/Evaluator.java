@@ -1,10 +1,11 @@
 package dev.lockstep.evaluator.internal.code;
 
-import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Arrays;
 
 /**
  * Evaluates terms for one thread. It shares only terms and values with others, which are immutable.
@@ -21,6 +22,8 @@ public final class Evaluator {
   /** The value of each slot. */
   Value[] frame;
 
+  private boolean hasNext;
+
   /** Creates one whose memos, with the values that they keep alive, take about so many bytes. */
   public Evaluator(Terms terms, long memoBytes) {
     this.terms = terms;
@@ -29,11 +32,31 @@ public final class Evaluator {
     this.frame = new Value[terms.slots()];
   }
 
+  /** Sets the state, and forgets the next one. */
   public void setState(Value[] values, int offset) {
+    if (hasNext) {
+      forgetNext();
+    }
     System.arraycopy(values, offset, frame, 0, variables);
   }
 
+  private void forgetNext() {
+    Arrays.fill(frame, variables, 2 * variables, null);
+    hasNext = false;
+  }
+
+  /** Runs the steps of an action, which leave no next state unless they fail. */
+  void run(Step first) {
+    if (hasNext) {
+      forgetNext();
+    }
+    hasNext = true;
+    first.run(frame, variables);
+    hasNext = false;
+  }
+
   public void setNext(Value[] values, int offset) {
+    hasNext = true;
     System.arraycopy(values, offset, frame, variables, variables);
   }
 

@@ -3,9 +3,11 @@ package dev.lockstep.evaluator.internal.code;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.term.Term;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -14,7 +16,8 @@ public final class FreeSlots {
 
   private static final int[] NONE = {};
 
-  private final IdentityHashMap<Term, int[]> ofTerms = new IdentityHashMap<>();
+  private final List<Recursion> unsolved = new ArrayList<>();
+  private IdentityHashMap<Term, int[]> ofTerms = new IdentityHashMap<>();
   private final Map<Recursion, int[]> ofRecursions = new HashMap<>();
 
   private final Map<Integer, Term> slotTerms = new HashMap<>();
@@ -60,17 +63,36 @@ public final class FreeSlots {
 
   /** Returns what a recursion reads beside its parameters. */
   int[] of(Recursion recursion) {
-    int[] free = ofRecursions.get(recursion);
-    if (free == null) {
-      // Its calls of itself add nothing. What is found on that assumption is right only for it.
-      FreeSlots inside = new FreeSlots();
-      inside.ofRecursions.putAll(ofRecursions);
-      inside.ofRecursions.put(recursion, NONE);
-      free = without(inside.of(recursion.body()), recursion.parameters());
-      ofRecursions.put(recursion, free);
-      slotTerms.putAll(inside.slotTerms);
+    if (!ofRecursions.containsKey(recursion)) {
+      ofRecursions.put(recursion, NONE);
+      unsolved.add(recursion);
+      if (unsolved.size() == 1) {
+        solve();
+      }
     }
-    return free;
+    return Objects.requireNonNull(ofRecursions.get(recursion));
+  }
+
+  /** Finds the least solution for a recursion and all that it calls, beginning with no slots. */
+  private void solve() {
+    IdentityHashMap<Term, int[]> certain = ofTerms;
+    try {
+      for (boolean hasGrown = true; hasGrown; ) {
+        hasGrown = false;
+        ofTerms = new IdentityHashMap<>();
+        for (int i = 0; i < unsolved.size(); i++) {
+          Recursion recursion = unsolved.get(i);
+          int[] free = without(of(recursion.body()), recursion.parameters());
+          hasGrown |= !Arrays.equals(free, ofRecursions.put(recursion, free));
+        }
+      }
+      unsolved.clear();
+    } finally {
+      // After a stack overflow, nothing half solved stays.
+      ofRecursions.keySet().removeAll(unsolved);
+      unsolved.clear();
+      ofTerms = certain;
+    }
   }
 
   static int[] without(int[] slots, int... removed) {

@@ -3,7 +3,6 @@ package dev.lockstep.evaluator.internal.code;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
-import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +26,7 @@ public final class Relation {
    */
   public void forEach(StateSink receiver) {
     sink = receiver;
-    Value[] frame = evaluator.frame;
-    Arrays.fill(frame, variables, 2 * variables, null);
-    first.run(frame, variables);
+    evaluator.run(first);
   }
 
   private final class Emit extends Step {

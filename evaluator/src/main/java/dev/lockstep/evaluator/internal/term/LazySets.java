@@ -29,7 +29,7 @@ public final class LazySets {
       case PRODUCT, POWER_SET, FUNCTION_SET, SEQUENCE_SET, INFINITE_SET -> true;
       case UNION -> operands[0].isLazy || operands[1].isLazy;
       case INTERSECTION, DIFFERENCE, FILTER -> operands[0].isLazy;
-      case IF -> operands[1].isLazy || operands[2].isLazy;
+      case IF -> (operands[1].isLazy && (operands[2].isLazy || operands[2].op == Op.FAIL));
       case UNION_OF_ALL ->
           operands[0].op == Op.SET_MAP
               ? hasUnlisted(operands[0].body())
@@ -42,7 +42,7 @@ public final class LazySets {
 
   static boolean hasUnlisted(Term... sets) {
     for (Term set : sets) {
-      if (set.isLazy || set.op == Op.RANGE) {
+      if (set.mayBeLazy || set.op == Op.RANGE) {
         return true;
       }
     }
@@ -60,7 +60,9 @@ public final class LazySets {
 
   /** Returns {@code element \in set}. */
   public Term member(Term element, Term set) {
-    return set.isLazy ? terms.and(isDefined(set), contains(set, element)) : contains(set, element);
+    return set.mayBeLazy
+        ? terms.and(isDefined(set), contains(set, element))
+        : contains(set, element);
   }
 
   /** Returns a true term that evaluates what TLC does to have a set, and fails where that fails. */
@@ -71,7 +73,7 @@ public final class LazySets {
     if (set.op == Op.RANGE) {
       return terms.apply(Op.IS_DEFINED, terms.apply(Op.LESS, set.operands));
     }
-    if (!set.isLazy) {
+    if (!set.mayBeLazy) {
       return terms.apply(Op.IS_DEFINED, set);
     }
     Term[] of = set.operands;
@@ -101,7 +103,7 @@ public final class LazySets {
       case DOMAIN -> terms.apply(Op.IN_DOMAIN, element, set.operand(0));
       case INFINITE_SET -> terms.apply((Op) set.detail(), element);
       default ->
-          set.isLazy
+          set.mayBeLazy
               ? terms.bind(Op.LET, elementSlot(set), element, test(set))
               : terms.apply(Op.IN, element, set);
     };
@@ -112,7 +114,7 @@ public final class LazySets {
     Term test = tests.get(set);
     if (test == null) {
       Term element = terms.slot(elementSlot(set));
-      test = set.isLazy ? lazyTest(set, element) : contains(set, element);
+      test = set.mayBeLazy ? lazyTest(set, element) : contains(set, element);
       tests.put(set, test);
     }
     return test;
@@ -205,13 +207,13 @@ public final class LazySets {
       return right.isLazy ? terms.apply(Op.INTERSECTION, left, right) : intersection(right, left);
     }
     return isTested(right)
-        ? retained(enumeration(left), right, true)
+        ? retained(terms.apply(Op.AS_SET, left), right, true)
         : terms.apply(Op.INTERSECTION, left, right);
   }
 
   public Term difference(Term left, Term right) {
     return !left.isLazy && isTested(right)
-        ? retained(enumeration(left), right, false)
+        ? retained(terms.apply(Op.AS_SET, left), right, false)
         : terms.apply(Op.DIFFERENCE, left, right);
   }
 
@@ -226,7 +228,7 @@ public final class LazySets {
 
   /** Returns the subset whose elements, bound to a slot, pass a test. */
   public Term filter(int slot, Term set, Term test) {
-    return terms.bind(Op.FILTER, slot, set.isLazy ? set : enumeration(set), test);
+    return terms.bind(Op.FILTER, slot, set.isLazy ? set : terms.apply(Op.AS_SET, set), test);
   }
 
   /** Returns a term that has a value only if a condition is true. */
@@ -253,9 +255,7 @@ public final class LazySets {
   }
 
   public Term domain(Term function) {
-    return function.op == Op.FUNCTION
-            && function.operand(0).isLazy
-            && function.operand(0).op != Op.IF
+    return function.op == Op.FUNCTION && function.operand(0).isLazy
         ? function.operand(0)
         : terms.apply(Op.DOMAIN, function);
   }
@@ -265,7 +265,7 @@ public final class LazySets {
    * lazy union part by part, so that elements can be out of order and come twice.
    */
   public Term enumeration(Term set) {
-    if (!set.isLazy) {
+    if (!set.mayBeLazy) {
       return terms.apply(Op.AS_SET, set);
     }
     Term[] of = set.operands;

@@ -22,8 +22,13 @@ public final class Term {
   /** Whether TLC keeps it as a formula: a set that it does not list to test an element. */
   final boolean isLazy;
 
+  /** Whether it is lazy, or a choice between sets of which one is. */
+  final boolean mayBeLazy;
+
   private final int cost;
   private final boolean hasCall;
+  private final boolean hasLoop;
+  private final boolean isBoolean;
 
   /** How many terms have it as an operand. It only steers memos, so a stale number does no harm. */
   int parents;
@@ -36,7 +41,9 @@ public final class Term {
     this.operands = operands;
     long sum = op.cost;
     boolean calls = op.isCall() || op == Op.FOREIGN || op == Op.ENABLED;
+    boolean loops = op.form() == Op.Form.LOOP || (op == Op.RANGE && detail == null);
     for (Term operand : operands) {
+      loops |= operand.hasLoop;
       sum += operand.cost;
       calls |= operand.hasCall;
     }
@@ -46,6 +53,9 @@ public final class Term {
     }
     this.cost = constant() != null ? 0 : (int) Math.min(sum, MAX_COST);
     this.isLazy = LazySets.isLazy(op, operands);
+    this.mayBeLazy = isLazy || (op == Op.IF && (operands[1].mayBeLazy || operands[2].mayBeLazy));
+    this.hasLoop = loops || calls || isLazy;
+    this.isBoolean = yieldsBoolean();
   }
 
   public Op op() {
@@ -100,7 +110,7 @@ public final class Term {
 
   /** Says whether it is a set or a function that is best not listed before its use is known. */
   public boolean isUnlisted() {
-    return isLazy || op == Op.RANGE || op == Op.FUNCTION;
+    return mayBeLazy || op == Op.RANGE || op == Op.FUNCTION;
   }
 
   /** Says whether it is worth a slot as an argument. */
@@ -118,6 +128,11 @@ public final class Term {
     return op == Op.FUNCTION_OF;
   }
 
+  /** Says whether its time can grow faster than the values that it reads. */
+  public boolean hasLoop() {
+    return hasLoop;
+  }
+
   public boolean isLazy() {
     return isLazy;
   }
@@ -128,6 +143,10 @@ public final class Term {
 
   /** Says whether its value, if it has one, is sure to be a boolean. */
   public boolean isBoolean() {
+    return isBoolean;
+  }
+
+  private boolean yieldsBoolean() {
     return switch (op) {
       case CONSTANT -> ((Value) detail()).kind() == Value.BOOLEAN;
       case FAIL -> true;

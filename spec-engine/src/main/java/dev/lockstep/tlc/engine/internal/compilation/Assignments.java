@@ -20,7 +20,7 @@ final class Assignments {
    *
    * @param isWrapped whether a {@code LET}, a label or an instance stood around it
    */
-  private record Resolved(SemanticNode node, Scope scope, boolean isWrapped) {
+  record Resolved(SemanticNode node, Scope scope, boolean isWrapped) {
     boolean applies(int opcode) {
       return node instanceof OpApplNode application
           && BuiltInOPs.getOpCode(application.getOperator().getName()) == opcode;
@@ -37,7 +37,7 @@ final class Assignments {
     this.translator = translator;
   }
 
-  private Resolved resolve(SemanticNode node, Scope scope, Mode mode, boolean isWrapped) {
+  Resolved resolve(SemanticNode node, Scope scope, Mode mode, boolean isWrapped) {
     SemanticNode body = Translator.body(node);
     if (body != null) {
       return resolve(body, Translator.inside(node, scope, true), mode, true);

@@ -48,6 +48,8 @@ final class BuiltIns implements ToolGlobals {
       case OPCODE_case -> cases(of, 0, scope, mode, isAction);
       case OPCODE_be -> quantifiers.quantifier(Op.EXISTS, node, scope, mode, isAction);
       case OPCODE_bf -> quantifiers.quantifier(Op.FOR_ALL, node, scope, mode, isAction);
+      case OPCODE_fa ->
+          isAction ? appliedAction(node, scope, mode) : expression(opcode, node, scope, mode);
       case OPCODE_nop -> translator.translate(of[0], scope, mode, isAction);
       case OPCODE_unchanged -> unchanged(of[0], scope, mode, isAction);
       case OPCODE_sa -> {
@@ -68,6 +70,21 @@ final class BuiltIns implements ToolGlobals {
       }
       default -> expression(opcode, node, scope, mode);
     };
+  }
+
+  /** TLC follows a function that is written out into its body, as it does an operator. */
+  private Term appliedAction(OpApplNode node, Scope scope, Mode mode) {
+    Term[] of = all(node.getArgs(), scope, mode, false);
+    if (of[0].op() == Op.FUNCTION) {
+      Assignments.Resolved function = assignments.resolve(node.getArgs()[0], scope, mode, false);
+      if (function.applies(OPCODE_fc) || function.applies(OPCODE_nrfs)) {
+        return quantifiers.appliedAction(
+            (OpApplNode) function.node(), of[1], function.scope(), mode);
+      } else if (!function.applies(OPCODE_prime)) {
+        return terms.unsupported("a recursive function as a conjunct of an action");
+      }
+    }
+    return sets.application(of[0], of[1]);
   }
 
   private Term expression(int opcode, OpApplNode node, Scope scope, Mode mode) {

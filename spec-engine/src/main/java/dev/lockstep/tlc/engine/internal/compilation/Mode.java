@@ -13,6 +13,8 @@ enum Mode {
   PRIMED,
   /** The state, and the state that an {@code ENABLED} looks for. */
   ENABLED,
+  /** As {@link #ENABLED}, for one inside of another. */
+  NESTED,
   /** The next state, and the state that an {@code ENABLED} looks for. */
   ENABLED_NEXT,
   /** The state that an {@code ENABLED} looks for, and no further one. */
@@ -30,9 +32,11 @@ enum Mode {
   }
 
   Mode enabled() {
-    if (this == WITNESS) {
-      throw EvaluationException.unsupported("a primed ENABLED inside of ENABLED");
+    if (this == PLAIN || this == PRIMED) {
+      return this == PLAIN ? ENABLED : ENABLED_NEXT;
+    } else if (this == ENABLED) {
+      return NESTED;
     }
-    return this == PLAIN || this == ENABLED ? ENABLED : ENABLED_NEXT;
+    throw EvaluationException.unsupported("ENABLED inside of ENABLED, primed or more than once");
   }
 }

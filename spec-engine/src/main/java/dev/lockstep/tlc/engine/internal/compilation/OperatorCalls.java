@@ -8,6 +8,7 @@ import dev.lockstep.evaluator.internal.term.Terms;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,11 +47,21 @@ final class OperatorCalls {
   private final Map<Integer, Term> parameterSlots = new HashMap<>();
   private final Map<List<Object>, Evaluated> parameters = new HashMap<>();
 
+  /** The definitions whose parameters have their slots, so that a call inside cannot have them. */
+  private final Set<Integer> slotsInUse = new HashSet<>();
+
   /** Creates one that knows which definitions are not inside a {@code LET}. */
   OperatorCalls(Translator translator, Set<OpDefNode> ofModules) {
     this.translator = translator;
     this.terms = translator.terms;
     this.ofModules = ofModules;
+  }
+
+  /**
+   * Each time a {@code LET} is entered, its recursive operators are new ones, with new bindings.
+   */
+  static Scope declare(OpDefNode definition, Scope scope) {
+    return definition.getInRecursive() ? scope.bind(definition.getBody(), definition) : scope;
   }
 
   static Scope bind(FormalParamNode[] parameters, Object[] arguments, Scope scope) {
@@ -69,7 +80,10 @@ final class OperatorCalls {
       Scope inner = bind(definition.getParams(), arguments, scope);
       return translator.translate(definition.getBody(), inner, mode, isAction);
     }
-    Term call = byValue(definition, arguments, scope, mode);
+    Term call =
+        slotsInUse.contains(definition.getUid())
+            ? null
+            : byValue(definition, arguments, scope, mode);
     return call != null ? call : inline(definition, arguments, scope, mode);
   }
 
@@ -120,7 +134,9 @@ final class OperatorCalls {
         }
       }
     }
+    slotsInUse.add(definition.getUid());
     Term call = inline(definition, bound, scope, mode);
+    slotsInUse.remove(definition.getUid());
     for (Evaluated parameter : all) {
       if (parameter.isMisused()) {
         return null;
@@ -134,8 +150,8 @@ final class OperatorCalls {
       int slot = argument.getKey().term.slot();
       Term value = argument.getValue();
       boolean isNeeded = strictness.needs(body, slot);
-      if (!isNeeded && value.hasCall()) {
-        // It might not end where the operator does without it.
+      if (!isNeeded && value.hasLoop()) {
+        // It might take long where the operator does without it.
         return null;
       }
       call = terms.bind(isNeeded ? Op.LET : Op.ARGUMENT, slot, value, call);
@@ -158,6 +174,15 @@ final class OperatorCalls {
 
   private Term recursive(
       OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean isAction) {
+    for (int i = 0; isAction && i < arguments.length; i++) {
+      if (definition.getParams()[i].getArity() == 0) {
+        Term argument = translator.names.apply(arguments[i], new Object[0], scope, mode, true);
+        if (argument.assigns() || argument.op() == Op.GUARD) {
+          // TLC may follow it into the action, which it cannot do with a value.
+          return terms.unsupported("a formula with branches as the argument of a recursive action");
+        }
+      }
+    }
     int assigning = mode == Mode.PRIMED ? LevelConstants.VariableLevel : LevelConstants.ActionLevel;
     if (isAction && definition.getLevel() >= assigning) {
       return call(definition, arguments, scope, mode, Use.ACTION);
@@ -179,7 +204,7 @@ final class OperatorCalls {
         values.add(translator.names.value(arguments[i], scope, mode));
       }
     }
-    Open open = (Open) scope.find(definition.getBody());
+    Open open = scope.find(definition.getBody()) instanceof Open around ? around : null;
     Recursion recursion =
         (open != null && open.key().equals(key)) ? open.recursion() : recursions.get(key);
     if (recursion == null) {

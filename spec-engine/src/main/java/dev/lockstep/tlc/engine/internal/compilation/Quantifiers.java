@@ -79,8 +79,7 @@ final class Quantifiers {
   }
 
   private Term after(Term condition, Term term) {
-    return actions.ifThenElse(
-        condition, term, terms.error("a tuple of names does not fit its value"));
+    return actions.ifThenElse(condition, term, terms.error("a value does not fit its bound names"));
   }
 
   /** Returns {@link Op#EXISTS}, {@link Op#FOR_ALL} or {@link Op#SET_MAP}. */
@@ -176,6 +175,20 @@ final class Quantifiers {
     return op == Op.FILTER
         ? sets.filter(slot, domain, body)
         : terms.bind(op, slot, op == Op.CHOOSE ? terms.apply(Op.AS_SET, domain) : domain, body);
+  }
+
+  /** Returns the body of a function at a key, as an action. */
+  Term appliedAction(OpApplNode function, Term key, Scope scope, Mode mode) {
+    List<Bound> bounds = bounds(function, scope, mode);
+    int slot = slots.acquire(function);
+    Term body = body(bounds, terms.slot(slot), function, scope, mode, true);
+    slots.release(function, slot);
+    boolean branches = body.assigns() || body.op() == Op.GUARD;
+    return after(
+        sets.member(key, domain(bounds)),
+        branches
+            ? actions.exists(slot, terms.tuple(key), body)
+            : terms.bind(Op.LET, slot, key, body));
   }
 
   Term recursiveFunction(OpApplNode binder, Scope scope, Mode mode) {

@@ -198,6 +198,7 @@ public final class Translator {
     Scope inner = scope;
     if (node instanceof LetInNode let) {
       for (OpDefNode definition : let.getLets()) {
+        inner = OperatorCalls.declare(definition, inner);
         if (definition.getArity() == 0) {
           inner = inner.bind(definition, new Closure(definition.getBody(), inner, isDynamic));
         }

@@ -162,10 +162,11 @@ final class CompiledCheck implements ModelChecker.Run {
     running = search;
     stalls = watch;
     Outcome outcome = search.run();
+    stalls = null;
     counts = progress();
     if (outcome instanceof Outcome.Cancelled && watch.hasCancelled()) {
       throw EvaluationException.error(
-          "the steps from a state take too long, and TLC needs only the first ones");
+          "one state takes too long, and TLC may need only a part of that work");
     }
     if (outcome instanceof Outcome.Exhausted exhausted) {
       throw EvaluationException.error(

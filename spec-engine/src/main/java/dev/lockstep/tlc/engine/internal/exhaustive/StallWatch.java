@@ -10,15 +10,21 @@ import java.util.List;
  * Our search generates all successors of a state before it checks one, while TLC checks each at
  * once. So TLC finds a violation even if a later action takes for ever. When the search stands
  * still, this asks TLC's evaluator whether that is the case, and cancels the search if so.
+ *
+ * <p>TLC is also lazier with the arguments of recursions and inside of ENABLED. So a long stall
+ * cancels the search in any case, once it has lasted longer than all that would be lost.
  */
 final class StallWatch {
 
   private static final long STALL_NANOS = 2_000_000_000L;
+  private static final long MAX_STALL_NANOS = 20_000_000_000L;
   private static final long PROBE_MILLIS = 500;
 
   private final Search search;
   private final Replay replay;
   private long generated = -1;
+  private long looks;
+  private long looksBefore;
   private long sinceNanos;
   private long nextProbeNanos;
   private volatile boolean hasCancelled;
@@ -30,11 +36,15 @@ final class StallWatch {
 
   /** Called now and then, by one thread. */
   void look() {
+    looks++;
     long now = search.progress().generated();
     if (now != generated) {
       generated = now;
       sinceNanos = System.nanoTime();
       nextProbeNanos = STALL_NANOS;
+      looksBefore = looks;
+    } else if (looks > 2 * looksBefore && System.nanoTime() - sinceNanos > MAX_STALL_NANOS) {
+      cancel();
     } else if (System.nanoTime() - sinceNanos > nextProbeNanos) {
       nextProbeNanos *= 2;
       probe();
@@ -46,11 +56,15 @@ final class StallWatch {
     for (Value[] state : states) {
       Duration time = Duration.ofMillis(PROBE_MILLIS / states.size());
       if (TimeLimit.within(time, () -> replay.stopsAfter(state)).orElse(false)) {
-        hasCancelled = true;
-        search.cancel();
+        cancel();
         return;
       }
     }
+  }
+
+  private void cancel() {
+    hasCancelled = true;
+    search.cancel();
   }
 
   boolean hasCancelled() {

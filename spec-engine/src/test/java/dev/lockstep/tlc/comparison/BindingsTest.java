@@ -1,0 +1,150 @@
+package dev.lockstep.tlc.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.SpecSource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Names keep their meaning through slots, recursions and arguments that are passed by value. Each
+ * model goes wrong in one state of a hundred, which the sample for TLC would hardly have.
+ */
+class BindingsTest {
+
+  @TempDir Path folder;
+
+  @Test
+  void a_local_recursion_sees_the_arguments_of_its_own_call() throws Exception {
+    assertViolated(
+        """
+        RECURSIVE Size(_)
+        Sum(s) == LET RECURSIVE go(_)
+                      go(i) == IF i = 0 THEN 0 ELSE Size(s[i]) + go(i - 1)
+                  IN go(Len(s))
+        Size(t) == t.v + Sum(t.kids)
+        Leaf(v) == [v |-> v, kids |-> <<>>]
+        Inv == Sum(<<Leaf(1), [v |-> 0, kids |-> <<Leaf(x)>>]>>) # 38
+        """);
+  }
+
+  @Test
+  void an_enabled_inside_of_another_binds_the_primes_of_its_argument() throws Exception {
+    assertViolated(
+        """
+        Can(A) == ENABLED (A /\\ \\E i \\in 0..x : \\E j \\in 0..x : y' = i + j)
+        Inv == x = 37 => ~ENABLED (x' = 0 /\\ IF Can(x' = 1) THEN TRUE ELSE FALSE)
+        """);
+  }
+
+  @Test
+  void an_operator_that_is_entered_again_through_an_instance_keeps_its_arguments()
+      throws Exception {
+    Files.writeString(
+        folder.resolve("Inner.tla"),
+        """
+        ---- MODULE Inner ----
+        EXTENDS Integers
+        CONSTANT Op(_, _)
+        F(a, b) == CHOOSE r \\in {Op(a, b) : i \\in 1..2} : \\A j \\in 0..a : \\A k \\in 0..b : j + k >= 0
+        ====
+        """);
+    assertViolated(
+        """
+        Sub(a, b) == a - b
+        I == INSTANCE Inner WITH Op <- Sub
+        G(u, v) == I!F(v + 1, u + 1)
+        J == INSTANCE Inner WITH Op <- G
+        Inv == x = 37 => J!F(x + 1, y + 1) # -37
+        """);
+  }
+
+  @Test
+  void a_recursion_reads_the_variables_of_those_that_it_calls() throws Exception {
+    assertViolated(
+        """
+        RECURSIVE A(_), B(_), C(_)
+        A(n) == IF n = 0 THEN x ELSE B(n - 1)
+        B(n) == IF n = 0 THEN 0 ELSE C(n - 1)
+        C(n) == IF n = 0 THEN y ELSE A(n - 1)
+        Inv == A(0) >= 0 /\\ B(2) # 37
+        """);
+  }
+
+  @Test
+  void an_argument_that_is_not_used_may_fail_or_be_endless() throws Exception {
+    assertViolated(
+        """
+        Pick(c, a) == IF c THEN a ELSE \\A i \\in 0..x : \\A j \\in 0..x : i + j # 74
+        Inv == /\\ Pick(x < 0, 1 \\div y = 0)
+               /\\ Pick(x < 0, \\A a, b, c \\in 0..1000 * x : a + b + c >= 0)
+        """);
+  }
+
+  @Test
+  void a_state_predicate_has_no_next_state() throws Exception {
+    assertError(
+        "C == x = 37 => x' > 0\nA == x' >= x", "NEXT Count CONSTRAINT C ACTION_CONSTRAINT A");
+  }
+
+  @Test
+  void all_disjuncts_of_a_function_are_followed_in_an_action() throws Exception {
+    assertError(
+        "ok[i \\in 0..100] == x >= 0 \\/ 1 \\div (i - 37) = 7\nNext == ok[x] /\\ Count",
+        "NEXT Next");
+  }
+
+  @Test
+  void all_disjuncts_of_the_argument_of_a_recursion_are_followed_in_an_action() throws Exception {
+    assertError(
+        """
+        RECURSIVE R(_, _)
+        R(p, n) == IF n = 0 THEN p ELSE R(p, n - 1)
+        Next == R(x >= 0 \\/ 1 \\div (x - 37) = 7, 1) /\\ Count
+        """,
+        "NEXT Next");
+  }
+
+  @Test
+  void a_listed_set_is_filtered_whole_although_another_branch_is_lazy() throws Exception {
+    assertError(
+        """
+        Sets == IF x < 0 THEN SUBSET {1} ELSE {{1}, {x - 37}}
+        Inv == {1} \\in {s \\in Sets : \\A i \\in s : 1 \\div i < 2}
+        """,
+        "NEXT Count INVARIANT Inv");
+  }
+
+  private void assertViolated(String definitions) throws Exception {
+    assertThat(agreed(definitions, "NEXT Count INVARIANT Inv", Engine.LOCKSTEP).length())
+        .isEqualTo(38);
+  }
+
+  private void assertError(String definitions, String config) throws Exception {
+    assertThat(agreed(definitions, config, Engine.AUTO).property()).contains("TLC cannot check it");
+  }
+
+  private Outcome agreed(String definitions, String config, Engine engine) throws Exception {
+    Files.writeString(
+        folder.resolve("M.tla"),
+        """
+        ---- MODULE M ----
+        EXTENDS Integers, Sequences
+        VARIABLES x, y
+        Init == x = 0 /\\ y = 0
+        Count == x < 100 /\\ x' \\in {x, x + 1} /\\ y' = y
+        %s
+        ====
+        """
+            .formatted(definitions));
+    SpecSource source =
+        new SpecSource("M", List.of(folder), "M.cfg", "INIT Init CHECK_DEADLOCK FALSE " + config);
+    Outcome ours = Outcome.check(source, engine, 1).outcome();
+    assertThat(ours).isEqualTo(Outcome.check(source, Engine.TLC, 1).outcome());
+    return ours;
+  }
+}
