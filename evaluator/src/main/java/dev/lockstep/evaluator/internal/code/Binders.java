@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.value.Interner;
 import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Functions;
@@ -77,7 +78,7 @@ final class Binders {
   }
 
   /** Returns {@link Op#EXCEPT}. */
-  static Node except(int slot, Node[] operands, Warnings warnings) {
+  static Node except(int slot, Node[] operands, Interner interner, Warnings warnings) {
     int last = operands.length - 1;
     return new Node() {
       @Override
@@ -96,7 +97,7 @@ final class Binders {
             depth + 1 == last
                 ? with(frame, slot, old, operands[last])
                 : changed(old, depth + 1, frame);
-        return Functions.with(function, index, value);
+        return interner.with(function, index, value);
       }
 
       private Value unchanged(Value function, Value key, Value[] frame) {

@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.value.Interner;
 import dev.lockstep.evaluator.internal.term.ForeignOperator;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Primitives;
@@ -27,6 +28,7 @@ final class Compiler {
   private final Inputs inputs = new Inputs(this);
   private final Primitives primitives;
   final MemoBudget budget;
+final Interner interner;
   final Thresholds thresholds = new Thresholds();
 
   private final IdentityHashMap<Term, Node> plainNodes = new IdentityHashMap<>();
@@ -34,7 +36,7 @@ final class Compiler {
 
   Compiler(Terms terms, MemoBudget budget) {
     this.primitives = terms.primitives();
-    this.budget = budget;
+    this.budget = budget; this.interner = new Interner(budget.exchange(0, Long.MAX_VALUE));
     this.selections = new Selections(this, terms.variables());
   }
 
@@ -142,7 +144,7 @@ final class Compiler {
       case CALL, ACTION_CALL -> Binders.call(this, (Recursion) term.detail(), of);
       case LET -> Binders.let(term.slot(), of[0], of[1]);
       case ARGUMENT -> Binders.argument(term.slot(), of[0], of[1]);
-      case EXCEPT -> Binders.except(term.slot(), of, warnings);
+      case EXCEPT -> Binders.except(term.slot(), of, interner, warnings);
       default -> Operations.strict(primitives, term.op(), of);
     };
   }

@@ -114,7 +114,7 @@ final class Memo extends Node {
     int place = place(key, keys);
     long entry = keys[place];
     if ((entry & ~1L) != key) {
-      return store(key, node.evaluate(frame));
+      return store(key, compiler.interner.intern(node.evaluate(frame)));
     }
     hits++;
     return isBoolean ? Value.of(entry != key) : values[place];

@@ -47,7 +47,7 @@ final class OperatorCalls {
   private final Map<Integer, Term> parameterSlots = new HashMap<>();
   private final Map<List<Object>, Evaluated> parameters = new HashMap<>();
 
-  /** The definitions whose parameters have their slots, so that a call inside cannot have them. */
+  /** The parameters whose slots a call inside cannot have. All instances of a module share them. */
   private final Set<Integer> slotsInUse = new HashSet<>();
 
   /** Creates one that knows which definitions are not inside a {@code LET}. */
@@ -81,9 +81,7 @@ final class OperatorCalls {
       return translator.translate(definition.getBody(), inner, mode, isAction);
     }
     Term call =
-        slotsInUse.contains(definition.getUid())
-            ? null
-            : byValue(definition, arguments, scope, mode);
+        byValue(definition, arguments, scope, mode);
     return call != null ? call : inline(definition, arguments, scope, mode);
   }
 
@@ -118,10 +116,12 @@ final class OperatorCalls {
   private @Nullable Term byValue(OpDefNode definition, Object[] arguments, Scope scope, Mode mode) {
     Object[] bound = arguments.clone();
     Map<Evaluated, Term> computed = new LinkedHashMap<>();
-    List<Evaluated> all = new ArrayList<>();
+    Set<Integer> formals = new HashSet<>();
+List<Evaluated> all = new ArrayList<>();
     for (int i = 0; i < bound.length; i++) {
       FormalParamNode formal = definition.getParams()[i];
-      if (formal.getArity() > 0) {
+      formals.add(formal.getUid());
+if (formal.getArity() > 0 || slotsInUse.contains(formal.getUid())) {
         return null;
       } else if (arguments[i] instanceof Closure argument) {
         Term value = argument.expression(translator, scope, mode);
@@ -134,9 +134,9 @@ final class OperatorCalls {
         }
       }
     }
-    slotsInUse.add(definition.getUid());
+    slotsInUse.addAll(formals);
     Term call = inline(definition, bound, scope, mode);
-    slotsInUse.remove(definition.getUid());
+    slotsInUse.removeAll(formals);
     for (Evaluated parameter : all) {
       if (parameter.isMisused()) {
         return null;
