@@ -29,6 +29,7 @@ final class Compiler {
   private final Primitives primitives;
   final MemoBudget budget;
 final Interner interner;
+final PausedMemos paused = new PausedMemos();
   final Thresholds thresholds = new Thresholds();
 
   private final IdentityHashMap<Term, Node> plainNodes = new IdentityHashMap<>();

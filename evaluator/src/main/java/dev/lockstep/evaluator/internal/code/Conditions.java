@@ -13,7 +13,7 @@ final class Conditions {
   static Node junction(Node[] operands, boolean deciding) {
     return new Node.Condition() {
       @Override
-      boolean test(Value[] frame) {
+      boolean decide(Value[] frame) {
         for (Node operand : operands) {
           if (operand.test(frame) == deciding) {
             return deciding;
@@ -27,7 +27,7 @@ final class Conditions {
   static Node not(Node operand) {
     return new Node.Condition() {
       @Override
-      boolean test(Value[] frame) {
+      boolean decide(Value[] frame) {
         return !operand.test(frame);
       }
     };
@@ -41,7 +41,7 @@ final class Conditions {
       }
 
       @Override
-      boolean test(Value[] frame) {
+      boolean decide(Value[] frame) {
         return (condition.test(frame) ? then : otherwise).test(frame);
       }
     };
@@ -50,7 +50,7 @@ final class Conditions {
   static Node equal(Node left, Node right) {
     return new Node.Condition() {
       @Override
-      boolean test(Value[] frame) {
+      boolean decide(Value[] frame) {
         return Order.equal(left.value(frame), right.value(frame));
       }
     };
@@ -59,7 +59,7 @@ final class Conditions {
   static Node pairsEqual(Node[] operands) {
     return new Node.Condition() {
       @Override
-      boolean test(Value[] frame) {
+      boolean decide(Value[] frame) {
         boolean areEqual = true;
         for (int i = 0; i < operands.length; i += 2) {
           // All are evaluated, as for TLC's two tuples.
@@ -76,7 +76,7 @@ final class Conditions {
   static Node atMost(Node left, long gap, Node right) {
     return new Node.Condition() {
       @Override
-      boolean test(Value[] frame) {
+      boolean decide(Value[] frame) {
         return left.value(frame).asInteger() + gap <= right.value(frame).asInteger();
       }
     };
@@ -85,7 +85,7 @@ final class Conditions {
   static Node member(Node element, Node set) {
     return new Node.Condition() {
       @Override
-      boolean test(Value[] frame) {
+      boolean decide(Value[] frame) {
         Value value = element.value(frame);
         return Sets.contains(set.value(frame), value);
       }
@@ -95,7 +95,7 @@ final class Conditions {
   static Node enabled(Step action, int[] primedSlots) {
     return new Node.Condition() {
       @Override
-      boolean test(Value[] frame) {
+      boolean decide(Value[] frame) {
         Value[] outer = new Value[primedSlots.length];
         Binders.exchange(frame, primedSlots, outer);
         boolean hasStep = action.run(frame, Integer.MAX_VALUE);

@@ -89,7 +89,7 @@ final class Disjunction extends Step.Branching {
     for (int group = 0; group < masks.length; group++) {
       int ruledOut = 0;
       for (Node mask : masks[group]) {
-        ruledOut |= mask.evaluate(frame).asInteger();
+        ruledOut |= mask.value(frame).asInteger();
       }
       int all = (1 << Math.min(GROUP, branches.length - group * GROUP)) - 1;
       for (int open = ruledOut < 0 ? all : all & ~ruledOut; open != 0; open &= open - 1) {

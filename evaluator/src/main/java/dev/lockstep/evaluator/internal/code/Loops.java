@@ -52,7 +52,7 @@ final class Loops {
   Node quantifier(boolean deciding) {
     return new Node.Condition() {
       @Override
-      boolean test(Value[] frame) {
+      boolean decide(Value[] frame) {
         return (first(frame, deciding) != null) == deciding;
       }
     };

@@ -24,7 +24,9 @@ final class Memo extends Node {
   private static final int ENTRY_BYTES = 12;
 
   /** What a look into a large table costs, in the units of {@link Term#cost}. */
-  private static final int LOOKUP_COST = Integer.getInteger("lc", 8);
+  private static final int LOOKUP_COST = Integer.getInteger("lc", 6);
+
+private static final int MAX_CACHED_SIZE = 1024;
 
   /** Parts of the node have memos, too, so a hit seldom saves more than this. */
   private static final int MAX_SAVING = Integer.getInteger("ms", 40);
@@ -32,7 +34,7 @@ final class Memo extends Node {
   /** With so many hits for each miss, a larger table would not pay. */
   private static final int ENOUGH_HITS = Integer.getInteger("eh", 32);
 
-  /** The first pause, in multiples of the table's size. Each further one is four times as long. */
+  /** The first pause of one that keeps its last value, in multiples of the table's size. Each further one is four times as long. */
   private static final long PAUSE = 32;
 
   private static final long ODD = 0x9E3779B97F4A7C15L;
@@ -55,7 +57,7 @@ final class Memo extends Node {
   private Input @Nullable [] inputs;
   private long[] keys = new long[1];
   private Value[] values;
-  private long callsToSkip;
+  
   private long hits;
   private long misses;
   private long missesToReview = 1;
@@ -106,10 +108,7 @@ final class Memo extends Node {
 
   @Override
   Value evaluate(Value[] frame) {
-    if (callsToSkip > 0) {
-      callsToSkip--;
-      return node.evaluate(frame);
-    }
+    
     long key = key(frame) & ~1L;
     int place = place(key, keys);
     long entry = keys[place];
@@ -121,7 +120,7 @@ final class Memo extends Node {
   }
 
   @Override
-  boolean test(Value[] frame) {
+  boolean decide(Value[] frame) {
     return evaluate(frame).asBoolean();
   }
 
@@ -148,7 +147,7 @@ final class Memo extends Node {
     long entryBytes = ENTRY_BYTES + 2 * storedBytes / misses;
     long granted = compiler.budget.exchange(size > 1 ? grantedBytes : 0, wanted * entryBytes);
     int next = Integer.highestOneBit((int) (granted / entryBytes));
-    long lookupCost = LOOKUP_COST + (inputs == null ? 0 : inputs.length);
+    long lookupCost = (size > MAX_CACHED_SIZE ? LOOKUP_COST : 2) + (inputs == null ? slots.length : 2L * inputs.length);
     boolean pays = hits * Math.min(cost, MAX_SAVING) >= (hits + misses) * lookupCost;
     if (next > 1 && (next > size || isRefined || pays)) {
       grantedBytes = granted;
@@ -173,9 +172,8 @@ final class Memo extends Node {
   }
 
   private void pause() {
-    long calls = (PAUSE * keys.length) << Math.min(2 * pauses++, 20);
-    callsToSkip = keepsLast ? 0 : calls;
-    missesToReview = keepsLast ? calls : 1;
+    if (keepsLast) { missesToReview = (PAUSE * keys.length) << Math.min(2 * pauses++, 20); }
+else { missesToReview = 1; delegateTo(node); compiler.paused.add(this); }
     grantedBytes = Long.MAX_VALUE;
     resize(1);
   }

@@ -14,8 +14,10 @@ abstract class Node {
   private final int slot;
   private final @Nullable Value constant;
 
-  Node() {
-    this(-1, null);
+  /** Who answers for it. A memo that is paused is skipped this way, and costs no call. */
+private Node delegate = this;
+
+Node() { this(-1, null);
   }
 
   private Node(int slot, @Nullable Value constant) {
@@ -25,12 +27,15 @@ abstract class Node {
 
   final Value value(Value[] frame) {
     Value known = slot >= 0 ? frame[slot] : constant;
-    return known != null ? known : evaluate(frame);
-  }
+    return known != null ? known : delegate.evaluate(frame); }
+
+final boolean test(Value[] frame) { return delegate.decide(frame); }
+
+final void delegateTo(Node other) { delegate = other; }
 
   abstract Value evaluate(Value[] frame);
 
-  boolean test(Value[] frame) {
+  boolean decide(Value[] frame) {
     return value(frame).asBoolean();
   }
 
@@ -58,10 +63,10 @@ abstract class Node {
   abstract static class Condition extends Node {
     @Override
     final Value evaluate(Value[] frame) {
-      return Value.of(test(frame));
+      return Value.of(decide(frame));
     }
 
     @Override
-    abstract boolean test(Value[] frame);
+    abstract boolean decide(Value[] frame);
   }
 }

@@ -104,7 +104,7 @@ final class Selections {
     Node test =
         new Node.Condition() {
           @Override
-          boolean test(Value[] frame) {
+          boolean decide(Value[] frame) {
             return !Order.isRecord(frame[0]) || frame[0].domain().is(fields);
           }
         };
@@ -180,7 +180,7 @@ final class Selections {
   private static Node differs(Node node, Value value) {
     return new Node.Condition() {
       @Override
-      boolean test(Value[] frame) {
+      boolean decide(Value[] frame) {
         return value.kind() == Value.BOOLEAN
             ? node.test(frame) != value.asBoolean()
             : node.value(frame).asInteger() != value.asInteger();
