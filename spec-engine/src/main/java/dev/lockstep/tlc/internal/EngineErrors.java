@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.internal;
 
-
 /** The errors that are about Lockstep's own engine, and not about the spec. */
 public final class EngineErrors {
 

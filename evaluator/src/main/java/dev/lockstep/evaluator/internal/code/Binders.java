@@ -1,9 +1,9 @@
 package dev.lockstep.evaluator.internal.code;
 
-import dev.lockstep.evaluator.internal.value.Interner;
 import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Functions;
+import dev.lockstep.evaluator.internal.value.Interner;
 import dev.lockstep.evaluator.internal.value.Order;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package dev.lockstep.evaluator.internal.code;
 
-import dev.lockstep.evaluator.internal.value.Interner;
 import dev.lockstep.evaluator.internal.term.ForeignOperator;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Primitives;
@@ -8,6 +7,7 @@ import dev.lockstep.evaluator.internal.term.Recursion;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Interner;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class Compiler {
 
   /** What is cheaper than this, beside one for each slot of the key, is computed each time. */
-  private static final int MEMO_COST = Integer.getInteger("mc", 3);
+  private static final int MEMO_COST = 3;
 
   /** From this cost on, an operand may gain from a finer key than its user has. */
-  private static final int DEAR = Integer.getInteger("dear", 20);
+  private static final int DEAR = 20;
 
   final Warnings warnings = new Warnings();
   final FreeSlots free = new FreeSlots();
@@ -28,8 +28,8 @@ final class Compiler {
   private final Inputs inputs = new Inputs(this);
   private final Primitives primitives;
   final MemoBudget budget;
-final Interner interner;
-final PausedMemos paused = new PausedMemos();
+  final Interner interner;
+  final PausedMemos paused = new PausedMemos();
   final Thresholds thresholds = new Thresholds();
 
   private final IdentityHashMap<Term, Node> plainNodes = new IdentityHashMap<>();
@@ -37,7 +37,8 @@ final PausedMemos paused = new PausedMemos();
 
   Compiler(Terms terms, MemoBudget budget) {
     this.primitives = terms.primitives();
-    this.budget = budget; this.interner = new Interner(budget.exchange(0, Long.MAX_VALUE));
+    this.budget = budget;
+    this.interner = new Interner(budget.exchange(0, Long.MAX_VALUE));
     this.selections = new Selections(this, terms.variables());
   }
 

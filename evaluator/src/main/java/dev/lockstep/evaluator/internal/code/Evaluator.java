@@ -33,7 +33,8 @@ public final class Evaluator {
   }
 
   /** Sets the state, and forgets the next one. */
-  public void setState(Value[] values, int offset) { compiler.paused.countState();
+  public void setState(Value[] values, int offset) {
+    compiler.paused.countState();
     if (hasNext) {
       forgetNext();
     }

@@ -89,7 +89,7 @@ public final class FreeSlots {
       unsolved.clear();
     } finally {
       // After a stack overflow, nothing half solved stays.
-      ofRecursions.keySet().removeAll(unsolved);
+      unsolved.forEach(ofRecursions::remove);
       unsolved.clear();
       ofTerms = certain;
     }

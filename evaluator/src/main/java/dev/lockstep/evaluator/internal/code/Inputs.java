@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Inputs {
 
   /** Of more parts of one value, the value is taken instead. */
-  private static final int MAX_PARTS = Integer.getInteger("mp", 8);
+  private static final int MAX_PARTS = 8;
 
   private final Compiler compiler;
   private final Map<Term, Set<Input>> ofTerms = new HashMap<>();

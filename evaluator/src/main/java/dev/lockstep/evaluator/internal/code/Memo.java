@@ -15,26 +15,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class Memo extends Node {
 
-  private static final int MAX_SIZE = 1 << Integer.getInteger("mb", 14);
+  private static final int MAX_SIZE = 1 << 14;
 
   /** A large table is outside the processor's caches, and slower than a cheap node. */
-  private static final int ENTRIES_PER_COST = Integer.getInteger("ec", 256);
+  private static final int ENTRIES_PER_COST = 256;
 
   private static final int GROWTH = 4;
   private static final int ENTRY_BYTES = 12;
 
   /** What a look into a large table costs, in the units of {@link Term#cost}. */
-  private static final int LOOKUP_COST = Integer.getInteger("lc", 6);
+  private static final int LOOKUP_COST = 6;
 
-private static final int MAX_CACHED_SIZE = 1024;
+  private static final int MAX_CACHED_SIZE = 1024;
 
   /** Parts of the node have memos, too, so a hit seldom saves more than this. */
-  private static final int MAX_SAVING = Integer.getInteger("ms", 40);
+  private static final int MAX_SAVING = 40;
 
   /** With so many hits for each miss, a larger table would not pay. */
-  private static final int ENOUGH_HITS = Integer.getInteger("eh", 32);
+  private static final int ENOUGH_HITS = 32;
 
-  /** The first pause of one that keeps its last value, in multiples of the table's size. Each further one is four times as long. */
+  /**
+   * The first pause of one that keeps its last value, in multiples of the table's size. Each
+   * further one is four times as long.
+   */
   private static final long PAUSE = 32;
 
   private static final long ODD = 0x9E3779B97F4A7C15L;
@@ -57,7 +60,7 @@ private static final int MAX_CACHED_SIZE = 1024;
   private Input @Nullable [] inputs;
   private long[] keys = new long[1];
   private Value[] values;
-  
+
   private long hits;
   private long misses;
   private long missesToReview = 1;
@@ -108,7 +111,7 @@ private static final int MAX_CACHED_SIZE = 1024;
 
   @Override
   Value evaluate(Value[] frame) {
-    
+
     long key = key(frame) & ~1L;
     int place = place(key, keys);
     long entry = keys[place];
@@ -147,7 +150,9 @@ private static final int MAX_CACHED_SIZE = 1024;
     long entryBytes = ENTRY_BYTES + 2 * storedBytes / misses;
     long granted = compiler.budget.exchange(size > 1 ? grantedBytes : 0, wanted * entryBytes);
     int next = Integer.highestOneBit((int) (granted / entryBytes));
-    long lookupCost = (size > MAX_CACHED_SIZE ? LOOKUP_COST : 2) + (inputs == null ? slots.length : 2L * inputs.length);
+    long lookupCost =
+        (size > MAX_CACHED_SIZE ? LOOKUP_COST : 2)
+            + (inputs == null ? slots.length : 2L * inputs.length);
     boolean pays = hits * Math.min(cost, MAX_SAVING) >= (hits + misses) * lookupCost;
     if (next > 1 && (next > size || isRefined || pays)) {
       grantedBytes = granted;
@@ -172,8 +177,13 @@ private static final int MAX_CACHED_SIZE = 1024;
   }
 
   private void pause() {
-    if (keepsLast) { missesToReview = (PAUSE * keys.length) << Math.min(2 * pauses++, 20); }
-else { missesToReview = 1; delegateTo(node); compiler.paused.add(this); }
+    if (keepsLast) {
+      missesToReview = (PAUSE * keys.length) << Math.min(2 * pauses++, 20);
+    } else {
+      missesToReview = 1;
+      delegateTo(node);
+      compiler.paused.add(this);
+    }
     grantedBytes = Long.MAX_VALUE;
     resize(1);
   }

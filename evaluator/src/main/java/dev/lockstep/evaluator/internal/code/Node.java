@@ -15,9 +15,10 @@ abstract class Node {
   private final @Nullable Value constant;
 
   /** Who answers for it. A memo that is paused is skipped this way, and costs no call. */
-private Node delegate = this;
+  private Node delegate = this;
 
-Node() { this(-1, null);
+  Node() {
+    this(-1, null);
   }
 
   private Node(int slot, @Nullable Value constant) {
@@ -27,11 +28,16 @@ Node() { this(-1, null);
 
   final Value value(Value[] frame) {
     Value known = slot >= 0 ? frame[slot] : constant;
-    return known != null ? known : delegate.evaluate(frame); }
+    return known != null ? known : delegate.evaluate(frame);
+  }
 
-final boolean test(Value[] frame) { return delegate.decide(frame); }
+  final boolean test(Value[] frame) {
+    return delegate.decide(frame);
+  }
 
-final void delegateTo(Node other) { delegate = other; }
+  final void delegateTo(Node other) {
+    delegate = other;
+  }
 
   abstract Value evaluate(Value[] frame);
 

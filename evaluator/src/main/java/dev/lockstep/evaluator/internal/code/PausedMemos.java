@@ -2,6 +2,7 @@ package dev.lockstep.evaluator.internal.code;
 
 import java.util.ArrayList;
 import java.util.List;
+
 /** Gives the memos that did not pay another try, more and more seldom, as a search changes. */
 final class PausedMemos {
 

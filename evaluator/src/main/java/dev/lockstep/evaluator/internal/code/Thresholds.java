@@ -15,11 +15,11 @@ final class Thresholds {
 
   /** Returns the size beyond which a {@link Memo} gets its finer key. */
   int maxCoarseSize() {
-    return isEager ? 1 : Integer.getInteger("cs", 1024);
+    return isEager ? 1 : 1024;
   }
 
   /** Returns what a term has to cost for each input of a finer key. */
   int costPerInput() {
-    return isEager ? 0 : Integer.getInteger("ic", 6);
+    return isEager ? 0 : 6;
   }
 }

@@ -1,13 +1,13 @@
 package dev.lockstep.evaluator.internal.value;
 
 /**
- * Hash-conses small values for one thread, in a table of fixed size. Nothing depends on it but speed:
- * states whose equal parts are the same objects find these in the processor's caches.
+ * Hash-conses small values for one thread, in a table of fixed size. Nothing depends on it but
+ * speed: states whose equal parts are the same objects find these in the processor's caches.
  */
 public final class Interner {
 
-  private static final int MAX_SIZE = 1 << Integer.getInteger("is", 14);
-  private static final int MAX_WEIGHT = Integer.getInteger("iw", 512);
+  private static final int MAX_SIZE = 1 << 14;
+  private static final int MAX_WEIGHT = 512;
 
   private final long[] hashes;
   private final Value[] values;
@@ -39,6 +39,8 @@ public final class Interner {
     }
     long hash = function.hash - old.hashAt(index) + value.hashAt(index);
     int place = (int) hash & (hashes.length - 1);
-    return hashes[place] == hash ? values[place] : intern(Functions.with(function, index, intern(value)));
+    return hashes[place] == hash
+        ? values[place]
+        : intern(Functions.with(function, index, intern(value)));
   }
 }

@@ -90,15 +90,18 @@ public final class Sets {
 
   public static boolean contains(Value set, Value value) {
     boolean isElement = indexOf(set.elements(), value) >= 0;
-if (!isElement && value.kind == Value.MODEL_VALUE && mayBePowerSet(set.items)) {
- // TLC fails if it has kept the set as a formula.
- throw Order.incomparable();
-}
-return isElement; }
+    if (!isElement && value.kind == Value.MODEL_VALUE && mayBePowerSet(set.items)) {
+      // TLC fails if it has kept the set as a formula.
+      throw Order.incomparable();
+    }
+    return isElement;
+  }
 
-private static boolean mayBePowerSet(Value[] elements) {
- return elements.length > 0 && elements[0].is(Value.EMPTY_SET) && elements.length == 1L << elements[elements.length - 1].items.length;
-}
+  private static boolean mayBePowerSet(Value[] elements) {
+    return elements.length > 0
+        && elements[0].is(Value.EMPTY_SET)
+        && elements.length == 1L << elements[elements.length - 1].items.length;
+  }
 
   /** Returns the index of a value among the elements of a set, or a negative number. */
   public static int indexOf(Value[] elements, Value value) {

@@ -1,12 +1,13 @@
 package dev.lockstep.evaluator.internal.value;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 final class ValueTest {
   private static final long SEED = Long.getLong("seed", 1);
@@ -60,7 +61,8 @@ final class ValueTest {
 
   @Test
   void unlike_kinds_are_an_error_at_any_depth() {
-    assertThatThrownBy(() -> Sets.contains(Sets.of(A), ONE)).isInstanceOf(EvaluationException.class);
+    assertThatThrownBy(() -> Sets.contains(Sets.of(A), ONE))
+        .isInstanceOf(EvaluationException.class);
     assertThatThrownBy(() -> Order.equal(Value.sequence(ONE), Value.sequence(A)))
         .isInstanceOf(EvaluationException.class);
   }

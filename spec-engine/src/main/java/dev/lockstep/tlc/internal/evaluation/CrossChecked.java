@@ -8,7 +8,8 @@ public interface CrossChecked extends Spec {
 
   /**
    * Returns a view of a spec, with the same states, in which TLC recomputes every answer: for those
-   * on which a rejection rests. A difference is an {@link EngineErrors.Disagreement}.
+   * on which a rejection rests. A difference is an {@link
+   * dev.lockstep.tlc.internal.EngineErrors.Disagreement}.
    */
   static Spec always(Spec spec) {
     return spec instanceof CrossChecked checked ? checked.always() : spec;

@@ -7,7 +7,6 @@ import dev.lockstep.evaluator.internal.term.Terms;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Set;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpApplNode;

@@ -10,7 +10,6 @@ import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.lang.reflect.Method;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Set;
 import tlc2.tool.EvalControl;
 import tlc2.value.IValue;

@@ -26,7 +26,7 @@ final class OperatorCalls {
   private static final int MAX_NESTED_RECURSIONS = 4;
 
   /** An operator that costs this much is remembered by the values of its arguments. */
-  private static final int BY_VALUE_COST = Integer.getInteger("bv", 60);
+  private static final int BY_VALUE_COST = 60;
 
   /** What is asked of a recursive operator. */
   private enum Use {
@@ -80,8 +80,7 @@ final class OperatorCalls {
       Scope inner = bind(definition.getParams(), arguments, scope);
       return translator.translate(definition.getBody(), inner, mode, isAction);
     }
-    Term call =
-        byValue(definition, arguments, scope, mode);
+    Term call = byValue(definition, arguments, scope, mode);
     return call != null ? call : inline(definition, arguments, scope, mode);
   }
 
@@ -117,11 +116,11 @@ final class OperatorCalls {
     Object[] bound = arguments.clone();
     Map<Evaluated, Term> computed = new LinkedHashMap<>();
     Set<Integer> formals = new HashSet<>();
-List<Evaluated> all = new ArrayList<>();
+    List<Evaluated> all = new ArrayList<>();
     for (int i = 0; i < bound.length; i++) {
       FormalParamNode formal = definition.getParams()[i];
       formals.add(formal.getUid());
-if (formal.getArity() > 0 || slotsInUse.contains(formal.getUid())) {
+      if (formal.getArity() > 0 || slotsInUse.contains(formal.getUid())) {
         return null;
       } else if (arguments[i] instanceof Closure argument) {
         Term value = argument.expression(translator, scope, mode);

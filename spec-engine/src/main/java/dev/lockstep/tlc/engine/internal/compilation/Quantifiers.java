@@ -17,9 +17,9 @@ import tla2sany.semantic.SemanticNode;
 final class Quantifiers {
 
   /** How many copies of a body are made at most, in which the bound names are constants. */
-  private static final int MAX_ACTION_COPIES = Integer.getInteger("ua", 32);
+  private static final int MAX_ACTION_COPIES = 32;
 
-  private static final int MAX_COPIES = Integer.getInteger("ue", 9);
+  private static final int MAX_COPIES = 9;
 
   /** One name, or a tuple of names, with its set. */
   private record Bound(List<FormalParamNode> names, boolean isTuple, Term set) {}

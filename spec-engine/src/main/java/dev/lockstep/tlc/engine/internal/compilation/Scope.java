@@ -66,7 +66,7 @@ public final class Scope {
   }
 
   @SuppressWarnings("ReferenceEquality") // a name is a node of the syntax tree
-private @Nullable Scope entry(Object symbol, boolean isInsideEnabled) {
+  private @Nullable Scope entry(Object symbol, boolean isInsideEnabled) {
     for (Scope scope = this; scope != null; scope = scope.outer) {
       if (scope.name == symbol) {
         return scope;
