@@ -33,6 +33,20 @@ class BindingsTest {
   }
 
   @Test
+  void so_does_a_local_definition_that_uses_it_before_it_is_defined() throws Exception {
+    assertViolated(
+        """
+        RECURSIVE Size(_)
+        Sum(s) == LET RECURSIVE go(_)
+                      all == go(Len(s))
+                      go(i) == IF i = 0 THEN 0 ELSE Size(s[i]) + go(i - 1)
+                  IN all
+        Size(t) == t[1] + Sum(t[2])
+        Inv == Sum(<< <<1, <<>> >>, <<0, << <<x, <<>> >> >> >> >>) # 38
+        """);
+  }
+
+  @Test
   void an_enabled_inside_of_another_binds_the_primes_of_its_argument() throws Exception {
     assertViolated(
         """

@@ -44,7 +44,7 @@ final class Assignments {
     } else if (node instanceof OpApplNode name && name.getOperator().getArity() == 0) {
       Object meaning = translator.names.meaning(name.getOperator(), scope, mode);
       if (meaning instanceof Closure closure) {
-        return resolve(closure.node, closure.scope(scope, mode), mode, isWrapped);
+        return resolve(closure.node, closure.scope(scope), mode, isWrapped);
       } else if (meaning instanceof OpDefNode definition && definition.getBody() != null) {
         return resolve(definition.getBody(), scope, mode, isWrapped);
       } else if (Names.isVariable(meaning)) {

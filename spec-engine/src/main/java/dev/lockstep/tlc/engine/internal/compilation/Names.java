@@ -103,9 +103,16 @@ final class Names {
     if (meaning instanceof Term term) {
       return term;
     } else if (meaning instanceof Closure closure) {
-      Scope home = closure.scope(scope, mode);
+      Scope home = closure.scope(scope);
       if (closure.node instanceof SymbolNode operator) {
-        return apply(meaning(operator, home, mode), arguments, home, mode, isAction);
+        // The closure of a LET is what its own name means.
+        Object named = meaning(operator, home, mode);
+        return apply(
+            closure.equals(named) ? translator.tool.lookup(operator) : named,
+            arguments,
+            home,
+            mode,
+            isAction);
       }
       return isAction
           ? translator.translate(closure.node, home, mode, true)

@@ -23,7 +23,7 @@ import tla2sany.semantic.SubstInNode;
 final class OperatorCalls {
 
   /** A recursion that passes new operators to itself is translated anew each time, up to here. */
-  private static final int MAX_NESTED_RECURSIONS = 4;
+  private static final int MAX_NESTED_RECURSIONS = 8;
 
   /** An operator that costs this much is remembered by the values of its arguments. */
   private static final int BY_VALUE_COST = 60;
@@ -35,15 +35,16 @@ final class OperatorCalls {
     ACTION
   }
 
-  /** A recursion whose body is being translated. */
-  private record Open(List<Object> key, Recursion recursion, int depth) {}
-
   private final Translator translator;
   private final Terms terms;
   private final Set<OpDefNode> ofModules;
   private final Strictness strictness = new Strictness();
   private final Map<List<Object>, Term> inlined = new HashMap<>();
   private final Map<List<Object>, Recursion> recursions = new HashMap<>();
+
+  /** How often the body of each recursive operator is being translated. */
+  private final Map<Integer, Integer> nesting = new HashMap<>();
+
   private final Map<Integer, Term> parameterSlots = new HashMap<>();
   private final Map<List<Object>, Evaluated> parameters = new HashMap<>();
 
@@ -57,13 +58,6 @@ final class OperatorCalls {
     this.ofModules = ofModules;
   }
 
-  /**
-   * Each time a {@code LET} is entered, its recursive operators are new ones, with new bindings.
-   */
-  static Scope declare(OpDefNode definition, Scope scope) {
-    return definition.getInRecursive() ? scope.bind(definition.getBody(), definition) : scope;
-  }
-
   static Scope bind(FormalParamNode[] parameters, Object[] arguments, Scope scope) {
     Scope inner = scope;
     for (int i = 0; i < arguments.length; i++) {
@@ -74,7 +68,10 @@ final class OperatorCalls {
 
   Term apply(OpDefNode definition, Object[] arguments, Scope scope, Mode mode, boolean isAction) {
     if (definition.getInRecursive() && !(definition.getBody() instanceof SubstInNode)) {
-      return recursive(definition, arguments, scope, mode, isAction);
+      // TLC's contexts leave out the LET around an action.
+      boolean isKnown = ofModules.contains(definition) || scope.find(definition) != null;
+      Scope home = isKnown ? scope : Closure.define(new OpDefNode[] {definition}, scope, true);
+      return recursive(definition, arguments, home, mode, isAction);
     } else if (isAction || !ofModules.contains(definition)) {
       // An action's slots stay bound while the rest runs, so its term does not fit everywhere.
       Scope inner = bind(definition.getParams(), arguments, scope);
@@ -195,6 +192,10 @@ final class OperatorCalls {
   private Term call(OpDefNode definition, Object[] arguments, Scope scope, Mode mode, Use use) {
     List<Object> key = key(definition, scope, mode);
     key.add(use);
+    if (!ofModules.contains(definition)) {
+      // Each time a LET is entered, its operators are new ones, with new bindings.
+      key.add(scope);
+    }
     List<Term> values = new ArrayList<>();
     for (int i = 0; i < arguments.length; i++) {
       if (definition.getParams()[i].getArity() > 0) {
@@ -203,11 +204,9 @@ final class OperatorCalls {
         values.add(translator.names.value(arguments[i], scope, mode));
       }
     }
-    Open open = scope.find(definition.getBody()) instanceof Open around ? around : null;
-    Recursion recursion =
-        (open != null && open.key().equals(key)) ? open.recursion() : recursions.get(key);
+    Recursion recursion = recursions.get(key);
     if (recursion == null) {
-      int depth = open == null ? 0 : open.depth() + 1;
+      int depth = nesting.getOrDefault(definition.getUid(), 0);
       if (depth == MAX_NESTED_RECURSIONS) {
         return terms.unsupported("a recursion that passes new operators to itself");
       }
@@ -220,13 +219,11 @@ final class OperatorCalls {
         }
       }
       recursion = new Recursion(slots);
-      if (ofModules.contains(definition) && values.size() == arguments.length) {
-        recursions.put(key, recursion);
-      }
-      Scope inner =
-          bind(definition.getParams(), bound, scope)
-              .bind(definition.getBody(), new Open(key, recursion, depth));
+      recursions.put(key, recursion);
+      nesting.put(definition.getUid(), depth + 1);
+      Scope inner = bind(definition.getParams(), bound, scope);
       Term body = translator.translate(definition.getBody(), inner, mode, use != Use.VALUE);
+      nesting.put(definition.getUid(), depth);
       recursion.define(use == Use.WAYS ? ways(body) : body);
     }
     return terms.call(

@@ -6,8 +6,9 @@ import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.SymbolNode;
 
 /**
- * What names mean at a place of a spec. Immutable. Like TLC's contexts, the scope in the body of an
- * operator extends that of its caller, which is how the substitutions of an instance get there.
+ * What names mean at a place of a spec. Immutable. The scope in the body of a module's operator
+ * extends that of its caller, which is how the substitutions of an instance get there. All other
+ * names are lexical, by {@link Closure}s.
  */
 public final class Scope {
 
@@ -23,11 +24,14 @@ public final class Scope {
   private final Object name;
   private final Object meaning;
   private final Scope boundary;
+  private final int enabledDepth;
 
   private Scope(@Nullable Scope outer, Object name, Object meaning) {
     this.outer = outer;
     this.name = name;
     this.meaning = meaning;
+    this.enabledDepth =
+        (outer == null ? 0 : outer.enabledDepth) + (name == Boundary.ENABLED ? 1 : 0);
     boolean isBoundary = name instanceof Boundary || name instanceof OpDeclNode;
     this.boundary = isBoundary || outer == null ? this : outer.boundary;
   }
@@ -50,9 +54,9 @@ public final class Scope {
     return boundary;
   }
 
-  /** Says whether an {@code ENABLED} began between an outer scope and this one. */
-  boolean hasEnabledSince(Scope home) {
-    return entry(Boundary.ENABLED, false) != home.entry(Boundary.ENABLED, false);
+  /** Returns how many {@code ENABLED} stand around the place. */
+  int enabledDepth() {
+    return enabledDepth;
   }
 
   @Nullable Object find(Object symbol) {
@@ -60,16 +64,11 @@ public final class Scope {
   }
 
   /** Returns the meaning of a name, if wanted only from inside the innermost {@code ENABLED}. */
-  @Nullable Object find(Object symbol, boolean isInsideEnabled) {
-    Scope entry = entry(symbol, isInsideEnabled);
-    return entry == null ? null : entry.meaning;
-  }
-
   @SuppressWarnings("ReferenceEquality") // a name is a node of the syntax tree
-  private @Nullable Scope entry(Object symbol, boolean isInsideEnabled) {
+  @Nullable Object find(Object symbol, boolean isInsideEnabled) {
     for (Scope scope = this; scope != null; scope = scope.outer) {
       if (scope.name == symbol) {
-        return scope;
+        return scope.meaning;
       } else if (isInsideEnabled && scope.name == Boundary.ENABLED) {
         break;
       }

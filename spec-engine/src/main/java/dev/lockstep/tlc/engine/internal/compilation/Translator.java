@@ -14,7 +14,6 @@ import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.NumeralNode;
 import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.StringNode;
 import tla2sany.semantic.Subst;
@@ -194,15 +193,10 @@ public final class Translator {
   }
 
   /** Returns the scope of the {@link #body}. */
-  static Scope inside(SemanticNode node, Scope scope, boolean isDynamic) {
+  static Scope inside(SemanticNode node, Scope scope, boolean isAroundAction) {
     Scope inner = scope;
     if (node instanceof LetInNode let) {
-      for (OpDefNode definition : let.getLets()) {
-        inner = OperatorCalls.declare(definition, inner);
-        if (definition.getArity() == 0) {
-          inner = inner.bind(definition, new Closure(definition.getBody(), inner, isDynamic));
-        }
-      }
+      inner = Closure.define(let.getLets(), scope, isAroundAction);
     } else if (!(node instanceof LabelNode)) {
       Subst[] substitutions =
           node instanceof SubstInNode instance
