@@ -1,10 +1,7 @@
 package dev.lockstep.tlc;
 
+import dev.lockstep.tlc.internal.SourceEncoding;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,36 +104,17 @@ public record SpecSource(String module, List<Path> directories, String configNam
 
   /**
    * Returns the text of a module or a configuration. A byte-order mark is no part of it, and tells
-   * UTF-16, as zeros between the letters do. What is not UTF-8 either is in some older encoding:
-   * whichever it is, each of its letters becomes a letter of its own, so that strings that differ
-   * still do.
+   * UTF-16 or UTF-32, as zeros between the letters do. Any other file is UTF-8, and each byte in it
+   * that is not valid there is read as Windows-1252.
    */
   public static String text(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    String text = new String(bytes, charset(bytes));
+    String text = SourceEncoding.decode(Files.readAllBytes(file));
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
   /** Says whether a file is in UTF-8, which is all that TLC reads. */
   public static boolean isUtf8(Path file) throws IOException {
-    return charset(Files.readAllBytes(file)).equals(StandardCharsets.UTF_8);
-  }
-
-  private static Charset charset(byte[] bytes) {
-    int first = bytes.length < 2 ? ' ' : bytes[0] & 0xff;
-    int second = bytes.length < 2 ? ' ' : bytes[1] & 0xff;
-    if ((first == 0xfe && second == 0xff) || (first == 0 && second != 0)) {
-      return StandardCharsets.UTF_16BE;
-    }
-    if ((first == 0xff && second == 0xfe) || (first != 0 && second == 0)) {
-      return StandardCharsets.UTF_16LE;
-    }
-    try {
-      StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-      return StandardCharsets.UTF_8;
-    } catch (CharacterCodingException e) {
-      return StandardCharsets.ISO_8859_1;
-    }
+    return SourceEncoding.isUtf8(Files.readAllBytes(file));
   }
 
   private static void checkHeader(Path tla, String text, String module) throws SpecException {

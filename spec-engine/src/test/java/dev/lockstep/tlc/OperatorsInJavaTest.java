@@ -135,6 +135,36 @@ class OperatorsInJavaTest {
     }
   }
 
+  private List<String> warnings() throws Exception {
+    TestSpecs.write(classes, "Half", MODULE);
+    try (Spec loaded = load(List.of(classes))) {
+      return loaded.warnings();
+    }
+  }
+
+  @Test
+  void get_a_warning_if_they_are_not_static() throws Exception {
+    compile(Map.of("Half", CLASS.replace("static ", "")));
+    assertThat(warnings()).singleElement().asString().contains("Half.Halve", "public static");
+  }
+
+  @Test
+  void get_a_warning_until_they_are_compiled() throws Exception {
+    Files.writeString(classes.resolve("Half.java"), CLASS);
+    Files.writeString(spec.resolve("Uses.java"), "class Uses {}");
+    assertThat(warnings()).singleElement().asString().contains("Half.java", "compile it");
+    compile(Map.of("Half", CLASS));
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
+  void get_a_warning_behind_a_named_instance() throws Exception {
+    TestSpecs.write(
+        spec, "Uses", SPEC.replace(", Half", "\nH == INSTANCE Half").replace("Halve", "H!Halve"));
+    compile(Map.of("Half", CLASS));
+    assertThat(warnings()).singleElement().asString().contains("in TLA+ is used", "INSTANCE");
+  }
+
   @Test
   void are_found_in_a_jar_together_with_their_module() throws Exception {
     TestSpecs.write(classes, "Half", MODULE);

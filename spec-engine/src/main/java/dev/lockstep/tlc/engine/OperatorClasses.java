@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.loading.IgnoredOperators;
 import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import java.io.IOException;
@@ -48,9 +49,13 @@ public final class OperatorClasses extends TLAClass {
       super("operators", path, tlc);
     }
 
+    boolean hasIndex() {
+      return findResource(INDEX.replace('.', '/') + ".class") != null;
+    }
+
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      if (!name.equals(INDEX) || findResource(INDEX.replace('.', '/') + ".class") == null) {
+      if (!name.equals(INDEX) || !hasIndex()) {
         return super.loadClass(name, resolve);
       }
       synchronized (getClassLoadingLock(name)) {
@@ -79,12 +84,22 @@ public final class OperatorClasses extends TLAClass {
               EC.TLC_ERROR_REPLACING_MODULES,
               new String[] {name, "it needs " + missing.get() + ", which is not there"});
         }
+        if (modules != null) {
+          IgnoredOperators.warnOfMethods(name, type, modules);
+        }
+      } else if (type == null && modules != null && !hasOwnIndex()) {
+        IgnoredOperators.warnOfSource(name, modules);
       }
       return type;
     } catch (IOException | LinkageError e) {
       Assert.fail(EC.TLC_ERROR_REPLACING_MODULES, new String[] {name, e.toString()});
       return null;
     }
+  }
+
+  /** An index can list a class of any name and package. */
+  private boolean hasOwnIndex() {
+    return users instanceof Users own && own.hasIndex();
   }
 
   private @Nullable Class<?> find(String name, ClassLoader loader) {

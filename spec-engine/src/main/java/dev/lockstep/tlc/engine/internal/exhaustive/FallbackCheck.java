@@ -39,11 +39,14 @@ public final class FallbackCheck implements ModelChecker.Run {
     try {
       return compiled.check();
     } catch (EvaluationException e) {
-      reason = (e.isUnsupported() ? "unsupported: " : "") + e.getMessage();
+      reason = (e.isUnsupported() ? "only TLC supports this: " : "") + e.getMessage();
     } catch (StackOverflowError e) {
       reason = "the stack overflowed";
     } catch (OutOfMemoryError e) {
-      reason = "memory ran out";
+      reason =
+          mayFallBack
+              ? "memory ran out"
+              : "memory ran out (LOCKSTEP_JAVA_OPTS=-Xmx… gives Java more)";
     } catch (RuntimeException e) {
       if (!mayFallBack || e instanceof EngineErrors.Disagreement) {
         throw e;

@@ -43,7 +43,19 @@ final class ConfigErrors {
           stop.get().column(),
           "this is not the text of a configuration: TLC would stop reading at %s and ignore what"
                   .formatted(stop.get().what())
-              + " follows",
+              + " follows"
+              + (source.config().indexOf('\0') < 0
+                  ? ""
+                  : "; a part of the file seems to be in UTF-16: save all of it as UTF-8"),
+          null);
+    }
+    StringsAndComments parts = new StringsAndComments(source.config());
+    int comment = parts.unclosedComment();
+    if (comment >= 0) {
+      throw at(
+          parts.line(comment),
+          parts.column(comment),
+          "this comment is never closed, so TLC would stop reading here: end it with *)",
           null);
     }
   }

@@ -3,9 +3,11 @@ package dev.lockstep.tlc.engine.internal.loading;
 import static java.util.stream.Collectors.joining;
 
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,10 +102,11 @@ public final class ConfigTokens {
 
   /**
    * Reads all words. TLC takes a character that it does not know for the end of the file; that does
-   * no harm if only a comment without an end comes to an end there, or if nothing follows.
+   * no harm if nothing follows. Comments without an end are left to {@link StringsAndComments}.
    */
   private @Nullable Stop read(String text) {
     TLAplusParserTokenManager words = words(text);
+    allowAllLetters(words);
     try {
       for (Token token = words.getNextToken();
           token.kind != TLAplusParserConstants.EOF;
@@ -123,6 +126,17 @@ public final class ConfigTokens {
         return inString ? new Stop(line, column, "the end of the file in a string") : null;
       }
       return followed(text, line, column) ? new Stop(line, column, place.group(3)) : null;
+    }
+  }
+
+  /**
+   * Release 1.7 judges a letter beyond ASCII by its lower byte, and refuses half of them in strings
+   * and comments. The table is static, so TLC's own reading of the configuration follows suit.
+   */
+  private static void allowAllLetters(TLAplusParserTokenManager words) {
+    long[] allowed = (long[]) TlcInternals.get(TLAplusParserTokenManager.class, "jjbitVec0", words);
+    if (Arrays.equals(allowed, new long[] {0, 0, -1, -1})) {
+      Arrays.fill(allowed, -1L);
     }
   }
 

@@ -143,6 +143,7 @@ public final class Diagnostics {
                         .formatted(module));
               }
             });
+    resolver.warnings().forEach(this::warn);
     List<String> written = resolver.notInJava();
     if (!written.isEmpty()) {
       warn(

@@ -5,6 +5,7 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.internal.Loading;
+import dev.lockstep.tlc.internal.SourceEncoding;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -57,6 +58,7 @@ public final class ModuleResolver implements FilenameToStream, Loading, AutoClos
   private final BundledModules bundled = new BundledModules();
   private final Map<String, Path> bundledCopies = new ConcurrentHashMap<>();
   private final Set<String> notInJava = new ConcurrentSkipListSet<>();
+  private final Set<String> warnings = new ConcurrentSkipListSet<>();
 
   public ModuleResolver(SpecSource source, boolean isForSearch) throws IOException {
     this.isForSearch = isForSearch;
@@ -66,6 +68,33 @@ public final class ModuleResolver implements FilenameToStream, Loading, AutoClos
     this.config = scratch.resolve(configFile(source));
     // TLC does not end a comment at the end of the file.
     Files.writeString(config, ConfigTokens.forTlc(source.config()) + "\n");
+    File original = new File(source.configName());
+    if (original.isFile() && original.canRead()) {
+      warnOfGuessedString(original.toPath());
+    }
+  }
+
+  /** With a wrong guess, a string differs from the same one in another file or in a log. */
+  private void warnOfGuessedString(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    if (SourceEncoding.needsGuess(bytes)) {
+      StringsAndComments parts = new StringsAndComments(new String(bytes, StandardCharsets.UTF_8));
+      int guessed = parts.firstInString('\uFFFD');
+      if (guessed >= 0) {
+        warn(
+            "%s:%d: a string is not in UTF-8 and was read as Windows-1252: save the file as UTF-8"
+                .formatted(file, parts.line(guessed)));
+      }
+    }
+  }
+
+  /** Notes that a file is not used as its author may expect. */
+  void warn(String sentence) {
+    warnings.add(sentence);
+  }
+
+  List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   @Override
@@ -238,6 +267,7 @@ public final class ModuleResolver implements FilenameToStream, Loading, AutoClos
       if (!translates && SpecSource.isUtf8(module)) {
         return module;
       }
+      warnOfGuessedString(module);
       if (translates) {
         PlusCalTranslation.Translation translation = PlusCalTranslation.translate(module, text);
         text = translation.text();

@@ -93,6 +93,14 @@ public final class TlcWarnings extends PrintStream {
   }
 
   private static String ofChecker(String message) {
+    if (message.startsWith("Failed to match ")
+        && message.contains(" operator override ")
+        && !message.contains("(no such ")) {
+      return folded(message.replace(HOW_TO_DISABLE, ""))
+          + " The definition in TLA+ is used instead. A method needs the name of its operator and"
+          + " as many parameters, and the spec must reach the module by EXTENDS, not by a named"
+          + " INSTANCE.";
+    }
     return message.startsWith(CONSTRAINTS)
         ? WITHIN_CONSTRAINTS
         : folded(message.replace(HOW_TO_DISABLE, ""));

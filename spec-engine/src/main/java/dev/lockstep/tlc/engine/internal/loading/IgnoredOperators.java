@@ -1,0 +1,60 @@
+package dev.lockstep.tlc.engine.internal.loading;
+
+import dev.lockstep.tlc.SpecSource;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Warns of operators in Java that TLC passes over in silence. Only code that uses TLC's values
+ * counts: a class with the name of a module may also be an implementation of it.
+ */
+public final class IgnoredOperators {
+
+  private static final String VALUES = "tlc2.value.";
+
+  private IgnoredOperators() {}
+
+  /** Warns if a module without a class has the source of one. */
+  public static void warnOfSource(String module, ModuleResolver resolver) throws IOException {
+    File source = resolver.resolve(module + ".java", /* isModule= */ false);
+    if (text(source).contains(VALUES)) {
+      resolver.warn(
+          ("%s is not used, so the definitions in TLA+ are: compile it, without a package, to"
+                  + " %s.class beside the module or on the path")
+              .formatted(source, module));
+    }
+  }
+
+  /** Warns of methods that have the name of a definition, but are not public and static. */
+  public static void warnOfMethods(String module, Class<?> type, ModuleResolver resolver)
+      throws IOException {
+    Set<String> ignored = new HashSet<>();
+    Set<String> used = new HashSet<>();
+    for (Method method : type.getDeclaredMethods()) {
+      if (Modifier.isPublic(method.getModifiers()) && Modifier.isStatic(method.getModifiers())) {
+        used.add(method.getName());
+      } else if (method.getReturnType().getName().startsWith(VALUES)) {
+        ignored.add(method.getName());
+      }
+    }
+    ignored.removeAll(used);
+    for (String name : ignored) {
+      String text = text(resolver.resolve(module + ".tla", /* isModule= */ false));
+      String definition = "\\b" + Pattern.quote(name) + "\\s*(\\([^=≜]*\\)\\s*)?(==|≜)";
+      if (Pattern.compile(definition).matcher(text).find()) {
+        resolver.warn(
+            "the Java method %s.%s is not used, so the definition in TLA+ is: declare it public static"
+                .formatted(module, name));
+      }
+    }
+  }
+
+  private static String text(File file) throws IOException {
+    return file.isFile() && file.canRead() ? SpecSource.text(file.toPath()) : "";
+  }
+}

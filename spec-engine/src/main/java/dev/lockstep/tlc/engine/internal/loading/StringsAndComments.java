@@ -1,0 +1,76 @@
+package dev.lockstep.tlc.engine.internal.loading;
+
+import java.util.BitSet;
+
+/** Where a module or a configuration has strings, and a comment that is never closed. */
+final class StringsAndComments {
+
+  private final String text;
+  private final BitSet inString = new BitSet();
+  private int unclosed = -1;
+
+  StringsAndComments(String text) {
+    this.text = text;
+    int at = 0;
+    while (at < text.length()) {
+      if (text.charAt(at) == '"') {
+        at = skipString(at);
+      } else if (text.startsWith("(*", at)) {
+        at = skipComment(at);
+      } else if (text.startsWith("\\*", at)) {
+        while (!endsLine(at)) {
+          at++;
+        }
+      } else {
+        at++;
+      }
+    }
+  }
+
+  /** Returns the offset of the comment that is never closed, or -1. */
+  int unclosedComment() {
+    return unclosed;
+  }
+
+  /** Returns the first offset of a character inside of a string, or -1. */
+  int firstInString(char wanted) {
+    return inString.stream().filter(at -> text.charAt(at) == wanted).findFirst().orElse(-1);
+  }
+
+  /** Returns the line of an offset, from 1. */
+  int line(int offset) {
+    return (int) text.substring(0, offset + 1).lines().count();
+  }
+
+  /** Returns the column of an offset, from 1. */
+  int column(int offset) {
+    return offset - Math.max(text.lastIndexOf('\n', offset), text.lastIndexOf('\r', offset));
+  }
+
+  private int skipString(int from) {
+    int at = from + 1;
+    while (!endsLine(at) && text.charAt(at) != '"') {
+      inString.set(at);
+      at += text.charAt(at) == '\\' ? 2 : 1;
+    }
+    return at + 1;
+  }
+
+  private int skipComment(int from) {
+    int at = from + 2;
+    int open = 1;
+    while (open > 0 && at < text.length()) {
+      int change = text.startsWith("(*", at) ? 1 : text.startsWith("*)", at) ? -1 : 0;
+      open += change;
+      at += change == 0 ? 1 : 2;
+    }
+    if (open > 0) {
+      unclosed = from;
+    }
+    return at;
+  }
+
+  private boolean endsLine(int at) {
+    return at >= text.length() || text.charAt(at) == '\n' || text.charAt(at) == '\r';
+  }
+}

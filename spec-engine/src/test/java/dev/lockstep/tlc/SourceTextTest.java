@@ -1,0 +1,93 @@
+package dev.lockstep.tlc;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("In the text of a module or a configuration")
+class SourceTextTest {
+
+  @TempDir Path directory;
+
+  /** Writes a spec that has one initial state only if both files give it the same word. */
+  private void write(String word, Charset ofModule, Charset ofConfig) throws IOException {
+    String module =
+        """
+        ---- MODULE M ----
+        CONSTANT Word
+        VARIABLE x
+        Init == x \\in {Word, "%s"}
+        Next == x' = x
+        ====
+        """
+            .formatted(word);
+    Files.writeString(directory.resolve("M.tla"), module, ofModule);
+    Files.writeString(
+        directory.resolve("M.cfg"),
+        "INIT Init NEXT Next\nCONSTANT Word = \"" + word + "\"\n",
+        ofConfig);
+  }
+
+  private List<String> warnings() throws SpecException {
+    try (Spec spec =
+        Spec.load(
+            SpecSource.ofFiles(
+                directory.resolve("M.tla"), directory.resolve("M.cfg"), List.of()))) {
+      assertThat(TestSpecs.explore(spec)).isEqualTo(new TestSpecs.Count(1, 2));
+      return spec.warnings();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"geöffnet", "łódź", "открыт", "(*"})
+  void a_stray_byte_in_a_comment_changes_no_string(String word) throws Exception {
+    write(word, UTF_8, UTF_8);
+    Files.writeString(directory.resolve("M.tla"), "\\* \"café\"", ISO_8859_1, APPEND);
+    assertThat(warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5€, windows-1252, UTF-8, M.tla:4",
+    "5€, UTF-8, windows-1252, M.cfg:2",
+    "éè, ISO-8859-1, UTF-8, M.tla:4"
+  })
+  void a_string_in_an_older_encoding_is_read_with_a_warning(
+      String word, Charset ofModule, Charset ofConfig, String place) throws Exception {
+    write(word, ofModule, ofConfig);
+    assertThat(warnings()).singleElement().asString().contains(place, "Windows-1252");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"(* no end", "(* floors\nINVARIANT Low\n", "(* a\nINVARIANT Low (* b *)"})
+  void a_comment_without_an_end_is_refused_where_it_begins(String comment) throws Exception {
+    write("a", UTF_8, UTF_8);
+    Files.writeString(directory.resolve("M.cfg"), "(* a *) " + comment, APPEND);
+    SpecException refusal = catchThrowableOfType(SpecException.class, this::warnings);
+    assertThat(refusal).hasMessageContaining("never closed");
+    assertThat(List.of(refusal.line(), refusal.column())).containsExactly(3, 9);
+  }
+
+  @Test
+  void a_line_appended_in_utf16_is_refused_as_such() throws Exception {
+    write("a", UTF_8, UTF_8);
+    Files.writeString(directory.resolve("M.cfg"), "INVARIANT Low\r\n", UTF_16LE, APPEND);
+    assertThatThrownBy(this::warnings).hasMessageContaining("UTF-16");
+  }
+}
