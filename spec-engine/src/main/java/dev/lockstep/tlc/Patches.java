@@ -39,6 +39,7 @@ final class Patches {
           "EmptyStateCopy",
           "EndlessEvaluation",
           "FunctionAsSequence",
+          "FunctionForms",
           "FunctionMode",
           "FunctionOrder",
           "FunctionParameters",

@@ -217,6 +217,17 @@ class TlcFaultsTest extends SmallModels {
   }
 
   @Test
+  @Patch("FunctionForms")
+  void records_and_tuples_have_the_values_of_equal_functions() throws Exception {
+    areTrue(
+        """
+        [a |-> 1] # <<1, 2>>
+        Cardinality({[a |-> 1], <<1, 2>>, [a |-> 2]}) = 3
+        [<<>> EXCEPT !["a"] = 1] = <<>>
+        """);
+  }
+
+  @Test
   void records_stay_in_the_order_that_checkpoints_have() throws Exception {
     areTrue("(CHOOSE r \\in {[a |-> 2, b |-> 0], [a |-> 1, c |-> 0]} : TRUE).a = 1");
   }

@@ -23,7 +23,7 @@ final class ArgumentCount {
   static @Nullable Value select(Applicable function, Value key) {
     return function instanceof FcnLambdaValue formula && hasOtherLength(formula, key)
         ? null
-        : function.select(key);
+        : FunctionForms.select(function, key);
   }
 
   @Before("tlc2.value.impl.FcnLambdaValue.apply(Value, int)")
