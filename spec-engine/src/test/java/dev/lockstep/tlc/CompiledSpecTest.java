@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -126,6 +127,78 @@ final class CompiledSpecTest extends SmallModels {
           .isEmpty();
       assertThat(spec.successors(at(spec, 1))).hasSize(1);
       assertThat(((CrossChecked) spec).fallbacks()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          1..2;                   ToString(x) = "1..2"
+          1..2;                   LET Text(v) == ToString(v) IN Text(x) = "1..2"
+          1..2;                   LET Of(F(_)) == F(x) IN Of(ToString) = "1..2"
+          [k \\in {"p"} |-> 0];   x # (a :> 1) /\\ Cardinality({x, a :> 1, x}) = 2
+          [k \\in {1} |-> 0];     x # (a :> 1) /\\ (a :> 1) # x /\\ Cardinality({x, a :> 1, x}) = 2
+          [k \\in {"p"} |-> 0];   [x EXCEPT ![a] = 1] = x
+          <<[k \\in {1} |-> 0]>>; [x EXCEPT ![1][a] = 1] = x
+          [k \\in {} |-> 0];      [x EXCEPT ![a] = 1] = x
+          """)
+  void what_holds_in_a_state_of_tlc_holds_in_ours(String value, String formula) throws Exception {
+    SpecSource source =
+        source(
+            "CONSTANT a\nVARIABLE x\nInit == x = 0\nNext == x' = %s\nP == %s"
+                .formatted(value, formula),
+            "INIT Init NEXT Next CONSTANT a = a");
+    try (Spec spec = Spec.load(source, Engine.LOCKSTEP)) {
+      // The third target is the first that no cross-check has touched.
+      for (int x = 0; x < 3; x++) {
+        assertThat(spec.holds("P", spec.successors(at(spec, x)).getFirst().target())).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void the_text_of_a_constant_needs_no_fallback() throws Exception {
+    SpecSource source =
+        counter("N == 7\nText == ToString(1..N)\nNext == x' = <<Text, ToString(N)>>");
+    try (Spec spec = Spec.load(source, Engine.LOCKSTEP)) {
+      assertThat(spec.successors(at(spec, 0))).hasSize(1);
+      assertThat(((CrossChecked) spec).fallbacks()).isEmpty();
+    }
+  }
+
+  @Test
+  void tlc_takes_over_where_only_it_skips_an_endless_argument() throws Exception {
+    SpecSource source =
+        counter(
+            """
+            RECURSIVE R(_, _)
+            R(n, d) == IF n < 0 THEN d ELSE IF n = 0 THEN 1 ELSE R(n - 1, d)
+            Next == x' = (x + R(1, \\A a, b, c \\in 0..(x * 9999) : (a + b + c) % 7 < 7)) % 40
+            """);
+    try (Spec spec = Spec.load(source, Engine.AUTO)) {
+      assertThat(TestSpecs.explore(spec).distinct()).isEqualTo(40);
+    }
+    Search plan = new Search.Simulation(7, 30, OptionalLong.of(2), false);
+    ModelChecker.Options options = ModelChecker.Options.deterministic();
+    assertThat(ModelChecker.search(source, options, plan, Engine.AUTO).search())
+        .usingRecursiveComparison()
+        .ignoringFieldsOfTypes(Duration.class)
+        .isEqualTo(ModelChecker.search(source, options, plan, Engine.TLC).search());
+  }
+
+  @Test
+  void a_time_limit_stays_in_force_during_an_attempt() throws Exception {
+    SpecSource source = counter("Next == x' = \\A a, b, c \\in 0..x : (a + b + c) % 7 < 7");
+    try (Spec spec = Spec.load(source, Engine.LOCKSTEP)) {
+      SpecState state = at(spec, 50_000);
+      assertThat(
+              TimeLimit.within(
+                  Duration.ZERO,
+                  () ->
+                      TimeLimit.attempt(Duration.ZERO, () -> false, () -> spec.successors(state))))
+          .isEmpty();
     }
   }
 

@@ -6,11 +6,13 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends what TLC evaluates in one thread, in the middle of a formula. TLC is patched to {@link
  * #check} wherever it binds a name or lists a set; while no limit is over, that is the read of one
- * field. A limit inside of another takes its place.
+ * field. A limit inside of another takes its place, unless it is that of an {@link #attempt}.
  */
 public final class TimeLimit {
 
@@ -52,6 +54,8 @@ public final class TimeLimit {
   private volatile boolean isEnded;
   private volatile boolean isOver;
   private boolean hasEndedWork;
+  private @Nullable TimeLimit enclosing;
+  private @Nullable BooleanSupplier mayEnd;
 
   private TimeLimit(long start, Duration time) {
     this.start = start;
@@ -68,6 +72,20 @@ public final class TimeLimit {
   public static <T, E extends Exception, F extends Exception> Optional<T> within(
       Duration time, Duration grace, Work<T, E, F> work) throws E, F {
     return new TimeLimit(System.nanoTime() + grace.toNanos(), time).run(work);
+  }
+
+  /**
+   * As {@link #within}, for work that can be done in another way: the limit around it stays in
+   * force.
+   *
+   * @param mayEnd asked by this thread when the time is up; the work goes on while it says no
+   */
+  public static <T, E extends Exception, F extends Exception> Optional<T> attempt(
+      Duration time, BooleanSupplier mayEnd, Work<T, E, F> work) throws E, F {
+    TimeLimit limit = new TimeLimit(System.nanoTime(), time);
+    limit.enclosing = CURRENT.get();
+    limit.mayEnd = mayEnd;
+    return limit.run(work);
   }
 
   /** Returns a limit that is over only after {@link #end}. */
@@ -103,8 +121,14 @@ public final class TimeLimit {
   /** Ends the work of this thread if its limit is over. */
   public static void check() {
     if (anyIsOver) {
-      TimeLimit limit = CURRENT.get();
-      if (limit != null && limit.isOver) {
+      endIfOver(CURRENT.get());
+    }
+  }
+
+  private static void endIfOver(@Nullable TimeLimit limit) {
+    if (limit != null) {
+      endIfOver(limit.enclosing);
+      if (limit.isOver && (limit.mayEnd == null || limit.mayEnd.getAsBoolean())) {
         limit.hasEndedWork = true;
         throw new Exceeded();
       }

@@ -3,10 +3,13 @@ package dev.lockstep.tlc.engine.internal.questions;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.evaluation.Attempts;
 import dev.lockstep.tlc.internal.evaluation.LazyTerm;
 import dev.lockstep.tlc.internal.evaluation.Session;
+import dev.lockstep.tlc.internal.evaluation.Timings;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>TLC answers the first ones, since translation pays only if many follow.
  *   <li>TLC answers what Lockstep's evaluator fails on, so every error is TLC's.
+ *   <li>TLC answers what takes Lockstep's evaluator too long, if the engine is {@code AUTO}.
+ *   <li>TLC answers all about a spec that depends on its forms of values.
  *   <li>Both answer a sample of each topic, which thins out, and whatever is a violation.
  * </ul>
  *
@@ -34,6 +39,7 @@ final class Dispatcher {
   static final class Topic {
     final String name;
     final Attempts attempts = new Attempts();
+    final Timings timings = new Timings();
     private volatile @Nullable LazyTerm term;
 
     private Topic(String name) {
@@ -57,6 +63,16 @@ final class Dispatcher {
 
     T byLockstep(Program program, Session session);
 
+    /** Says whether TLC can still take over without the caller noticing. */
+    default boolean mayBreakOff() {
+      return true;
+    }
+
+    /** Lets TLC do the work, only to time it. */
+    default void probeTlc() throws SpecException {
+      byTlc();
+    }
+
     /** Returns for how many simple questions it counts. */
     default int cost() {
       return 1;
@@ -75,21 +91,33 @@ final class Dispatcher {
   private final States states;
   private final Map<String, Topic> topics = new ConcurrentHashMap<>();
   private final AtomicInteger leftToTlc;
+  private final boolean isTimed;
+  private final @Nullable String formSensitiveOperator;
   private volatile @Nullable Program program;
 
   Dispatcher(States states, Engine engine) {
     this.states = states;
     this.leftToTlc = new AtomicInteger(engine == Engine.AUTO ? FIRST : 0);
+    this.isTimed = engine == Engine.AUTO;
+    this.formSensitiveOperator = FormSensitivity.find(states.spec.tool());
   }
 
   Topic topic(String name) {
     Topic known = topics.get(name);
-    return known != null ? known : topics.computeIfAbsent(name, Topic::new);
+    return known != null ? known : topics.computeIfAbsent(name, this::newTopic);
+  }
+
+  private Topic newTopic(String name) {
+    Topic topic = new Topic(name);
+    if (formSensitiveOperator != null) {
+      topic.attempts.giveUp("unsupported: a spec that uses " + formSensitiveOperator);
+    }
+    return topic;
   }
 
   /** Says whether Lockstep's evaluator gets questions by now. */
   boolean hasBegun() {
-    return leftToTlc.get() <= 0;
+    return formSensitiveOperator == null && leftToTlc.get() <= 0;
   }
 
   /**
@@ -99,13 +127,16 @@ final class Dispatcher {
    */
   <T> T answer(Topic topic, DualState state, boolean confirm, Question<T> question)
       throws SpecException {
-    if (topic.attempts.isGivenUp() || (!hasBegun() && leftToTlc.getAndAdd(-question.cost()) > 0)) {
+    if (topic.attempts.isGivenUp()
+        || topic.timings.prefersTlc()
+        || (!hasBegun() && leftToTlc.getAndAdd(-question.cost()) > 0)) {
       return question.byTlc();
     }
     long number = topic.attempts.begin();
-    T ours;
+    long start = System.nanoTime();
+    Optional<T> finished;
     try {
-      ours = states.spec.lock().ask(() -> byLockstep(question));
+      finished = states.spec.lock().ask(() -> attempt(topic, question));
     } catch (OutOfMemoryError e) {
       // TLC does not list some sets that Lockstep's evaluator does.
       topic.attempts.giveUp("memory ran out");
@@ -115,6 +146,21 @@ final class Dispatcher {
       topic.attempts.failed(e);
       return question.byTlc();
     }
+    long nanos = System.nanoTime() - start;
+    if (finished.isEmpty() || (isTimed && topic.timings.isSlow(nanos))) {
+      // TLC alone would not have to convert the state.
+      state.reference();
+      long tlcStart = System.nanoTime();
+      try {
+        if (finished.isEmpty()) {
+          return question.byTlc();
+        }
+        probe(question);
+      } finally {
+        topic.timings.compare(number, start, nanos, System.nanoTime() - tlcStart);
+      }
+    }
+    T ours = finished.get();
     if (!confirm && !Attempts.isSampled(number) && !question.isViolation(ours)) {
       return ours;
     }
@@ -137,13 +183,25 @@ final class Dispatcher {
     return ours;
   }
 
-  private <T> T byLockstep(Question<T> question) {
-    Program known = program;
-    if (known == null) {
-      known = prepare();
+  private static void probe(Question<?> question) {
+    try {
+      question.probeTlc();
+    } catch (SpecException e) {
+      // There is an answer, which must not depend on how long it took.
     }
+  }
+
+  /** Returns the answer of Lockstep's evaluator, or nothing if it was broken off. */
+  private <T> Optional<T> attempt(Topic topic, Question<T> question) {
+    Program prepared = program;
+    Program known = prepared != null ? prepared : prepare();
     try (Session session = known.open()) {
-      return question.byLockstep(known, session);
+      return isTimed
+          ? TimeLimit.attempt(
+              topic.timings.limit(),
+              () -> question.mayBreakOff() && !known.isTranslating(),
+              () -> question.byLockstep(known, session))
+          : Optional.of(question.byLockstep(known, session));
     }
   }
 

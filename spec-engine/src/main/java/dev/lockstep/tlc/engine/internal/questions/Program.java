@@ -57,6 +57,11 @@ public final class Program {
     return states;
   }
 
+  /** Says whether this thread translates. To break that off would leave shared terms half made. */
+  public boolean isTranslating() {
+    return Thread.holdsLock(sessions);
+  }
+
   public Session open() {
     return sessions.open();
   }

@@ -23,6 +23,7 @@ final class StepsQuestion implements Dispatcher.Question<List<SpecStep>> {
   private final NextRelation.Selection selection;
   private final Predicate<SpecState> accepts;
   private @Nullable List<SpecStep> ours;
+  private boolean hasOffered;
 
   /** The sum of the hashes of the targets that Lockstep's evaluator found, less those of TLC. */
   private long balance;
@@ -42,11 +43,22 @@ final class StepsQuestion implements Dispatcher.Question<List<SpecStep>> {
   public List<SpecStep> byLockstep(Program program, Session session) {
     Predicate<SpecState> summing =
         target -> {
+          hasOffered = true;
           balance += ((DualState) target).hash();
           return accepts.test(target);
         };
     ours = new SuccessorWalk(program, session, from, selection, summing).steps();
     return ours;
+  }
+
+  @Override
+  public boolean mayBreakOff() {
+    return !hasOffered;
+  }
+
+  @Override
+  public void probeTlc() throws SpecException {
+    from.states.spec.successors(from, selection.filter(), target -> true);
   }
 
   @Override

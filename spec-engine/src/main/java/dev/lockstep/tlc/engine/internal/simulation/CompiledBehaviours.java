@@ -12,11 +12,14 @@ import dev.lockstep.tlc.engine.internal.questions.Program;
 import dev.lockstep.tlc.engine.internal.questions.States;
 import dev.lockstep.tlc.engine.internal.questions.StepTree;
 import dev.lockstep.tlc.engine.internal.questions.StepWalk;
+import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.evaluation.LazyTerm;
 import dev.lockstep.tlc.internal.evaluation.Session;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -59,22 +62,26 @@ final class CompiledBehaviours {
   /**
    * Follows one behaviour, and counts its steps as it goes.
    *
+   * @return nothing if it takes longer than {@code limit}; then nothing is counted
    * @throws EvaluationException if TLC has to; then nothing is counted
    */
-  Outcome follow(
+  Optional<Outcome> follow(
       TLCState initial,
       RandomGenerator random,
       int depth,
+      Duration limit,
       LongAdder generated,
       BooleanSupplier isOver) {
     try (Session session = program.open()) {
       Behaviour behaviour = new Behaviour(session, random, generated, state(initial));
       try {
-        int length = 1;
-        while (length < depth && !isOver.getAsBoolean() && behaviour.grow()) {
-          length++;
+        Optional<Outcome> outcome =
+            TimeLimit.attempt(
+                limit, () -> !program.isTranslating(), () -> behaviour.follow(depth, isOver));
+        if (outcome.isEmpty()) {
+          generated.add(-behaviour.generated);
         }
-        return new Outcome(behaviour.last, length, behaviour.generated, behaviour.isViolated);
+        return outcome;
       } catch (EvaluationException | StackOverflowError e) {
         generated.add(-behaviour.generated);
         throw e;
@@ -99,7 +106,15 @@ final class CompiledBehaviours {
       this.last = initial;
     }
 
-    boolean grow() {
+    Outcome follow(int depth, BooleanSupplier isOver) {
+      int length = 1;
+      while (length < depth && !isOver.getAsBoolean() && grow()) {
+        length++;
+      }
+      return new Outcome(last, length, generated, isViolated);
+    }
+
+    private boolean grow() {
       choices.clear();
       new StepWalk(program, session, last, all) {
         @Override

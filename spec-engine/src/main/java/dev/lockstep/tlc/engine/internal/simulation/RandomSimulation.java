@@ -21,7 +21,9 @@ import dev.lockstep.tlc.engine.internal.loading.InstallationHints;
 import dev.lockstep.tlc.engine.internal.questions.DualState;
 import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.tlc.internal.evaluation.Attempts;
+import dev.lockstep.tlc.internal.evaluation.Timings;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,7 +47,7 @@ import tlc2.value.RandomEnumerableValues;
  * of its own, and the finding is that of the lowest number.
  *
  * <p>A behaviour is the same with both evaluators. TLC repeats those in which Lockstep's finds
- * something or fails, and a sample of the others.
+ * something, fails or is slow, and a sample of the others.
  */
 public abstract class RandomSimulation implements ModelChecker.Run {
 
@@ -65,6 +67,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   private final AtomicInteger depth = new AtomicInteger();
   private final Engine engine;
   private final Attempts attempts = new Attempts();
+  private final Timings timings = new Timings();
   private final @Nullable CompiledBehaviours compiled;
   private volatile @Nullable Found found;
   private volatile boolean cancelled;
@@ -244,15 +247,21 @@ public abstract class RandomSimulation implements ModelChecker.Run {
 
   /** Follows a behaviour; returns whether it came to its end without a finding. */
   private boolean follow(long number) throws SpecException {
-    if (compiled == null || attempts.isGivenUp()) {
+    if (compiled == null || attempts.isGivenUp() || timings.prefersTlc()) {
       return followWithTlc(number, null);
     }
     SplittableRandom random = generator(number);
     TLCState first = initial.get(random.nextInt(initial.size()));
+    boolean isTimed = engine == Engine.AUTO;
+    Duration limit = isTimed ? timings.limit() : ChronoUnit.FOREVER.getDuration();
+    long start = System.nanoTime();
     CompiledBehaviours.Outcome ours;
     try {
       attempts.begin();
-      ours = compiled.follow(first, random, plan.depth(), generated, () -> isNeedless(number));
+      ours =
+          compiled
+              .follow(first, random, plan.depth(), limit, generated, () -> isNeedless(number))
+              .orElse(null);
     } catch (EvaluationException | StackOverflowError e) {
       if (!followWithTlc(number, null)) {
         return false;
@@ -260,6 +269,12 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       attempts.failed(e);
       refuseFallback();
       return true;
+    }
+    long end = System.nanoTime();
+    if (ours == null || (isTimed && timings.isSlow(end - start) && !isNeedless(number))) {
+      boolean goesOn = followWithTlc(number, ours);
+      timings.compare(number, start, end - start, System.nanoTime() - end);
+      return goesOn;
     }
     if (!isNeedless(number) && (ours.isViolated() || Attempts.isSampled(number))) {
       return followWithTlc(number, ours);

@@ -1,0 +1,106 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+import tlc2.value.impl.EvaluatingValue;
+import tlc2.value.impl.MethodValue;
+import tlc2.value.impl.Value;
+
+/**
+ * Finds an operator that can tell equal values of a state apart by TLC's form of them, as {@code
+ * ToString} does with {@code 1..2} and <code>{1, 2}</code>. Lockstep's states have lost that form.
+ */
+final class FormSensitivity {
+
+  private final FastTool tool;
+  private final Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Deque<SemanticNode> open = new ArrayDeque<>();
+  private @Nullable String found;
+
+  private FormSensitivity(FastTool tool) {
+    this.tool = tool;
+  }
+
+  /** Returns its name. Questions may be about definitions that the configuration does not name. */
+  static @Nullable String find(FastTool tool) {
+    FormSensitivity search = new FormSensitivity(tool);
+    for (OpDefNode definition : tool.getSpecProcessor().getRootModule().getOpDefs()) {
+      if (definition.getArity() == 0) {
+        search.use(definition, /* mayVary= */ false);
+      }
+    }
+    while (search.found == null && !search.open.isEmpty()) {
+      search.visit(search.open.removeFirst());
+    }
+    return search.found;
+  }
+
+  private void add(@Nullable SemanticNode node) {
+    if (node != null && seen.add(node)) {
+      open.addLast(node);
+    }
+  }
+
+  private void visit(SemanticNode node) {
+    if (node instanceof LetInNode let) {
+      add(let.getBody());
+      return;
+    } else if (node instanceof OpArgNode argument) {
+      use(argument.getOp(), /* mayVary= */ true);
+    } else if (node instanceof OpApplNode call) {
+      use(call.getOperator(), !hasConstantArguments(call));
+    }
+    SemanticNode[] children = node.getChildren();
+    for (int i = 0; children != null && i < children.length; i++) {
+      add(children[i]);
+    }
+  }
+
+  private void use(SymbolNode operator, boolean mayVary) {
+    Object meaning = tool.lookup(operator, Context.Empty, false);
+    if (meaning instanceof OpDefNode definition) {
+      add(definition.getBody());
+    } else if (mayVary && seesForms(meaning)) {
+      found = operator.getName().toString();
+    }
+  }
+
+  /** Levels do not tell: that of a parameter is constant, whatever is passed. */
+  private boolean hasConstantArguments(OpApplNode call) {
+    for (SemanticNode argument : call.getArgs()) {
+      if (!(argument instanceof OpApplNode name
+          && name.getArgs().length == 0
+          && tool.lookup(name.getOperator(), Context.Empty, false) instanceof Value)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean seesForms(Object operator) {
+    if (!(operator instanceof MethodValue || operator instanceof EvaluatingValue)) {
+      return false;
+    }
+    Class<?> type = operator instanceof MethodValue ? MethodValue.class : EvaluatingValue.class;
+    Method method = (Method) TlcInternals.get(type, "md", operator);
+    String owner = method.getDeclaringClass().getName();
+    return method.getName().equals("ToString")
+        || !(owner.startsWith("tlc2.module.")
+            || owner.endsWith(".internal.operators.SetOperators")
+            || owner.endsWith(".internal.operators.SequenceOperators"));
+  }
+}

@@ -1,0 +1,37 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.tlc.internal.evaluation.Timings;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** When TLC gets the questions for being faster. All times are made up. */
+final class TimingsTest {
+
+  private static final long SECOND = 1_000_000_000;
+
+  private final Timings timings = new Timings();
+  private final long start = System.nanoTime();
+
+  @ParameterizedTest
+  @CsvSource({"each question, 1, 2, true", "rare pauses, 1000, 2, false", "one pause, 1, 0, false"})
+  void only_repeated_losses_count(
+      String what, long questionsApart, long secondsApart, boolean tlc) {
+    for (int i = 1; i <= 20; i++) {
+      timings.compare(i * questionsApart, start + i * secondsApart * SECOND, SECOND, SECOND / 1000);
+    }
+
+    assertThat(timings.prefersTlc()).as(what).isEqualTo(tlc);
+  }
+
+  @Test
+  void a_question_may_take_as_long_as_tlc_took() {
+    timings.compare(1, start, SECOND, 9 * SECOND);
+
+    assertThat(timings.limit()).isEqualTo(Duration.ofSeconds(9));
+    assertThat(timings.isSlow(8 * SECOND)).isFalse();
+  }
+}
