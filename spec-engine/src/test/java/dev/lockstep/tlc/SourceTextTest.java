@@ -75,7 +75,8 @@ class SourceTextTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"(* no end", "(* floors\nINVARIANT Low\n", "(* a\nINVARIANT Low (* b *)"})
+  @ValueSource(
+      strings = {"(* a INVARIANT Low", "(* floors\nINVARIANT Low\n", "(* a\nINVARIANT Low (* b *)"})
   void a_comment_without_an_end_is_refused_where_it_begins(String comment) throws Exception {
     write("a", UTF_8, UTF_8);
     Files.writeString(directory.resolve("M.cfg"), "(* a *) " + comment, APPEND);

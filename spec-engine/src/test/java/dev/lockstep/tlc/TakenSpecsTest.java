@@ -34,7 +34,14 @@ class TakenSpecsTest {
 
   @ParameterizedTest(name = "may end in {0}")
   @ValueSource(
-      strings = {"\\* no newline", "\\* (* no start", "(* one (* in *) another *)", "\u001a", "\t"})
+      strings = {
+        "\\* no newline",
+        "(* no end",
+        "\\* (* no start",
+        "(* one (* in *) another *)",
+        "\u001a",
+        "\t"
+      })
   void may_end_in(String last) throws Exception {
     assertThat(warnings(TestSpecs.COUNTER, CONFIG + last, StandardCharsets.UTF_8)).isEmpty();
   }
@@ -57,7 +64,16 @@ class TakenSpecsTest {
   /** Taken for UTF-8, both letters would be the same unknown one. */
   @ParameterizedTest(name = "may be in {0}")
   @ValueSource(
-      strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE", "X-UTF-32LE-BOM"})
+      strings = {
+        "ISO-8859-1",
+        "windows-1252",
+        "UTF-16",
+        "UTF-16LE",
+        "UTF-16BE",
+        "UTF-32LE",
+        "UTF-32BE",
+        "X-UTF-32LE-BOM"
+      })
   void may_have_strings_in_another_encoding(String encoding) throws Exception {
     Charset charset = Charset.forName(encoding);
     String module =

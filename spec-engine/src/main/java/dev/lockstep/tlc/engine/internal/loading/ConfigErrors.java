@@ -51,7 +51,9 @@ final class ConfigErrors {
     }
     StringsAndComments parts = new StringsAndComments(source.config());
     int comment = parts.unclosedComment();
-    if (comment >= 0) {
+    // A last line that is a remark, and has no keyword, hides nothing.
+    if (comment >= 0
+        && source.config().substring(comment).strip().matches("(?s).*(\\R|[A-Z]{4}|=|<-).*")) {
       throw at(
           parts.line(comment),
           parts.column(comment),

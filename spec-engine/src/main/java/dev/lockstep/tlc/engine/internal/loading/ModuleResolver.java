@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,9 @@ public final class ModuleResolver implements FilenameToStream, Loading, AutoClos
   private final Set<String> notInJava = new ConcurrentSkipListSet<>();
   private final Set<String> warnings = new ConcurrentSkipListSet<>();
 
+  private final Set<String> guesses = new ConcurrentSkipListSet<>();
+  private volatile boolean hasUnicode;
+
   public ModuleResolver(SpecSource source, boolean isForSearch) throws IOException {
     this.isForSearch = isForSearch;
     this.path = source.directories();
@@ -74,17 +78,19 @@ public final class ModuleResolver implements FilenameToStream, Loading, AutoClos
     }
   }
 
-  /** With a wrong guess, a string differs from the same one in another file or in a log. */
+  /** With a wrong guess, a string differs from the same one in a file that is in Unicode. */
   private void warnOfGuessedString(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
     if (SourceEncoding.needsGuess(bytes)) {
       StringsAndComments parts = new StringsAndComments(new String(bytes, StandardCharsets.UTF_8));
       int guessed = parts.firstInString('\uFFFD');
       if (guessed >= 0) {
-        warn(
+        guesses.add(
             "%s:%d: a string is not in UTF-8 and was read as Windows-1252: save the file as UTF-8"
                 .formatted(file, parts.line(guessed)));
       }
+    } else if (!StandardCharsets.US_ASCII.newEncoder().canEncode(SpecSource.text(file))) {
+      hasUnicode = true;
     }
   }
 
@@ -94,7 +100,9 @@ public final class ModuleResolver implements FilenameToStream, Loading, AutoClos
   }
 
   List<String> warnings() {
-    return List.copyOf(warnings);
+    // Files that all have one older encoding agree with each other.
+    return Stream.concat(warnings.stream(), hasUnicode ? guesses.stream() : Stream.empty())
+        .toList();
   }
 
   @Override
@@ -264,10 +272,10 @@ public final class ModuleResolver implements FilenameToStream, Loading, AutoClos
     try {
       String text = SpecSource.text(module);
       boolean translates = PlusCalTranslation.untranslated(text).isPresent();
+      warnOfGuessedString(module);
       if (!translates && SpecSource.isUtf8(module)) {
         return module;
       }
-      warnOfGuessedString(module);
       if (translates) {
         PlusCalTranslation.Translation translation = PlusCalTranslation.translate(module, text);
         text = translation.text();
