@@ -2,9 +2,9 @@ package dev.lockstep.tlc.internal;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +20,13 @@ public final class TimeLimit {
 
   private static final ThreadLocal<TimeLimit> CURRENT = new ThreadLocal<>();
 
-  /** The limits of all threads; its lock also guards {@link #isPolled}. */
-  private static final Set<TimeLimit> OPEN = new HashSet<>();
+  /** The limits of all threads; each question to a spec opens one, so that takes no lock. */
+  private static final Set<TimeLimit> OPEN = ConcurrentHashMap.newKeySet(1024);
 
-  private static boolean isPolled;
+  /** Guards changes of {@link #isPolled}. */
+  private static final Object CLOCK = new Object();
+
+  private static volatile boolean isPolled;
   private static volatile boolean anyIsOver;
 
   /**
@@ -136,8 +139,11 @@ public final class TimeLimit {
   }
 
   private void open() {
-    synchronized (OPEN) {
-      OPEN.add(this);
+    OPEN.add(this);
+    if (isPolled) {
+      return;
+    }
+    synchronized (CLOCK) {
       if (!isPolled) {
         Thread clock =
             new Thread(outermostGroup(), TimeLimit::pollWhileOpen, "lockstep-time-limit");
@@ -158,9 +164,7 @@ public final class TimeLimit {
   }
 
   private void close() {
-    synchronized (OPEN) {
-      OPEN.remove(this);
-    }
+    OPEN.remove(this);
   }
 
   private static void pollWhileOpen() {
@@ -176,7 +180,7 @@ public final class TimeLimit {
   }
 
   private static boolean poll() {
-    synchronized (OPEN) {
+    synchronized (CLOCK) {
       boolean any = false;
       for (TimeLimit limit : OPEN) {
         boolean over =
@@ -186,7 +190,9 @@ public final class TimeLimit {
         any |= over;
       }
       anyIsOver = any;
-      isPolled = !OPEN.isEmpty();
+      // Whoever opens a limit now either sees false, or is seen here.
+      isPolled = false;
+      isPolled = OPEN.iterator().hasNext();
       return isPolled;
     }
   }
