@@ -32,6 +32,7 @@ final class Patches {
           "ArgumentCount",
           "BagCounts",
           "BoundTuple",
+          "CapturedName",
           "CopiedFunction",
           "Division",
           "EmptyFunction",

@@ -464,6 +464,104 @@ class TlcFaultsTest extends SmallModels {
   }
 
   @Test
+  @Patch("CapturedName")
+  void an_at_sign_belongs_to_the_except_in_which_it_is_written() throws Exception {
+    holds(
+        """
+        Put(H(_)) == [<<0>> EXCEPT ![1] = H(1)]
+        Again(n, H(_)) == H(n)
+        Nest(n, H(_)) == [<<n>> EXCEPT ![1] = IF n = 0 THEN H(1) ELSE Again(0, LAMBDA z : @ + z)]
+        ASSUME [<<7>> EXCEPT ![1] = LET h(z) == @ + z IN [<<2>> EXCEPT ![1] = h(@)]] = <<<<9>>>>
+        ASSUME [<<7>> EXCEPT ![1] = Put(LAMBDA z : @ + z)] = <<<<8>>>>
+        ASSUME Nest(7, LAMBDA z : z) = <<<<8>>>>
+        """,
+        "CONSTANT Again <- Nest");
+  }
+
+  @Test
+  @Patch("CapturedName")
+  void an_operator_keeps_the_names_of_the_call_that_passes_it() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        ToSum(n, H(_)) == H(n)
+        ToFirst(n, H(_)) == H(n)
+        ToStep(n, H(_)) == H(n)
+        Sum(n, H(_)) == IF n = 0 THEN H(0) ELSE ToSum(n - 1, LAMBDA z : H(z) + n)
+        First(n, H(_)) ==
+          LET is(z) == z = n
+          IN CASE n = 0 -> SelectSeq(<<0, 1, 2, 3>>, H)
+               [] n = 3 -> ToFirst(2, is)
+               [] OTHER -> ToFirst(n - 1, H)
+        Step(n, A(_)) == IF n = 0 THEN A(0) ELSE ToStep(n - 1, LAMBDA z : A(z + n))
+        Init == Step(2, LAMBDA z : x = z)
+        Next == Step(2, LAMBDA z : x' = x + z) /\\ x' < 10
+        Spec == Init /\\ [][Next]_x /\\ WF_x(Next)
+        Right == 2 * Sum(x, LAMBDA z : z) = x * (x + 1) /\\ First(3, LAMBDA z : FALSE) = <<3>>
+        Ends == <>[](x = 9)
+        """;
+    // RECURSIVE allows no operator as a parameter.
+    String recursion = "CONSTANTS ToSum <- Sum ToFirst <- First ToStep <- Step ";
+
+    assertThat(holds(model, recursion + "SPECIFICATION Spec INVARIANT Right PROPERTY Ends"))
+        .isEqualTo(3);
+  }
+
+  @Test
+  @Patch("CapturedName")
+  void an_instance_substitutes_nothing_in_an_operator_that_it_is_given() throws Exception {
+    module(
+        "Base",
+        "CONSTANT k\nVARIABLE c\nApply(H(_)) == H(0)\nCan(H(_)) == ENABLED (H(0) /\\ TRUE)");
+    TestSpecs.write(
+        directory,
+        "Given",
+        "---- MODULE Given ----\nEXTENDS Base\nCONSTANT Op(_)\nIt == Op(k)\n====\n");
+    TestSpecs.write(
+        directory,
+        "Outer",
+        """
+        ---- MODULE Outer ----
+        EXTENDS Base, Integers
+        Plus(z) == k + z
+        Add(z) == c < 9 /\\ c' = c + k - 6 + z
+        B == INSTANCE Base WITH c <- 0, k <- 0
+        P == INSTANCE Given WITH k <- 1, Op <- Plus
+        Step == B!Apply(Add)
+        Is(n) == B!Apply(Plus) = 7 /\\ B!Can(LAMBDA z : c = n) /\\ P!It = 8
+        ====
+        """);
+    String model =
+        """
+        VARIABLE x
+        O == INSTANCE Outer WITH c <- x, k <- 7
+        Spec == x = 5 /\\ [][O!Step]_x /\\ WF_x(O!Step)
+        Right == O!Is(x)
+        Ends == <>[](x = 9)
+        """;
+
+    assertThat(holds(model, "SPECIFICATION Spec INVARIANT Right PROPERTY Ends")).isEqualTo(5);
+  }
+
+  @Test
+  @Patch("CapturedName")
+  void a_later_definition_of_a_let_is_that_of_the_same_call() throws Exception {
+    holds(
+        """
+        VARIABLE x
+        RECURSIVE Sum(_), Zero(_)
+        Sum(n) == LET RECURSIVE k  j == k  k == n IN IF n = 0 THEN 0 ELSE j + Sum(n - 1)
+        Zero(n) ==
+          LET RECURSIVE go(_)  j == go(0)  m == n  go(i) == m + i
+          IN IF n = 0 THEN j = 0 ELSE Zero(n - 1)
+        Init == x = 3
+        Next == x' = x
+        Right == Sum(x) = 6 /\\ Zero(x) /\\ ENABLED Zero(x)
+        """,
+        STEPS + "INVARIANT Right");
+  }
+
+  @Test
   @Patch("AppliedFunction")
   void a_function_as_a_conjunct_has_its_except_and_its_prime() throws Exception {
     String model =

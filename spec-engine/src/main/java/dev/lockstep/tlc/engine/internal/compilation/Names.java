@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.compilation;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.scoping.OperatorClosure;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -55,6 +56,8 @@ final class Names {
       Object meaning = TlcInternals.get(Context.class, "value", context);
       if (meaning instanceof LazyValue lazy) {
         meaning = new Closure(lazy.expr, scope(lazy.con), false);
+      } else if (meaning instanceof OperatorClosure passed) {
+        meaning = new Closure(passed.operator(), scope(passed.home()), true);
       } else if (meaning instanceof OpDefNode operator) {
         meaning = new Closure(operator, outer, true);
       }

@@ -2,6 +2,7 @@ package dev.lockstep.tlc.engine.internal.coverage;
 
 import dev.lockstep.tlc.Exercise;
 import dev.lockstep.tlc.Part;
+import dev.lockstep.tlc.engine.internal.scoping.Captures;
 import dev.lockstep.tlc.engine.internal.syntax.Branch;
 import dev.lockstep.tlc.engine.internal.syntax.Definitions;
 import java.util.List;
@@ -192,7 +193,7 @@ final class PartTracer {
     ExprOrOpArgNode[] arguments = application.getArgs();
     switch (BuiltInOPs.getOpCode(application.getOperator().getName())) {
       case ToolGlobals.OPCODE_ite, ToolGlobals.OPCODE_case -> branch(application, context, false);
-      case ToolGlobals.OPCODE_exc -> except(arguments, context);
+      case ToolGlobals.OPCODE_exc -> except(application, context);
       case ToolGlobals.OPCODE_bc -> domains(application, context);
       case 0 -> {
         if (!opened(application, context, false)) {
@@ -235,7 +236,8 @@ final class PartTracer {
   }
 
   /** In the new value, {@code @} stands for the old one. */
-  private void except(ExprOrOpArgNode[] arguments, Context context) {
+  private void except(OpApplNode except, Context context) {
+    ExprOrOpArgNode[] arguments = except.getArgs();
     visit(arguments[0], context, false);
     Value old = (Value) value(arguments[0], context);
     for (int i = 1; i < arguments.length; i++) {
@@ -248,7 +250,7 @@ final class PartTracer {
       }
       Value there = old.select(place);
       if (there != null) {
-        visit(pair[1], context.cons(ToolGlobals.EXCEPT_AT, there), false);
+        visit(pair[1], Captures.withOldValue(context, except, there), false);
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.reads;
 
 import dev.lockstep.tlc.Read;
+import dev.lockstep.tlc.engine.internal.scoping.Captures;
 import dev.lockstep.tlc.engine.internal.syntax.Branch;
 import dev.lockstep.value.TlaValue;
 import java.util.HashMap;
@@ -237,7 +238,7 @@ final class ReadTracer {
                   .map(key -> scope.evaluated(key, context))
                   .toArray(Value[]::new));
       if (there != null && demand.touches(keys)) {
-        visit(pair[1], context.cons(ToolGlobals.EXCEPT_AT, there), demand.entry(keys));
+        visit(pair[1], Captures.withOldValue(context, except, there), demand.entry(keys));
       }
     }
     if (outer != null) {

@@ -1,0 +1,87 @@
+package dev.lockstep.tlc.engine.patch;
+
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.scoping.Captures;
+import dev.lockstep.tlc.engine.internal.scoping.OperatorClosure;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.AtNode;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.SpecProcessor;
+import tlc2.tool.impl.SymbolNodeValueLookupProvider;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+
+/**
+ * A name in an operator means what it means where the operator is written. TLC looks it up where
+ * the operator is applied, and there an {@code EXCEPT}, an instance or a recursion may have bound
+ * it again. Only the places that {@link Captures} marks are evaluated differently.
+ */
+@Only17
+final class CapturedName {
+
+  private CapturedName() {}
+
+  @After("tlc2.tool.impl.SpecProcessor.processSpec")
+  static void mark(SpecProcessor spec) {
+    int tool = (Integer) TlcInternals.get(SpecProcessor.class, "toolId", spec);
+    Captures.mark(spec.getModuleTbl().getModuleNodes(), tool);
+  }
+
+  @Redirect(
+      instruction = "lookup(SymbolNode, Context, boolean, int)",
+      in = "tlc2.tool.impl.SymbolNodeValueLookupProvider.getVal")
+  static Object passOperator(
+      SymbolNodeValueLookupProvider tool,
+      SymbolNode name,
+      Context context,
+      boolean cutoff,
+      int id,
+      Object sameTool,
+      ExprOrOpArgNode argument) {
+    Object passedOn = context.lookup(name);
+    if (passedOn instanceof OperatorClosure) {
+      return passedOn;
+    }
+    Object meaning = tool.lookup(name, context, cutoff, id);
+    Set<SymbolNode> capturable = Captures.capturable((OpArgNode) argument);
+    return passedOn == null && !capturable.isEmpty() && meaning instanceof OpDefNode operator
+        ? new OperatorClosure(operator, context, capturable)
+        : meaning;
+  }
+
+  @After("tlc2.tool.impl.SymbolNodeValueLookupProvider.lookup")
+  static Object lookup(Object meaning, Object tool, SymbolNode name, Context context) {
+    if (meaning instanceof OperatorClosure closure) {
+      return closure.definitionIn(context);
+    }
+    return meaning instanceof OperatorClosure.Body body ? body.meaning(context) : meaning;
+  }
+
+  @Redirect(instruction = "cons(SymbolNode, Object)", in = "tlc2.tool.impl.Tool.evalApplImpl")
+  @SuppressWarnings("ReferenceEquality") // TLC has one name for every @.
+  static Context bind(Context context, SymbolNode name, Object value, Tool tool, OpApplNode use) {
+    return name == ToolGlobals.EXCEPT_AT
+        ? Captures.withOldValue(context, use, value)
+        : context.cons(name, value);
+  }
+
+  @Redirect(instruction = "lookup(SymbolNode)", in = "tlc2.tool.impl.Tool.evalImpl")
+  static @Nullable Object oldValue(Context context, SymbolNode name, Tool tool, SemanticNode at) {
+    return Captures.oldValue(context, (AtNode) at);
+  }
+
+  /** Of the definitions of a {@code LET}, TLC binds those without parameters. */
+  @Redirect(
+      instruction = "getArity",
+      in = {"tlc2.tool.impl.Tool.evalImplLetInKind", "tlc2.tool.impl.Tool.enabledImpl"})
+  static int arity(OpDefNode definition) {
+    return Captures.staysUnbound(definition) ? 1 : definition.getArity();
+  }
+}
