@@ -23,6 +23,12 @@ record ExampleModel(
   private static final Path BUNDLED =
       Path.of("spec-engine/src/main/resources/dev/lockstep/tlc/modules").toAbsolutePath();
 
+  /** With its definition in DyadicRationals, TLC would do little else than list divisors. */
+  private static final Pattern GCD = Pattern.compile("GCD\\(n, m\\) ==\\s+.*");
+
+  private static final String EUCLID =
+      "GCD(n, m) == LET RECURSIVE G(_, _) G(a, b) == IF b = 0 THEN a ELSE G(b, a % b) IN G(n, m)";
+
   static boolean areGiven() {
     return System.getenv(EXAMPLES) != null;
   }
@@ -69,9 +75,10 @@ record ExampleModel(
     for (String library : libraries) {
       String file = library + ".tla";
       if (!Files.exists(BUNDLED.resolve(file))) {
-        Files.copy(
-            checkout("TLA_COMMUNITY_MODULES", "CommunityModules", "modules").resolve(file),
-            target.resolve(file));
+        Path original =
+            checkout("TLA_COMMUNITY_MODULES", "CommunityModules", "modules").resolve(file);
+        Files.writeString(
+            target.resolve(file), GCD.matcher(Files.readString(original)).replaceFirst(EUCLID));
       }
     }
     // Only proofs use this module.
