@@ -133,6 +133,20 @@ class BindingsTest {
         "NEXT Count INVARIANT Inv");
   }
 
+  @Test
+  void the_domain_of_a_function_of_two_names_needs_its_values() throws Exception {
+    assertError(
+        "Inv == <<0, 0>> \\in DOMAIN [a, b \\in {0} |-> 1 \\div (x - 37)]",
+        "NEXT Count INVARIANT Inv");
+  }
+
+  @Test
+  void an_empty_set_of_functions_in_a_union_refuses_a_set() throws Exception {
+    assertError(
+        "Inv == x = 37 => {x} \\notin UNION {[{i} -> {}] : i \\in {x}}",
+        "NEXT Count INVARIANT Inv");
+  }
+
   private void assertViolated(String definitions) throws Exception {
     assertThat(agreed(definitions, "NEXT Count INVARIANT Inv", Engine.LOCKSTEP).length())
         .isEqualTo(38);

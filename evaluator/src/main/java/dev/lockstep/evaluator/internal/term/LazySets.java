@@ -181,7 +181,18 @@ public final class LazySets {
       return contains(sets.operand(0), element);
     }
     int slot = elementSlot(sets);
-    return terms.bind(Op.EXISTS, slot, sets, terms.apply(Op.IN, element, terms.slot(slot)));
+    Term isListed =
+        terms.bind(Op.EXISTS, slot, sets, terms.apply(Op.IN, element, terms.slot(slot)));
+    // It then asks their formulas, which refuse values that an empty list would not.
+    List<Term> asked = new ArrayList<>(List.of(isListed));
+    if (sets.op == Op.SET_MAP) {
+      asked.add(terms.bind(Op.EXISTS, sets.slot, sets.operand(0), contains(sets.body(), element)));
+    } else if (sets.op == Op.SET_OF) {
+      for (Term set : sets.operands) {
+        asked.add(contains(set, element));
+      }
+    }
+    return terms.or(asked);
   }
 
   /** Returns the set of the tuples or records whose fields are in those of one of sets. */
@@ -254,9 +265,11 @@ public final class LazySets {
     return after(member(key, function.operand(0)), value);
   }
 
+  /** Returns {@code DOMAIN}. TLC computes a function whose names all range over listed sets. */
   public Term domain(Term function) {
-    return function.op == Op.FUNCTION && function.operand(0).isLazy
-        ? function.operand(0)
+    Term set = function.op == Op.FUNCTION ? function.operand(0) : null;
+    return (set != null && set.isLazy && set.op != Op.PRODUCT)
+        ? set
         : terms.apply(Op.DOMAIN, function);
   }
 
