@@ -32,6 +32,13 @@ class TlcPeculiaritiesTest {
   }
 
   @Test
+  void the_true_disjuncts_of_a_recursive_function_count_at_each_depth() throws Exception {
+    String next = "(LET f[n \\in 0..2] == x = 0 \\/ (n > 0 /\\ f[n - 1]) IN f[2]) /\\ x' = x";
+
+    assertThat(agreed(next, "x = 0", Engine.LOCKSTEP).counts()).containsExactly(1L, 4L);
+  }
+
+  @Test
   void choose_takes_the_string_that_was_read_first() throws Exception {
     String invariant = "(CHOOSE s \\in {\"zebra\", \"ant\"} : x = 0) = \"zebra\"";
 

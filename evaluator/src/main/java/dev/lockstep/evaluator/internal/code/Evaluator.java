@@ -15,6 +15,12 @@ import java.util.Arrays;
  */
 public final class Evaluator {
 
+  /**
+   * The frame is copied now and then. The collector moves old ones next to those of other threads,
+   * whose stores would then contend for its table of marks.
+   */
+  private static final int MIN_FRAME_USES = 4096;
+
   private final Terms terms;
   private final int variables;
   private final Compiler compiler;
@@ -23,6 +29,7 @@ public final class Evaluator {
   Value[] frame;
 
   private boolean hasNext;
+  private int frameUses;
 
   /** Creates one whose memos, with the values that they keep alive, take about so many bytes. */
   public Evaluator(Terms terms, long memoBytes) {
@@ -35,6 +42,10 @@ public final class Evaluator {
   /** Sets the state, and forgets the next one. */
   public void setState(Value[] values, int offset) {
     compiler.paused.countState();
+    if (++frameUses > MIN_FRAME_USES + frame.length) {
+      frameUses = 0;
+      frame = Sets.copy(frame, frame.length);
+    }
     if (hasNext) {
       forgetNext();
     }

@@ -81,7 +81,7 @@ final class BuiltIns implements ToolGlobals {
         return quantifiers.appliedAction(
             (OpApplNode) function.node(), of[1], function.scope(), mode);
       } else if (!function.applies(OPCODE_prime)) {
-        return terms.unsupported("a recursive function as a conjunct of an action");
+        return quantifiers.recursiveGuard(of[0], of[1], mode);
       }
     }
     return sets.application(of[0], of[1]);

@@ -94,6 +94,10 @@ final class Library {
       case "BagIn" -> terms.apply(Op.LESS, terms.constant(0), terms.apply(Op.BAG_COPIES, of));
       case "listed", "unordered" ->
           terms.apply(Op.FLATTEN, terms.tuple(terms.apply(Op.AS_SET, of[0])));
+      // TLC compares the elements in the order in which they were written, so any may meet.
+      case "SqSubseteq" ->
+          sets.after(
+              sets.isDefined(terms.apply(Op.BAG_DIFFERENCE, of)), terms.foreign(operator, of));
       case "valuesAt" -> {
         int slot = translator.slots.acquire(operator);
         translator.slots.release(operator, slot);
@@ -106,7 +110,6 @@ final class Library {
           "ToString",
           "Permutations",
           "BagUnion",
-          "SqSubseteq",
           "copies",
           "isInjective",
           "firstKeys",

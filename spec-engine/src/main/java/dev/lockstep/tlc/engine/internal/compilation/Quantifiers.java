@@ -8,7 +8,9 @@ import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
@@ -24,6 +26,10 @@ final class Quantifiers {
   /** One name, or a tuple of names, with its set. */
   private record Bound(List<FormalParamNode> names, boolean isTuple, Term set) {}
 
+  private record RecursiveFunction(OpApplNode binder, List<Bound> bounds, Scope scope, Mode mode) {}
+
+  private final Map<Term, RecursiveFunction> recursiveFunctions = new HashMap<>();
+  private final Map<Term, Recursion> waysOfFunctions = new HashMap<>();
   private final Translator translator;
   private final Terms terms;
   private final LazySets sets;
@@ -198,8 +204,36 @@ final class Quantifiers {
     Term function =
         terms.bind(Op.FUNCTION, key.slot(), domain(bounds), terms.call(Op.CALL, recursion, key));
     Scope inner = scope.bind(binder.getUnbdedQuantSymbols()[0], new Evaluated(function, mode));
+    recursiveFunctions.put(function, new RecursiveFunction(binder, bounds, inner, mode));
     recursion.define(body(bounds, key, binder, inner, mode, false));
     return function;
+  }
+
+  /** Returns a recursive function at a key, as a conjunct of an action. */
+  Term recursiveGuard(Term function, Term key, Mode mode) {
+    RecursiveFunction source = recursiveFunctions.get(function);
+    if (source == null || source.mode() != mode) {
+      return terms.unsupported("a computed function as a conjunct of an action");
+    }
+    Recursion ways = waysOfFunctions.get(function);
+    if (ways == null) {
+      ways = new Recursion(new int[] {function.slot()});
+      waysOfFunctions.put(function, ways);
+      Term body =
+          body(
+              source.bounds(),
+              terms.slot(function.slot()),
+              source.binder(),
+              source.scope(),
+              mode,
+              true);
+      ways.define(
+          body.assigns()
+              ? terms.unsupported("a recursive function that gives variables their values")
+              : actions.ways(body));
+    }
+    Term count = sets.after(sets.member(key, function.operand(0)), terms.call(Op.CALL, ways, key));
+    return actions.guard(sets.application(function, key), count);
   }
 
   private Term domain(List<Bound> bounds) {
