@@ -37,13 +37,13 @@ final class HistoryBuilder {
   private final Map<String, String> names = new HashMap<>();
   private final SortedSet<String> unused = new TreeSet<>();
   private final List<String> warnings = new ArrayList<>();
+  private final List<Fault> faults = new ArrayList<>();
   private final StatedOrder byTime = new StatedOrder("time");
   private final StatedOrder byIndex = new StatedOrder("index");
 
   /** Of the event that is being added. */
   private Place place = new Place(0, 0, 0);
 
-  private int skipped;
   private int events;
 
   HistoryBuilder(String file, Keys keys) {
@@ -82,7 +82,8 @@ final class HistoryBuilder {
               + " apart.");
     }
     if (process.plain().equals(NEMESIS)) {
-      skipped++;
+      Value value = event.value() == null ? Value.Nil.NIL : event.value();
+      faults.add(new Fault(function(event), value, place.index(), place.line()));
       return;
     }
     if (!isName(process)) {
@@ -147,7 +148,7 @@ final class HistoryBuilder {
     } else {
       warnings.addAll(Doubts.of(all));
     }
-    return new History(file, all, skipped, warnings);
+    return new History(file, all, faults.size(), warnings, faults);
   }
 
   private void invoke(Value process, Event event) throws HistoryException {
