@@ -78,7 +78,7 @@ public record Breakable(
 
   private static Configuration configuration(SpecFiles files, Model model) {
     try {
-      return Configuration.of(files.model(model));
+      return Configuration.of(files.withInvariants(model));
     } catch (SpecException e) {
       throw new IllegalStateException(
           "model " + model.name() + " of " + files.protocol().name() + ": " + e.getMessage(), e);

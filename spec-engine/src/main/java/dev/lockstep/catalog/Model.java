@@ -65,6 +65,11 @@ public record Model(
         Optional.empty());
   }
 
+  /** Says whether it is called {@code free} or {@code free-…}: all actions, in large bounds. */
+  boolean isFree() {
+    return name.equals("free") || name.startsWith("free-");
+  }
+
   /**
    * What a model has from another one, and what not.
    *

@@ -48,13 +48,69 @@ final class ModelsFile {
     }
   }
 
+  /** Reads the member {@code invariants} of the file of {@code protocol}. */
+  static Optional<AuxiliaryInvariants> invariants(Protocol protocol, JsonNode file) {
+    JsonNode node = file.path("invariants");
+    if (node.isMissingNode()) {
+      return Optional.empty();
+    }
+    ModelsFile reader = new ModelsFile(protocol.file());
+    List<String> invariants = reader.names(node, "names");
+    List<String> properties = reader.names(node, "properties");
+    if (invariants.isEmpty() && properties.isEmpty()) {
+      throw reader.lacks(node, "names");
+    }
+    return Optional.of(
+        new AuxiliaryInvariants(
+            reader.text(node, "module"), invariants, properties, words(node, "except").keySet()));
+  }
+
+  /** Reads the member {@code walks} of the file of {@code protocol}. */
+  static List<WalkModel> walks(Protocol protocol, JsonNode file) {
+    ModelsFile reader = new ModelsFile(protocol.file());
+    Map<String, Model> models = new LinkedHashMap<>();
+    protocol.models().forEach(model -> models.put(model.name(), model));
+    List<WalkModel> walks = new ArrayList<>();
+    for (JsonNode node : file.path("walks")) {
+      walks.add(
+          new WalkModel(
+              reader.add(reader.model(node, Model.Kind.HOLDS, models), models),
+              reader.atLeast(2, node, "depth"),
+              reader.atLeast(1, node, "behaviours")));
+    }
+    return List.copyOf(walks);
+  }
+
+  private int atLeast(int least, JsonNode node, String field) {
+    JsonNode value = node.path(field);
+    if (!value.isInt() || value.asInt() < least) {
+      throw new IllegalStateException(
+          "%s: \"%s\" must be a number from %d on in %s".formatted(path, field, least, node));
+    }
+    return value.asInt();
+  }
+
+  private List<String> names(JsonNode node, String field) {
+    JsonNode names = node.path(field);
+    if (!names.isMissingNode()
+        && !(names.isArray() && names.valueStream().allMatch(n -> isIdentifier(n.asText())))) {
+      throw new IllegalStateException(
+          "%s: \"%s\" is a list of names of definitions, not %s".formatted(path, field, names));
+    }
+    return names.valueStream().map(JsonNode::asText).toList();
+  }
+
+  private Model add(Model model, Map<String, Model> models) {
+    if (models.put(model.name(), model) != null) {
+      throw new IllegalStateException(path + ": two models have the same name");
+    }
+    return model;
+  }
+
   private Protocol protocol(JsonNode node) {
     Map<String, Model> models = new LinkedHashMap<>();
     for (JsonNode entry : node.path("models")) {
-      Model model = model(entry, models);
-      if (models.put(model.name(), model) != null) {
-        throw new IllegalStateException(path + ": two models have the same name");
-      }
+      add(model(entry, word(Model.Kind.class, entry, "kind"), models), models);
     }
     List<String> bases = bases(node);
     Protocol protocol =
@@ -145,13 +201,12 @@ final class ModelsFile {
     return text.matches("\\w*[A-Za-z]\\w*");
   }
 
-  private Model model(JsonNode node, Map<String, Model> before) {
+  private Model model(JsonNode node, Model.Kind kind, Map<String, Model> before) {
     Optional<Model.Like> like =
         node.has("like")
             ? Optional.of(new Model.Like(text(node, "like"), lines(node)))
             : Optional.empty();
     String name = text(node, "name");
-    Model.Kind kind = word(Model.Kind.class, node, "kind");
     Optional<Model> other = like.map(Model.Like::model).map(before::get);
     if (like.isPresent() && other.isEmpty()) {
       throw new IllegalStateException(

@@ -40,7 +40,8 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
   public static PinnedCheck run(SpecFiles files, Model model, Options options)
       throws SpecException, InterruptedException {
     Result result =
-        search(files.model(model), model, options, Search.PLAIN, Engine.byDefault()).result();
+        search(files.withInvariants(model), model, options, Search.PLAIN, Engine.byDefault())
+            .result();
     return of(model, result, options.workers() == 1);
   }
 

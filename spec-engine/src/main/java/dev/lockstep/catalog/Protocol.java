@@ -107,10 +107,13 @@ public record Protocol(
                     "model of " + this.name, name, models.stream().map(Model::name).toList()));
   }
 
-  /** Returns the models in which code is compared with the spec wherever it is built, by size. */
+  /**
+   * Returns the small models in which code and its mutants are compared with the spec, by size. The
+   * free models, which are as large as time allows, are not among them.
+   */
   public List<Model> compared() {
     return models.stream()
-        .filter(model -> model.conform() && model.time() == Model.Time.CI)
+        .filter(model -> model.conform() && model.time() == Model.Time.CI && !model.isFree())
         .sorted(Comparator.comparingLong(model -> model.distinct().orElse(Long.MAX_VALUE)))
         .toList();
   }

@@ -147,7 +147,7 @@ public final class ResultsPage {
 
         %s## Models
 
-        This table shows the exact results of TLC: the numbers of distinct states and of generated states, and the verdict. Models
+        This table shows the exact results: the numbers of distinct states and of generated states, and the verdict. Models
         with the time `ci` take seconds, and models with `nightly` take minutes.
 
         | model | description | distinct | generated | verdict | time |

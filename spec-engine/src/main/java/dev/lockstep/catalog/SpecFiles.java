@@ -1,5 +1,6 @@
 package dev.lockstep.catalog;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.tlc.ConfigValue;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecSource;
@@ -15,11 +16,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * The files of a protocol in a temporary directory, which goes away with {@link #close} or, at the
@@ -27,16 +30,27 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class SpecFiles implements AutoCloseable {
 
+  /** The subfolder with the modules that are not files of the protocol. */
+  private static final String GENERATED = "generated";
+
   private final Protocol protocol;
   private final TemporaryDirectory temporary;
   private final Path directory;
   private final SortedSet<String> inherited;
+  private final Optional<AuxiliaryInvariants> invariants;
+  private final List<WalkModel> walks;
 
   /** Those that were read: many models are like the same one. */
   private final Map<SpecSource, Configuration> configurations = new ConcurrentHashMap<>();
 
-  private SpecFiles(Protocol protocol, SortedSet<String> inherited) {
+  private SpecFiles(Protocol protocol, SortedSet<String> inherited, JsonNode modelsFile) {
     this.protocol = protocol;
+    try {
+      this.invariants = ModelsFile.invariants(protocol, modelsFile);
+      this.walks = ModelsFile.walks(protocol, modelsFile);
+    } catch (IllegalStateException e) {
+      throw CatalogException.of(e);
+    }
     this.inherited = Collections.unmodifiableSortedSet(inherited);
     this.temporary = TemporaryDirectory.create("lockstep-specs-");
     this.directory = temporary.path();
@@ -53,7 +67,11 @@ public final class SpecFiles implements AutoCloseable {
       throws IOException {
     SortedSet<String> modules = new TreeSet<>();
     inherited.keySet().forEach(file -> modules.add(file.replaceFirst("\\.tla$", "")));
-    SpecFiles files = new SpecFiles(protocol, modules);
+    SpecFiles files =
+        new SpecFiles(
+            protocol,
+            modules,
+            ModelsFile.JSON.readTree(own.getOrDefault("models.json", new byte[0])));
     for (SortedMap<String, byte[]> contents : List.of(own, inherited)) {
       for (Map.Entry<String, byte[]> file : contents.entrySet()) {
         Files.write(files.directory.resolve(file.getKey()), file.getValue());
@@ -77,11 +95,58 @@ public final class SpecFiles implements AutoCloseable {
     return inherited;
   }
 
-  /** Returns the source of one of the protocol's models. */
+  /** Returns the protocol's models for random search. */
+  public List<WalkModel> walks() {
+    return walks;
+  }
+
+  /** Returns the model for random search of that name, if there is one. */
+  public Optional<WalkModel> walk(String name) {
+    return walks.stream().filter(walk -> walk.model().name().equals(name)).findFirst();
+  }
+
+  /**
+   * Returns the source of a model as it is checked: with the {@code invariants} of {@code
+   * models.json}, which change neither its states nor its steps.
+   */
+  public SpecSource withInvariants(Model model) {
+    SpecSource own = model(model);
+    return invariants
+        .filter(auxiliary -> auxiliary.concern(model))
+        .map(
+            auxiliary ->
+                new SpecSource(
+                    AuxiliaryInvariants.rootModule(model),
+                    List.of(
+                        directory, writeRootModule(auxiliary, model, directory.resolve(GENERATED))),
+                    own.configName(),
+                    own.config() + auxiliary.configLines(model)))
+        .orElse(own);
+  }
+
+  /** Returns the folder. Several threads may check models of one module. */
+  private synchronized Path writeRootModule(
+      AuxiliaryInvariants auxiliary, Model model, Path folder) {
+    Path file = folder.resolve(AuxiliaryInvariants.rootModule(model) + ".tla");
+    String text = auxiliary.rootModuleText(model);
+    try {
+      if (!Files.exists(file) || !Files.readString(file).equals(text)) {
+        Files.createDirectories(folder);
+        Files.writeString(file, text);
+      }
+      return folder;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the source of one of the protocol's models, with its own properties only. */
   public SpecSource model(Model model) {
     if (model.like().isPresent()) {
       Model.Like like = model.like().get();
-      return LikeAnother.source(model, like, model(protocol.model(like.model())), configurations);
+      Model other =
+          walk(like.model()).map(WalkModel::model).orElseGet(() -> protocol.model(like.model()));
+      return LikeAnother.source(model, like, model(other), configurations);
     }
     Path config = directory.resolve(model.config());
     try {
@@ -98,7 +163,9 @@ public final class SpecFiles implements AutoCloseable {
 
   /**
    * Writes all that TLC needs to check the protocol's models by itself: its modules, those that it
-   * extends, and the configuration of every model. Replaces files of the same name.
+   * extends, and the configuration of every model. Module and configuration with the protocol's
+   * {@code invariants} have names that end in {@code WithInvariants}. Replaces files of the same
+   * name.
    *
    * @param target a directory, which is made if it is not there
    * @throws IOException if it cannot be written
@@ -110,9 +177,16 @@ public final class SpecFiles implements AutoCloseable {
         Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
     }
-    for (Model model : protocol.models()) {
+    for (Model model :
+        Stream.concat(protocol.models().stream(), walks.stream().map(WalkModel::model)).toList()) {
       if (model.like().isPresent()) {
         Files.writeString(target.resolve(model.config()), model(model).config());
+      }
+      if (invariants.filter(auxiliary -> auxiliary.concern(model)).isPresent()) {
+        writeRootModule(invariants.get(), model, target);
+        Files.writeString(
+            target.resolve(model.config().replaceFirst("(\\.cfg)?$", "WithInvariants.cfg")),
+            withInvariants(model).config());
       }
     }
   }

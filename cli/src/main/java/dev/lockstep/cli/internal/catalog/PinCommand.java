@@ -24,6 +24,7 @@ import dev.lockstep.cli.internal.output.Warnings;
 import dev.lockstep.cli.internal.prove.ProveCommand;
 import dev.lockstep.cli.internal.shutdown.Interruption;
 import dev.lockstep.mutants.KillMatrixText;
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.WholeFile;
 import dev.lockstep.verification.Answer;
@@ -120,6 +121,14 @@ public final class PinCommand implements Callable<Integer> {
           "Also check the mutants of the spec, as `lockstep mutants` does, and write the results."
               + " This takes minutes to hours; --model selects the models.")
   boolean specMutants;
+
+  @Option(
+      names = "--engine",
+      paramLabel = "NAME",
+      description =
+          "Who counts: tlc (the default), or lockstep for large models that hold, where both"
+              + " engines have the same numbers.")
+  Engine engine = Engine.TLC;
 
   @Option(names = "--dry-run", description = "Show what would change without writing anything.")
   boolean dryRun;
@@ -218,11 +227,16 @@ public final class PinCommand implements Callable<Integer> {
         models.isEmpty()
             ? protocol.models().stream().filter(model -> all || !isPinned(model)).toList()
             : models.stream().distinct().map(protocol::model).toList();
+    if (engine != Engine.TLC
+        && wanted.stream().anyMatch(model -> model.verdict() != Verdict.HOLDS)) {
+      throw InputException.of("only TLC can pin a model that ends at a counterexample")
+          .hint("Name the models that hold with --model, or leave out --engine.");
+    }
     List<PinnedCheck> checks;
     Map<String, PinnedCounts> counts;
     Path folder = folder(catalog, protocol);
     try (SpecFiles files = catalog.extract(protocol)) {
-      checks = CheckCommand.check(files, wanted, jobs, output, interruption);
+      checks = CheckCommand.check(files, wanted, engine, jobs, output, interruption);
       showChecks(protocol, checks);
       counts = counts(checks);
       if (!counts.isEmpty() && !dryRun) {

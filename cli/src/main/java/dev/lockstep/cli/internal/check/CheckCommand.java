@@ -8,6 +8,7 @@ import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.PinnedCheck;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.WalkModel;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.JobCount;
 import dev.lockstep.cli.internal.option.SpecOptions;
@@ -175,24 +176,44 @@ public final class CheckCommand implements Callable<Integer> {
     }
     Catalog catalog = Catalog.load();
     Protocol chosen = catalog.protocol(protocol.get());
-    Optional<Model> only = model.map(chosen::model);
     Optional<String> forOne = searching.given().or(written::given);
-    if (only.isEmpty() && forOne.isPresent()) {
+    if (model.isEmpty() && forOne.isPresent()) {
       throw InputException.of(forOne.get() + " is for one model, but --model is missing")
           .hint("`lockstep list %s` shows the models.".formatted(chosen.name()));
     }
     try (SpecFiles files = catalog.extract(chosen)) {
-      return only.isPresent() ? checkOne(files, only.get()) : checkAll(files);
+      return model.isPresent() ? checkOne(files, model(files, model.get())) : checkAll(files);
     }
   }
 
-  /** Checks {@code models} with TLC, whose numbers are pinned, {@code jobs} at a time. */
+  private Model model(SpecFiles files, String name) throws InputException {
+    Optional<WalkModel> walk = files.walk(name);
+    if (walk.isEmpty()) {
+      return files.protocol().model(name);
+    }
+    if (!searching.simulate) {
+      throw InputException.of("the model %s is too large for a complete search".formatted(name))
+          .hint("Add --simulate.");
+    }
+    searching.depth = searching.depth.or(() -> walk.map(WalkModel::depth));
+    if (budgetSeconds.isEmpty()) {
+      searching.behaviours = searching.behaviours.or(() -> walk.map(WalkModel::behaviours));
+    }
+    return walk.get().model();
+  }
+
+  /** Checks {@code models} with {@code engine}, {@code jobs} at a time. */
   public static List<PinnedCheck> check(
-      SpecFiles files, List<Model> models, int jobs, Output output, Interruption interruption)
+      SpecFiles files,
+      List<Model> models,
+      Engine engine,
+      int jobs,
+      Output output,
+      Interruption interruption)
       throws SpecException, InterruptedException {
     CheckCommand check = new CheckCommand();
     check.output = output;
-    check.engine = Optional.of(Engine.TLC);
+    check.engine = Optional.of(engine);
     check.workers = Optional.of(jobs);
     check.interruption = interruption;
     return check.checkAtOnce(files, models, checked -> {});
@@ -341,7 +362,7 @@ public final class CheckCommand implements Callable<Integer> {
 
   private int checkOne(SpecFiles files, Model chosen)
       throws InputException, SpecException, InterruptedException {
-    SpecSource source = files.model(chosen);
+    SpecSource source = files.withInvariants(chosen);
     if (searching.simulate) {
       // What is pinned is about all states; a twin that is refuted must not make this hold.
       ObjectNode about = JsonNodeFactory.instance.objectNode();
@@ -488,7 +509,7 @@ public final class CheckCommand implements Callable<Integer> {
       throws SpecException, InterruptedException {
     try {
       EngineResult found =
-          PinnedCheck.search(files.model(model), model, options, Search.PLAIN, engine());
+          PinnedCheck.search(files.withInvariants(model), model, options, Search.PLAIN, engine());
       engines.put(model.name(), found);
       return PinnedCheck.of(model, found.result(), /* deterministic= */ true);
     } catch (SpecException e) {
