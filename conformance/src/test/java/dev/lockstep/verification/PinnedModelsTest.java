@@ -47,7 +47,8 @@ class PinnedModelsTest {
       for (Model model : models) {
         String title = name + " " + model.name();
         EngineResult found =
-            ModelChecker.search(files.model(model), Options.deterministic(), Search.PLAIN, engine);
+            ModelChecker.search(
+                files.withInvariants(model), Options.deterministic(), Search.PLAIN, engine);
         PinnedCheck check = PinnedCheck.of(model, found.result(), true);
 
         assertThat(found.engine())

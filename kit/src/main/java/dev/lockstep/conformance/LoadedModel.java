@@ -46,6 +46,10 @@ public final class LoadedModel<M> implements AutoCloseable {
   private static final int DIGEST_BYTES = 8;
   private static final Pattern REPLACED = Pattern.compile("(\\w+)\\s*<-\\s*Never\\w*");
 
+  /** Modules that have come after the first checkpoints, which must not become invalid by that. */
+  private static final Pattern SUPPLEMENT =
+      Pattern.compile("(?!.*(Failure|Fault)Free).*(Proof|Invariant|Free|Walk).*");
+
   private final Model model;
   private final SpecSource source;
   private final Spec spec;
@@ -54,7 +58,7 @@ public final class LoadedModel<M> implements AutoCloseable {
   private final SortedSet<String> leftOut;
   private final Optional<ModelBounds<M>> bounds;
   private final Protocol protocol;
-  private final String digest;
+
   private final Set<World<M>> sound = new HashSet<>();
 
   private LoadedModel(
@@ -70,7 +74,6 @@ public final class LoadedModel<M> implements AutoCloseable {
         spec.boundedActions().isEmpty()
             ? Optional.empty()
             : Optional.of(new ModelBounds<>(spec, binding));
-    this.digest = digest(source);
   }
 
   /**
@@ -101,14 +104,18 @@ public final class LoadedModel<M> implements AutoCloseable {
     return new LoadedModel<>(files.protocol(), model, source, Spec.load(source), binding);
   }
 
-  /** Returns a digest of all modules beside the model's and of its configuration. */
-  private static String digest(SpecSource source) {
+  /** Returns a digest of the configuration and of all modules but unused supplements. */
+  private String digest() {
+    List<Path> used = spec.outline().modules().stream().map(Path::getFileName).toList();
     try {
       MessageDigest sha = MessageDigest.getInstance("SHA-256");
       for (Path directory : source.directories()) {
         for (Path module : modules(directory)) {
-          sha.update(module.getFileName().toString().getBytes(StandardCharsets.UTF_8));
-          sha.update(Files.readAllBytes(module));
+          String name = module.getFileName().toString();
+          if (used.contains(module.getFileName()) || !SUPPLEMENT.matcher(name).matches()) {
+            sha.update(name.getBytes(StandardCharsets.UTF_8));
+            sha.update(Files.readAllBytes(module));
+          }
         }
       }
       sha.update(source.config().getBytes(StandardCharsets.UTF_8));
@@ -216,7 +223,7 @@ public final class LoadedModel<M> implements AutoCloseable {
   public ConformanceReport compare(Cluster<M> cluster, String code, ComparisonOptions options)
       throws SpecException, CheckpointException {
     String name =
-        "%s %s, spec %s, code %s".formatted(binding.protocol(), model.name(), digest, code);
+        "%s %s, spec %s, code %s".formatted(binding.protocol(), model.name(), digest(), code);
     return new ConformanceReport(
         binding.protocol(), model, Comparison.run(spec, binding, cluster, options.withModel(name)));
   }

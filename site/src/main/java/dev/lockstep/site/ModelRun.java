@@ -70,7 +70,7 @@ final class ModelRun {
         file,
         files.protocol(),
         source(files.model(model), /* withInvariants= */ !good),
-        new RunLog(model.module(), result.trace().getFirst().state(), events),
+        new RunLog(files.model(model).module(), result.trace().getFirst().state(), events),
         Optional.of(new Outcome(good ? "reached" : "violated", good, isSeen ? "" : shows)),
         List.of());
     return Optional.of(page);

@@ -110,7 +110,7 @@ public final class SpecFiles implements AutoCloseable {
    * models.json}, which change neither its states nor its steps.
    */
   public SpecSource withInvariants(Model model) {
-    SpecSource own = model(model);
+    SpecSource own = asWritten(model);
     return invariants
         .filter(auxiliary -> auxiliary.concern(model))
         .map(
@@ -142,11 +142,16 @@ public final class SpecFiles implements AutoCloseable {
 
   /** Returns the source of one of the protocol's models, with its own properties only. */
   public SpecSource model(Model model) {
+    // A twin may be meant to violate one of the protocol's invariants, and then needs their module.
+    return model.kind() == Model.Kind.HOLDS ? asWritten(model) : withInvariants(model);
+  }
+
+  private SpecSource asWritten(Model model) {
     if (model.like().isPresent()) {
       Model.Like like = model.like().get();
       Model other =
           walk(like.model()).map(WalkModel::model).orElseGet(() -> protocol.model(like.model()));
-      return LikeAnother.source(model, like, model(other), configurations);
+      return LikeAnother.source(model, like, asWritten(other), configurations);
     }
     Path config = directory.resolve(model.config());
     try {

@@ -363,6 +363,20 @@ public final class CheckCommand implements Callable<Integer> {
   private int checkOne(SpecFiles files, Model chosen)
       throws InputException, SpecException, InterruptedException {
     SpecSource source = files.withInvariants(chosen);
+    try {
+      return checkOne(files, chosen, source);
+    } catch (SpecException e) {
+      // A checkpoint may be older than the protocol's invariants. Its check ends as it began.
+      if (searching.recover.filter(folder -> folder.toString().equals(e.file())).isPresent()
+          && !source.equals(files.model(chosen))) {
+        return checkOne(files, chosen, files.model(chosen));
+      }
+      throw e;
+    }
+  }
+
+  private int checkOne(SpecFiles files, Model chosen, SpecSource source)
+      throws InputException, SpecException, InterruptedException {
     if (searching.simulate) {
       // What is pinned is about all states; a twin that is refuted must not make this hold.
       ObjectNode about = JsonNodeFactory.instance.objectNode();

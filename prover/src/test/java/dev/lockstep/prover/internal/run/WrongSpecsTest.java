@@ -152,6 +152,8 @@ final class WrongSpecsTest {
     for (Model model : files.protocol().models()) {
       if (model.kind() == Model.Kind.HOLDS
           && model.time() == Model.Time.CI
+          // Hundreds of mutants in models of millions of states would take days.
+          && !model.name().startsWith("free")
           && isOfSpec(files, model)) {
         SpecSource source = files.model(model);
         Configuration config = Configuration.of(source);

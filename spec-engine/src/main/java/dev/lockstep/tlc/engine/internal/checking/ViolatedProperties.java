@@ -2,12 +2,14 @@ package dev.lockstep.tlc.engine.internal.checking;
 
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Violation;
+import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.AssumeNode;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
@@ -91,7 +93,44 @@ public final class ViolatedProperties {
 
   /** The invariant {@code name} fell; it may be a property of the form {@code []P}. */
   public Violation invariant(String name, TLCState state) {
-    return invariant(name, (Action conjunct) -> !tool.isValid(conjunct, state));
+    Violation violation = invariant(name, (Action conjunct) -> !tool.isValid(conjunct, state));
+    if (violation.kind() != Kind.INVARIANT) {
+      return violation;
+    }
+    return Optional.ofNullable(tool.getSpecProcessor().getRootModule().getOpDef(name))
+        .flatMap(definition -> falsePart(definition, state))
+        .map(part -> new Violation(Kind.INVARIANT, violation.property(), part + " is false"))
+        .orElse(violation);
+  }
+
+  /** Returns the innermost name of the first false conjunct, if a definition only lists names. */
+  private Optional<String> falsePart(SymbolNode operator, TLCState state) {
+    if (!(tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition)
+        || definition.getBody() == null
+        || definition.getInRecursive()) {
+      return Optional.empty();
+    }
+    List<SemanticNode> conjuncts = Conjunctions.flat(definition.getBody());
+    if (!conjuncts.stream().allMatch(ViolatedProperties::isNamedPredicate)) {
+      return Optional.empty();
+    }
+    try {
+      return conjuncts.stream()
+          .filter(part -> !tool.isValid(new Action(part, Context.Empty), state))
+          .findFirst()
+          .map(part -> ((OpApplNode) part).getOperator())
+          .map(part -> falsePart(part, state).orElseGet(() -> part.getName().toString()));
+    } catch (RuntimeException e) {
+      // The violation stands without the name.
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isNamedPredicate(SemanticNode node) {
+    return node instanceof OpApplNode application
+        && application.getOperator().getKind() == ASTConstants.UserDefinedOpKind
+        && application.getArgs().length == 0
+        && application.getLevel() <= LevelConstants.VariableLevel;
   }
 
   private Violation invariant(String name, Predicate<Action> isFalse) {
