@@ -536,6 +536,7 @@ public final class ModelChecker {
       case Search.Exhaustive ignored -> "CheckRun";
       case Search.Distributed ignored -> "ServerRun";
       case Search.Simulation ignored -> "SimulationRun";
+      case Search.Swarm ignored -> "SimulationRun";
     };
   }
 

@@ -3,9 +3,14 @@ package dev.lockstep.tlc;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** How {@link ModelChecker#search} goes through the states of a model. */
 public sealed interface Search {
@@ -78,7 +83,8 @@ public sealed interface Search {
 
   /**
    * Random behaviours. The verdict is violated or inconclusive, and temporal properties are not
-   * checked. A behaviour depends on the seed and its number, and not on the number of workers.
+   * checked. A behaviour depends on the seed and its number, and not on the number of workers. Each
+   * action with each choice of its arguments is equally likely; a {@link Swarm} gets further.
    *
    * @param depth the most states that a behaviour has
    * @param behaviours how many there are; without a number, as many as the budget allows
@@ -95,6 +101,57 @@ public sealed interface Search {
       if (behaviours.orElse(1) < 1) {
         throw new IllegalArgumentException("at least one behaviour, not " + behaviours.getAsLong());
       }
+    }
+  }
+
+  /**
+   * A simulation that chooses an action before its arguments, varies what it prefers, avoids steps
+   * that change nothing, and goes on from rare states. The result depends on the seed, and not on
+   * the engine or the number of workers.
+   *
+   * @param simulation the seed and the limits
+   * @param weights by the name of an action, a factor for its weight from 0 to 1,000,000; with 0 it
+   *     is never taken. The search refuses a name that is no action's
+   * @param listener given each behaviour before the first violation, in the order of their numbers,
+   *     by one thread at a time. If it returns false, the search ends as inconclusive
+   */
+  record Swarm(
+      Simulation simulation, Map<String, Double> weights, Optional<Predicate<Behaviour>> listener)
+      implements Search {
+
+    private static final double MAX_WEIGHT = 1_000_000;
+
+    /** Copies the weights, and refuses those that are out of range. */
+    public Swarm {
+      weights = Collections.unmodifiableMap(new TreeMap<>(weights));
+      weights.forEach(
+          (action, weight) -> {
+            if (weight.isNaN() || weight < 0 || weight > MAX_WEIGHT) {
+              throw new IllegalArgumentException(
+                  "the weight of %s must be from 0 to 1000000, not %s".formatted(action, weight));
+            }
+          });
+    }
+
+    /** Creates one without weights and without a listener. */
+    public Swarm(Simulation simulation) {
+      this(simulation, Map.of(), Optional.empty());
+    }
+  }
+
+  /**
+   * A whole run of a {@link Swarm}. Its states can be read until the search ends, and compared only
+   * with each other; the values that were read stay valid.
+   *
+   * @param number from 1
+   * @param parent the number of the behaviour from which it goes on, or 0
+   * @param shared how many of its first steps are those of the parent
+   */
+  record Behaviour(long number, SpecState initial, List<SpecStep> steps, long parent, int shared) {
+
+    /** Copies the steps. */
+    public Behaviour {
+      steps = List.copyOf(steps);
     }
   }
 }

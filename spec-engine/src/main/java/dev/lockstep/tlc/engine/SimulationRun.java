@@ -12,16 +12,16 @@ import java.nio.file.Path;
 /** The entry point of a {@link RandomSimulation}. */
 public final class SimulationRun extends RandomSimulation {
 
-  private SimulationRun(SpecSource source, Search.Simulation plan, int workers, Engine engine)
+  private SimulationRun(SpecSource source, Search search, int workers, Engine engine)
       throws SpecException {
-    super(source, plan, workers, engine);
+    super(source, search, workers, engine);
   }
 
   /** Loads the model. */
   public static ModelChecker.Run load(
       SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
       throws SpecException {
-    return new SimulationRun(source, (Search.Simulation) search, workers, Engine.TLC);
+    return new SimulationRun(source, search, workers, Engine.TLC);
   }
 
   /** Loads the model for an engine. */
@@ -33,7 +33,7 @@ public final class SimulationRun extends RandomSimulation {
       Search search,
       Engine engine)
       throws SpecException {
-    return new SimulationRun(source, (Search.Simulation) search, workers, engine);
+    return new SimulationRun(source, search, workers, engine);
   }
 
   @Override

@@ -8,10 +8,15 @@ import dev.lockstep.tlc.Search;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -21,6 +26,7 @@ final class SearchOptions {
   private static final int DEPTH = 100;
   private static final int CHECKPOINT_SECONDS = 600;
   private static final long BEHAVIOURS = 10_000;
+  private static final Pattern WEIGHT = Pattern.compile("(.+)=(-?\\d*\\.?\\d+(?:[eE]-?\\d+)?)");
 
   /** Seeds that are easy to type again. */
   private static final int SMALL_SEEDS = 1_000_000;
@@ -56,6 +62,22 @@ final class SearchOptions {
           "With --simulate, the number of behaviours (default: 10000, or as many as"
               + " --budget-seconds allows).")
   Optional<Long> behaviours = Optional.empty();
+
+  @Option(
+      names = "--walk",
+      paramLabel = "KIND",
+      description =
+          "With --simulate, how steps are chosen: swarm (the default) varies the weights of actions"
+              + " and goes on from rare states; uniform makes all steps equally likely.")
+  Optional<String> walk = Optional.empty();
+
+  @Option(
+      names = "--weight",
+      paramLabel = "ACTION=N",
+      description =
+          "With --simulate, multiply the weight of an action by N, as in LoseMessage=0.1. With 0,"
+              + " it is never taken. May be repeated.")
+  List<String> weights = new ArrayList<>();
 
   @Option(
       names = "--checkpoint",
@@ -152,11 +174,48 @@ final class SearchOptions {
     needs(seed, "--seed", simulate, "--simulate");
     needs(depth, "--depth", simulate, "--simulate");
     needs(behaviours, "--behaviours", simulate, "--simulate");
+    needs(walk, "--walk", simulate, "--simulate");
+    needs(weights.stream().findFirst(), "--weight", simulate, "--simulate");
+    if (!isUniform() && !walk.orElse("swarm").equals("swarm")) {
+      throw InputException.of("--walk must be swarm or uniform, not " + walk.orElseThrow());
+    }
+    if (isUniform() && !weights.isEmpty()) {
+      throw InputException.of("--walk uniform and --weight exclude each other");
+    }
     if (depth.orElse(DEPTH) < 2) {
       throw InputException.of("--depth must be at least 2, not " + depth.orElseThrow());
     }
     if (behaviours.orElse(BEHAVIOURS) < 1) {
       throw InputException.of("--behaviours must be at least 1, not " + behaviours.orElseThrow());
+    }
+  }
+
+  private boolean isUniform() {
+    return walk.equals(Optional.of("uniform"));
+  }
+
+  private Map<String, Double> weightsByAction() throws InputException {
+    Map<String, Double> byAction = new HashMap<>();
+    for (String given : weights) {
+      Matcher weight = WEIGHT.matcher(given);
+      if (!weight.matches()) {
+        throw InputException.of(
+            "--weight must be an action and a number, as in LoseMessage=0.1, not " + given);
+      }
+      if (byAction.put(weight.group(1), Double.valueOf(weight.group(2))) != null) {
+        throw InputException.of("--weight is given twice for " + weight.group(1));
+      }
+    }
+    return byAction;
+  }
+
+  private Search withWalk(Search.Simulation simulation) throws InputException {
+    try {
+      return isUniform()
+          ? simulation
+          : new Search.Swarm(simulation, weightsByAction(), Optional.empty());
+    } catch (IllegalArgumentException e) {
+      throw InputException.of(String.valueOf(e.getMessage()));
     }
   }
 
@@ -200,7 +259,7 @@ final class SearchOptions {
         hasBudget && behaviours.isEmpty()
             ? OptionalLong.empty()
             : OptionalLong.of(behaviours.orElse(BEHAVIOURS));
-    return new Search.Simulation(used, depth.orElse(DEPTH), number, coverage);
+    return withWalk(new Search.Simulation(used, depth.orElse(DEPTH), number, coverage));
   }
 
   private void invite(InetSocketAddress address, Output output) {

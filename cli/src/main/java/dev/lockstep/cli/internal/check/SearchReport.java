@@ -14,10 +14,14 @@ import dev.lockstep.tlc.Verdict;
 import java.io.File;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** What a search of one model found beside its verdict, as text and as members of a document. */
 final class SearchReport {
+
+  /** An action is rare if the average one has so many times its steps. */
+  private static final int RARE = 20;
 
   private final SearchResult found;
 
@@ -51,10 +55,13 @@ final class SearchReport {
       case Simulated simulated -> {
         // A simulation does not know which states it has seen.
         document.remove("distinct");
-        document
-            .putObject("simulation")
-            .put("seed", simulated.seed())
-            .put("behaviours", simulated.behaviours());
+        ObjectNode node = document.putObject("simulation");
+        node.put("seed", simulated.seed()).put("behaviours", simulated.behaviours());
+        if (!simulated.steps().isEmpty()) {
+          simulated.steps().forEach(node.putObject("steps")::put);
+          rare(simulated).forEach(node.putArray("rare")::add);
+          taken(simulated, 0, 0).forEach(node.putArray("neverTaken")::add);
+        }
       }
       case Shared shared -> {
         ObjectNode node = document.putObject("distributed");
@@ -76,11 +83,50 @@ final class SearchReport {
     if (!found.actions().isEmpty()) {
       actions(output);
     }
+    if (found.tally().orElse(null) instanceof Simulated simulated
+        && found.result().verdict() != Verdict.VIOLATED) {
+      rareActions(simulated, output);
+    }
     if (found.tally().orElse(null) instanceof Kept kept && kept.saved().isPresent()) {
       output.line(
           "a checkpoint has %s distinct states; go on from there with --recover %s"
               .formatted(Output.number(kept.saved().getAsLong()), kept.directory()));
     }
+  }
+
+  private static void rareActions(Simulated simulated, Output output) {
+    List<String> rare =
+        rare(simulated).stream()
+            .map(
+                name ->
+                    "%s (%s)"
+                        .formatted(name, Output.number(simulated.steps().getOrDefault(name, 0L))))
+            .toList();
+    if (!rare.isEmpty()) {
+      output.line(
+          "rare among %s steps: %s"
+              .formatted(Output.number(total(simulated)), String.join(", ", rare)));
+    }
+    List<String> never = taken(simulated, 0, 0);
+    if (!never.isEmpty()) {
+      output.line(output.style().unsure("never taken") + ": " + String.join(", ", never));
+    }
+  }
+
+  private static long total(Simulated simulated) {
+    return simulated.steps().values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private static List<String> rare(Simulated simulated) {
+    return taken(simulated, 1, total(simulated) / Math.max(1, simulated.steps().size()) / RARE);
+  }
+
+  /** Returns the actions with a number of steps in a range. */
+  private static List<String> taken(Simulated simulated, long least, long most) {
+    return simulated.steps().entrySet().stream()
+        .filter(action -> action.getValue() >= least && action.getValue() <= most)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private void actions(Output output) {

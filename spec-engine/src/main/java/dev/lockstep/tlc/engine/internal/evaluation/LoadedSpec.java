@@ -335,7 +335,7 @@ public final class LoadedSpec {
 
   /** Makes a state of ours of one of TLC's; what it shares with its predecessor is settled. */
   @SuppressWarnings("ReferenceEquality") // what the step left alone is the same object
-  private EngineState settled(TLCState state, @Nullable TLCState before) {
+  public EngineState settled(TLCState state, @Nullable TLCState before) {
     for (UniqueString slot : slots) {
       IValue value = state.lookup(slot);
       if (before == null || value != before.lookup(slot)) {

@@ -186,6 +186,22 @@ public final class NextRelation {
     return rootContext;
   }
 
+  /** Adds the names that an application or an instantiation binds to a context. */
+  public Context contextBelow(Node node, Context outer) {
+    Context inner = outer;
+    if (node instanceof Instance instance) {
+      for (Subst one : instance.substitutions()) {
+        inner = inner.cons(one.getOp(), tool.getVal(one.getExpr(), outer, false));
+      }
+    } else if (node instanceof Call call) {
+      for (int i = 0; i < call.parameters().size(); i++) {
+        inner =
+            inner.cons(call.parameters().get(i), tool.getVal(call.arguments().get(i), outer, true));
+      }
+    }
+    return inner;
+  }
+
   /** Returns the name with a number. */
   public String nameOf(int number) {
     return names.get(number);
@@ -660,15 +676,8 @@ public final class NextRelation {
             enter(exists.body(), binding, path, taken);
           }
         }
-        case Instance instance -> {
-          Context inner = context;
-          for (Subst substitution : instance.substitutions()) {
-            inner =
-                inner.cons(
-                    substitution.getOp(), tool.getVal(substitution.getExpr(), context, false));
-          }
-          enter(instance.body(), inner, path, taken);
-        }
+        case Instance instance ->
+            enter(instance.body(), contextBelow(instance, context), path, taken);
         case Call call -> call(call, context, path, taken);
         case Leaf leaf -> {
           if (sample == null || !sample.onlyCounts()) {

@@ -12,7 +12,7 @@ import tlc2.value.impl.StringValue;
  * Converts only what is new in a value, so that states share their parts in both forms. Safe for
  * use by several threads.
  */
-final class CachingConverter extends ValueConverter {
+class CachingConverter extends ValueConverter {
 
   private static final int RECENT = 1 << 12;
 

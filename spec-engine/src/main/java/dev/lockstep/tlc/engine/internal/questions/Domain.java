@@ -62,6 +62,11 @@ final class Domain {
             () -> translator.enumeration(translator.expression(set, scope)));
   }
 
+  /** Returns all elements, in the order in which TLC tries them. */
+  Value[] elements(Session session) {
+    return session.value(enumeration).items();
+  }
+
   /** Returns the elements that may meet the demands, in the order in which TLC tries them. */
   Value[] elements(
       Session session,
@@ -70,13 +75,13 @@ final class Domain {
       @Nullable Binding binding) {
     Sketch sketch = demands.isEmpty() ? Sketch.ANY : sketch(demands);
     if (sketch instanceof Sketch.Any) {
-      return session.value(enumeration).items();
+      return elements(session);
     }
     int limit = listedUpTo;
     if (limit == 0) {
       return candidates(sketch, state, binding);
     }
-    Value[] all = session.value(enumeration).items();
+    Value[] all = elements(session);
     if (all.length > limit) {
       listedUpTo = 0;
     }

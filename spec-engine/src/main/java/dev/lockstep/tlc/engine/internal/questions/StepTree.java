@@ -1,10 +1,13 @@
 package dev.lockstep.tlc.engine.internal.questions;
 
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.compilation.Scope;
 import dev.lockstep.tlc.engine.internal.compilation.Translator;
 import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
 import dev.lockstep.tlc.internal.evaluation.LazyTerm;
+import dev.lockstep.tlc.internal.evaluation.Session;
+import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -141,17 +144,17 @@ public sealed class StepTree {
   }
 
   static final class Instance extends StepTree {
-    private final List<Subst> substitutions;
+    private final NextRelation.Instance node;
 
     Instance(Program program, @Nullable StepTree parent, NextRelation.Instance node, Scope scope) {
       super(program, parent, node, List.of(node.body()), scope);
-      this.substitutions = node.substitutions();
+      this.node = node;
     }
 
     @Override
     Scope innerScope(Scope outer) {
       Scope inner = outer;
-      for (Subst one : substitutions) {
+      for (Subst one : node.substitutions()) {
         inner = program.translator.withArgument(inner, one.getOp(), one.getExpr(), outer);
       }
       return inner;
@@ -159,11 +162,7 @@ public sealed class StepTree {
 
     @Override
     Context innerContext(Context outer, @Nullable Binding binding) {
-      Context inner = outer;
-      for (Subst one : substitutions) {
-        inner = inner.cons(one.getOp(), program.spec.tool().getVal(one.getExpr(), outer, false));
-      }
-      return inner;
+      return program.spec.next().contextBelow(node, outer);
     }
   }
 
@@ -199,12 +198,23 @@ public sealed class StepTree {
 
     @Override
     Context innerContext(Context outer, @Nullable Binding binding) {
-      Context inner = outer;
-      for (int i = 0; i < node.parameters().size(); i++) {
-        Object argument = program.spec.tool().getVal(node.arguments().get(i), outer, true);
-        inner = inner.cons(node.parameters().get(i), argument);
+      return program.spec.next().contextBelow(node, outer);
+    }
+
+    /** Evaluates an argument; with TLC unless there is a session that has the names bound. */
+    TlaValue argument(
+        int index, @Nullable Session session, DualState state, @Nullable Binding binding) {
+      LazyTerm term = arguments[index];
+      if (term != null && session != null) {
+        try {
+          return program.states.values.toTla(session.value(term));
+        } catch (EvaluationException e) {
+          arguments[index] = null;
+        }
       }
-      return inner;
+      NextRelation next = program.spec.next();
+      return next.argument(
+          node.arguments().get(index), null, context(binding), state.reference().state());
     }
   }
 

@@ -5,7 +5,6 @@ import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Sketch;
 import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
-import dev.lockstep.tlc.internal.evaluation.LazyTerm;
 import dev.lockstep.tlc.internal.evaluation.Session;
 import dev.lockstep.value.TlaValue;
 import java.util.AbstractList;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
-import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.SymbolNode;
 
 /**
@@ -191,20 +189,8 @@ public abstract class StepWalk {
 
     @SuppressWarnings("ReferenceEquality") // this application, not one with equal arguments
     private TlaValue evaluate(int index) {
-      LazyTerm term = call.arguments[index];
       // A filter may keep the list, and read it when the walk has gone on or is over.
-      if (term != null && this == bound) {
-        try {
-          return program.states.values.toTla(session.value(term));
-        } catch (EvaluationException e) {
-          call.arguments[index] = null;
-        }
-      }
-      ExprOrOpArgNode argument = call.node.arguments().get(index);
-      return program
-          .spec
-          .next()
-          .argument(argument, null, call.context(binding), state.reference().state());
+      return call.argument(index, this == bound ? session : null, state, binding);
     }
   }
 }

@@ -18,9 +18,10 @@ import dev.lockstep.tlc.engine.internal.checking.StepChecker.Finding;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.InstallationHints;
-import dev.lockstep.tlc.engine.internal.questions.DualState;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.evaluation.Attempts;
+import dev.lockstep.tlc.internal.evaluation.Session;
 import dev.lockstep.tlc.internal.evaluation.Timings;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -36,6 +37,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
@@ -51,7 +54,9 @@ import tlc2.value.RandomEnumerableValues;
  */
 public abstract class RandomSimulation implements ModelChecker.Run {
 
-  private record Found(long number, RandomBehaviour behaviour, Finding finding) {}
+  /** What TLC found in a behaviour, and how to get a shorter run to it. */
+  private record Found(
+      long number, TlcRun run, Finding finding, Supplier<Optional<TlcRun>> shorter) {}
 
   private final LoadedSpec spec;
   private final Search.Simulation plan;
@@ -59,6 +64,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   private final PrintBuffer printed;
   private final StepChecker steps;
   private final ActionCoverage coverage;
+  private final Walk<?> walk;
   private final SimulatorAdapter simulator;
   private final List<TLCState> initial = new ArrayList<>();
   private final AtomicLong begun = new AtomicLong();
@@ -68,29 +74,35 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   private final Engine engine;
   private final Attempts attempts = new Attempts();
   private final Timings timings = new Timings();
-  private final @Nullable CompiledBehaviours compiled;
+  private final @Nullable CompiledModel compiled;
   private volatile @Nullable Found found;
   private volatile boolean cancelled;
 
   /** Loads the model. */
-  protected RandomSimulation(SpecSource source, Search.Simulation plan, int workers, Engine engine)
+  protected RandomSimulation(SpecSource source, Search search, int workers, Engine engine)
       throws SpecException {
     this.printed = new PrintBuffer();
     TlcCompatibility.printTo(printed);
     this.spec = LoadedSpec.forSearch(source);
     refuseOrWarn(spec);
-    this.plan = plan;
+    this.plan =
+        search instanceof Search.Swarm swarm ? swarm.simulation() : (Search.Simulation) search;
     // Registers belong to a worker, and only the first one evaluates what sets them up.
     this.workers = new SideEffects(spec).writes().isPresent() ? 1 : workers;
-    this.steps = new StepChecker(spec);
-    this.coverage = new ActionCoverage(spec);
+    TlcModel model = new TlcModel(spec);
+    this.steps = model.steps();
+    this.coverage = model.coverage();
+    this.walk =
+        search instanceof Search.Swarm swarm
+            ? new SwarmWalk(model, initial, swarm)
+            : new UniformWalk(model, initial);
     this.simulator = SimulatorAdapter.install(spec.tool(), plan, this.workers);
     this.engine = engine;
     this.compiled = engine == Engine.TLC ? null : compile(spec, plan, attempts);
     refuseFallback();
   }
 
-  private static @Nullable CompiledBehaviours compile(
+  private static @Nullable CompiledModel compile(
       LoadedSpec spec, Search.Simulation plan, Attempts attempts) {
     SideEffects uses = new SideEffects(spec);
     Optional<SideEffects.Use> effect = uses.writes().or(uses::reads).or(uses::draws);
@@ -100,7 +112,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       attempts.giveUp("the spec uses " + effect.get().name());
     } else {
       try {
-        return new CompiledBehaviours(spec);
+        return new CompiledModel(spec);
       } catch (EvaluationException e) {
         attempts.giveUp(String.valueOf(e.getMessage()));
       }
@@ -181,12 +193,13 @@ public abstract class RandomSimulation implements ModelChecker.Run {
             }
           });
     } catch (Finding finding) {
-      return result(finding, List.of(), null);
+      return result(finding, null);
     }
     if (initial.isEmpty()) {
       return StepChecker.nothing(progress())
           .inconclusive("there is no initial state within the constraints");
     }
+    long initialStates = generated.sum();
     List<Future<Boolean>> others = new ArrayList<>();
     for (int number = 1; number < workers; number++) {
       others.add(start(number, this::work));
@@ -195,9 +208,12 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     for (Future<Boolean> other : others) {
       all &= other.get();
     }
+    walk.counts().ifPresent(counts -> rewind(counts, initialStates));
     Found first = found;
     if (first != null) {
-      return result(first.finding(), first.behaviour().states(), first.behaviour());
+      TlcCompatibility.printTo(new PrintBuffer());
+      TlcRun run = first.shorter().get().orElse(first.run());
+      return result(run.finding().orElseThrow(), run);
     }
     if (simulator.isStopped()) {
       spec.diagnosis().warn("the spec ended the simulation with TLCSet(\"exit\", TRUE)");
@@ -213,8 +229,19 @@ public abstract class RandomSimulation implements ModelChecker.Run {
                 : "it was ended early");
   }
 
-  private Result result(Finding finding, List<TLCState> run, @Nullable RandomBehaviour behaviour)
-      throws SpecException {
+  /** Forgets what workers have done beyond the behaviour that has ended the walk. */
+  private void rewind(Walk.Counts counts, long initialStates) {
+    ended.add(counts.behaviours() - ended.sum());
+    generated.add(initialStates + counts.generated() - generated.sum());
+    depth.set(counts.depth());
+    Found first = found;
+    if (first != null && first.number() > counts.behaviours()) {
+      found = null;
+    }
+  }
+
+  private Result result(Finding finding, @Nullable TlcRun behaviour) throws SpecException {
+    List<TLCState> run = behaviour == null ? List.of() : behaviour.states();
     // What is evaluated from now on is evaluated to explain, not to check.
     TlcCompatibility.printTo(new PrintBuffer());
     depth.accumulateAndGet(finding.after(run).size(), Math::max);
@@ -227,43 +254,37 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   }
 
   /** Goes through behaviours; returns whether it went on until there were no more. */
-  private boolean work() throws SpecException {
+  private boolean work() throws SpecException, InterruptedException {
     try {
       while (true) {
         long number = begun.incrementAndGet();
         if (number > plan.behaviours().orElse(Long.MAX_VALUE) || simulator.isStopped()) {
           return true;
         }
-        if (!follow(number)) {
+        if (!walk.await(number, () -> isNeedless(number)) || !follow(walk, number)) {
           return false;
         }
         ended.increment();
       }
-    } catch (SpecException | RuntimeException e) {
+    } catch (SpecException | InterruptedException | RuntimeException | Error e) {
+      // Other workers may be waiting for this behaviour.
       cancel();
       throw e;
     }
   }
 
   /** Follows a behaviour; returns whether it came to its end without a finding. */
-  private boolean follow(long number) throws SpecException {
+  private <B extends Behaviour> boolean follow(Walk<B> walk, long number) throws SpecException {
     if (compiled == null || attempts.isGivenUp() || timings.prefersTlc()) {
-      return followWithTlc(number, null);
+      return end(walk, number, followWithTlc(walk, number, null));
     }
-    SplittableRandom random = generator(number);
-    TLCState first = initial.get(random.nextInt(initial.size()));
-    boolean isTimed = engine == Engine.AUTO;
-    Duration limit = isTimed ? timings.limit() : ChronoUnit.FOREVER.getDuration();
     long start = System.nanoTime();
-    CompiledBehaviours.Outcome ours;
+    B ours;
     try {
       attempts.begin();
-      ours =
-          compiled
-              .follow(first, random, plan.depth(), limit, generated, () -> isNeedless(number))
-              .orElse(null);
+      ours = followCompiled(walk, number, compiled).orElse(null);
     } catch (EvaluationException | StackOverflowError e) {
-      if (!followWithTlc(number, null)) {
+      if (!end(walk, number, followWithTlc(walk, number, null))) {
         return false;
       }
       attempts.failed(e);
@@ -271,16 +292,48 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       return true;
     }
     long end = System.nanoTime();
-    if (ours == null || (isTimed && timings.isSlow(end - start) && !isNeedless(number))) {
-      boolean goesOn = followWithTlc(number, ours);
+    if (ours == null
+        || (engine == Engine.AUTO && timings.isSlow(end - start) && !isNeedless(number))) {
+      B repeated = followWithTlc(walk, number, ours);
       timings.compare(number, start, end - start, System.nanoTime() - end);
-      return goesOn;
+      return end(walk, number, repeated);
     }
-    if (!isNeedless(number) && (ours.isViolated() || Attempts.isSampled(number))) {
-      return followWithTlc(number, ours);
+    boolean needsTlc = ours.outcome().isViolated() || Attempts.isSampled(number);
+    return end(walk, number, needsTlc ? followWithTlc(walk, number, ours) : ours);
+  }
+
+  /**
+   * Follows a behaviour with Lockstep's evaluator.
+   *
+   * @return nothing if that takes too long; then nothing is counted
+   * @throws EvaluationException if TLC has to; then nothing is counted
+   */
+  private <B extends Behaviour> Optional<B> followCompiled(
+      Walk<B> walk, long number, CompiledModel model) throws SpecException {
+    Duration limit = engine == Engine.AUTO ? timings.limit() : ChronoUnit.FOREVER.getDuration();
+    LongAdder own = new LongAdder();
+    LongConsumer count = ((LongConsumer) own::add).andThen(generated::add);
+    Optional<B> whole = Optional.empty();
+    try (Session session = model.program().open()) {
+      B behaviour = walk.begin(number, generator(number), model, session);
+      whole =
+          TimeLimit.<B, SpecException, SpecException>attempt(
+              limit, () -> !model.program().isTranslating(), () -> grown(behaviour, number, count));
+      return whole;
+    } finally {
+      if (whole.isEmpty()) {
+        generated.add(-own.sum());
+      }
     }
-    depth.accumulateAndGet(ours.length(), Math::max);
-    return !isNeedless(number);
+  }
+
+  private <B extends Behaviour> B grown(B behaviour, long number, LongConsumer count)
+      throws SpecException {
+    boolean goesOn = true;
+    while (goesOn && behaviour.length() < plan.depth()) {
+      goesOn = !isNeedless(number) && !simulator.isStopped() && behaviour.grow(count);
+    }
+    return behaviour;
   }
 
   /** Returns the generator of a behaviour, and prepares this thread's part of TLC for it. */
@@ -295,42 +348,46 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   /**
    * Follows a behaviour with TLC.
    *
-   * @param ours how it has ended with Lockstep's evaluator, if it has; then its steps are counted
+   * @param ours the same by Lockstep's evaluator, if there is one; then its steps are counted
    */
-  private boolean followWithTlc(long number, CompiledBehaviours.@Nullable Outcome ours) {
-    SplittableRandom random = generator(number);
-    RandomBehaviour behaviour =
-        new RandomBehaviour(
-            spec, steps, coverage, random, initial.get(random.nextInt(initial.size())));
-    LongAdder counted = ours == null ? generated : new LongAdder();
-    Finding finding = null;
+  private <B extends Behaviour> B followWithTlc(Walk<B> walk, long number, @Nullable B ours) {
+    B behaviour = walk.begin(number, generator(number));
+    TlcRun run = behaviour.run().orElseThrow();
     try {
-      do {
-        if (isNeedless(number)) {
-          return false;
-        }
-      } while (behaviour.states().size() < plan.depth()
-          && !simulator.isStopped()
-          && behaviour.grow(counted));
+      grown(behaviour, number, ours == null ? generated::add : counted -> {});
     } catch (SpecException | RuntimeException | StackOverflowError e) {
-      finding = Finding.of(e);
-    } finally {
-      depth.accumulateAndGet(behaviour.states().size(), Math::max);
+      run.fail(e);
     }
     // An error of TLC is the answer, as it is without Lockstep's evaluator.
-    if (ours != null && compiled != null && (finding == null || finding.getCause() == null)) {
-      List<TLCState> states = behaviour.states();
-      DualState last = compiled.state(states.getLast());
-      if (!ours.equals(
-          new CompiledBehaviours.Outcome(last, states.size(), counted.sum(), finding != null))) {
-        throw EngineErrors.disagreement(
-            spec.module(), "behaviour %d of the seed %d".formatted(number, plan.seed()));
-      }
+    boolean isError = run.finding().map(Finding::getCause).isPresent();
+    if (ours != null
+        && !isError
+        && !isNeedless(number)
+        && !ours.outcome().equals(behaviour.outcome())) {
+      throw EngineErrors.disagreement(
+          spec.module(), "behaviour %d of the seed %d".formatted(number, plan.seed()));
     }
-    if (finding != null) {
-      note(new Found(number, behaviour, finding));
+    return behaviour;
+  }
+
+  /** Takes note of a behaviour; returns whether it came to its end without a finding. */
+  private <B extends Behaviour> boolean end(Walk<B> walk, long number, B behaviour) {
+    depth.accumulateAndGet(behaviour.length(), Math::max);
+    Optional<Finding> finding = behaviour.run().flatMap(TlcRun::finding);
+    if (finding.isPresent()) {
+      CompiledModel model = attempts.isGivenUp() || timings.prefersTlc() ? null : compiled;
+      note(
+          new Found(
+              number,
+              behaviour.run().orElseThrow(),
+              finding.get(),
+              () -> walk.shorten(behaviour, model, () -> cancelled)));
     }
-    return finding == null;
+    if (isNeedless(number)) {
+      return false;
+    }
+    walk.ended(number, behaviour, finding.isPresent());
+    return finding.isEmpty();
   }
 
   @Override
@@ -393,6 +450,6 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     return new SearchResult(
         result,
         plan.coverage() ? coverage.counts() : List.of(),
-        Optional.of(new SearchResult.Simulated(plan.seed(), behaviours)));
+        Optional.of(new SearchResult.Simulated(plan.seed(), behaviours, walk.steps())));
   }
 }

@@ -1,0 +1,89 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.internal.evaluation.LazyTerm;
+import dev.lockstep.tlc.internal.evaluation.Session;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The way from the root of the {@link StepTree} to one leaf, for those who bind its quantifiers one
+ * by one. These are numbered from the outermost. Safe for use by several threads.
+ */
+public final class LeafPath {
+
+  private final StepTree.Leaf leaf;
+  private final List<Domain> domains = new ArrayList<>();
+  private final List<StepTree.Call> calls = new ArrayList<>();
+
+  private LeafPath(List<StepTree> above, StepTree.Leaf leaf) {
+    this.leaf = leaf;
+    for (StepTree node : above) {
+      if (node instanceof StepTree.Exists exists) {
+        Collections.addAll(domains, exists.domains);
+      } else if (node instanceof StepTree.Call call) {
+        calls.add(call);
+      }
+    }
+  }
+
+  /** Returns those of all leaves, in the order of the spec. */
+  public static List<LeafPath> all(Program program) {
+    List<LeafPath> paths = new ArrayList<>();
+    if (program.root != null) {
+      collect(program.root, new ArrayList<>(), paths);
+    }
+    return paths;
+  }
+
+  private static void collect(StepTree node, List<StepTree> above, List<LeafPath> paths) {
+    if (node instanceof StepTree.Leaf leaf) {
+      paths.add(new LeafPath(above, leaf));
+      return;
+    }
+    above.add(node);
+    for (StepTree child : node.children()) {
+      collect(child, above, paths);
+    }
+    above.removeLast();
+  }
+
+  public LazyTerm action() {
+    return leaf.action();
+  }
+
+  /** Returns the elements of a quantifier's set. Those further out must be bound. */
+  public Value[] elements(Session session, int quantifier) {
+    return domains.get(quantifier).elements(session);
+  }
+
+  public void bind(Session session, int quantifier, Value element) {
+    domains.get(quantifier).bind(session, element, null);
+  }
+
+  /** Returns the applications on the way, outermost first, given each quantifier's element. */
+  public List<ActionCall> calls(Session session, DualState state, Value[] elements) {
+    NextRelation next = leaf.program.spec.next();
+    session.setState(state.vector());
+    Binding binding = null;
+    for (int i = 0; i < domains.size(); i++) {
+      binding = domains.get(i).bind(session, elements[i], binding);
+    }
+    List<ActionCall> all = new ArrayList<>();
+    if (calls.isEmpty() || next.rootIsNamed()) {
+      all.add(new ActionCall(next.rootName(), List.of()));
+    }
+    for (StepTree.Call call : calls) {
+      List<TlaValue> arguments = new ArrayList<>();
+      for (int i = 0; i < call.arguments.length; i++) {
+        arguments.add(call.argument(i, session, state, binding));
+      }
+      all.add(new ActionCall(call.name, arguments));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,26 @@
+package dev.lockstep.tlc.engine.internal.questions;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import tlc2.value.impl.ModelValue;
+
+/**
+ * Converts every value of TLC, for those who only look at its hash and its parts. What Lockstep's
+ * evaluator has no value for becomes an atom that is known by its text. Safe for use by several
+ * threads.
+ */
+public final class LenientConverter extends CachingConverter {
+
+  @Override
+  protected Value convert(tlc2.value.impl.Value value) {
+    if (value instanceof ModelValue model) {
+      return Value.modelValue(model.val.toString(), model.val.getTok());
+    }
+    try {
+      return super.convert(value);
+    } catch (RuntimeException e) {
+      String text = value.toString();
+      // No other atom has a negative rank.
+      return Value.modelValue(text, text.hashCode() | Integer.MIN_VALUE);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.lockstep.tlc.engine.internal.simulation;
+
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.engine.internal.questions.DualState;
+import dev.lockstep.tlc.engine.internal.questions.LeafPath;
+import dev.lockstep.tlc.internal.evaluation.Session;
+import java.util.List;
+import java.util.Optional;
+import tlc2.tool.TLCState;
+
+/** The cursor of Lockstep's evaluator. It throws an {@code EvaluationException} if TLC has to. */
+final class CompiledCursor implements Cursor {
+
+  private final CompiledModel model;
+  private final List<LeafPath> paths;
+  private final Session session;
+  private final Value[][] elements;
+  private final Value[] bound;
+  private Value[] state;
+  private List<Value[]> targets = List.of();
+
+  CompiledCursor(CompiledModel model, Session session, int nesting, TLCState initial) {
+    this.model = model;
+    this.paths = model.paths();
+    this.session = session;
+    this.elements = new Value[nesting][];
+    this.bound = new Value[nesting];
+    this.state = model.state(initial).vector();
+    session.setState(state);
+  }
+
+  @Override
+  public Value[] state() {
+    return state;
+  }
+
+  @Override
+  public DualState specState() {
+    return model.program().states().of(state);
+  }
+
+  @Override
+  public Value[] elements(Disjunct disjunct, int quantifier) {
+    EvaluationException.throwIfInterrupted();
+    elements[quantifier] = paths.get(disjunct.number()).elements(session, quantifier);
+    return elements[quantifier];
+  }
+
+  @Override
+  public void bind(Disjunct disjunct, int quantifier, int index) {
+    bound[quantifier] = elements[quantifier][index];
+    paths.get(disjunct.number()).bind(session, quantifier, bound[quantifier]);
+  }
+
+  @Override
+  public List<Value[]> targets(Disjunct disjunct, boolean isNew) {
+    targets = session.targets(paths.get(disjunct.number()).action());
+    return targets;
+  }
+
+  @Override
+  public StepStatus check(Disjunct disjunct, int target) {
+    return model.check(session, state, targets.get(target));
+  }
+
+  @Override
+  public StepStatus recheck(Disjunct disjunct, int target) {
+    return StepStatus.INSIDE;
+  }
+
+  @Override
+  public List<ActionCall> calls(Disjunct disjunct) {
+    return paths.get(disjunct.number()).calls(session, specState(), bound);
+  }
+
+  @Override
+  public void take(Disjunct disjunct, int target) {
+    state = targets.get(target);
+    session.setState(state);
+  }
+
+  @Override
+  public boolean deadlock() {
+    return model.checksDeadlock();
+  }
+
+  @Override
+  public Optional<TlcRun> run() {
+    return Optional.empty();
+  }
+}

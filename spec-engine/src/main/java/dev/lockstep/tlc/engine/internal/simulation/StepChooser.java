@@ -1,0 +1,205 @@
+package dev.lockstep.tlc.engine.internal.simulation;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the steps of one behaviour: first an action by its weight, then an element for each
+ * quantifier, and back if that leads nowhere. Only what is tried is evaluated. For one thread.
+ */
+final class StepChooser {
+
+  /**
+   * A step for which the cursor is ready.
+   *
+   * @param target its index among the cursor's targets
+   */
+  record Choice(Move move, int target, boolean isViolation) {}
+
+  /** One step in so many pays no heed to what is slow or old. */
+  private static final int UNBIASED = 16;
+
+  private final Actions actions;
+  private final Cursor cursor;
+  private final RandomGenerator random;
+  private final boolean mayStutter;
+  private final Ages ages = new Ages();
+  private final long[] elements;
+  private final double[] untried;
+  private int step;
+  private long generated;
+  private long checked;
+  private boolean hasPassedOver;
+  private boolean isEnabled;
+
+  /**
+   * Creates one.
+   *
+   * @param mayStutter whether a step that changes nothing is as good as any other
+   */
+  StepChooser(Actions actions, Cursor cursor, RandomGenerator random, boolean mayStutter) {
+    this.actions = actions;
+    this.cursor = cursor;
+    this.random = random;
+    this.mayStutter = mayStutter;
+    this.elements = new long[actions.nesting()];
+    this.untried = new double[actions.size()];
+  }
+
+  /** Returns how many steps were evaluated so far. */
+  long generated() {
+    return generated;
+  }
+
+  /** Returns a hash of the targets of all these steps. */
+  long checked() {
+    return checked;
+  }
+
+  /** Returns a step within the constraints, or one that is a violation; null if there is none. */
+  @Nullable Choice choose(Bias bias) {
+    step++;
+    hasPassedOver = false;
+    isEnabled = false;
+    Choice choice = anyAction(bias, random.nextInt(UNBIASED) == 0 ? null : bias);
+    return choice == null && hasPassedOver ? anyAction(bias, null) : choice;
+  }
+
+  /** Says whether there is no step at all, after {@link #choose} has found none to take. */
+  boolean isStuck() {
+    for (int action = 0; action < actions.size() && !isEnabled; action++) {
+      isEnabled = actions.weight(action) == 0 && actions.isEnabled(action, cursor);
+    }
+    return !isEnabled;
+  }
+
+  private @Nullable Choice anyAction(Bias bias, @Nullable Bias filter) {
+    for (int action = 0; action < untried.length; action++) {
+      untried[action] = bias.weight(action) * actions.weight(action);
+    }
+    for (int action = drawAction(); action >= 0; action = drawAction()) {
+      untried[action] = 0;
+      List<Disjunct> disjuncts = actions.disjuncts(action);
+      int[] order = indices(disjuncts.size());
+      for (int left = order.length; left > 0; left--) {
+        Choice choice = anyElement(disjuncts.get(draw(order, left)), 0, filter);
+        if (choice != null) {
+          return choice;
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Returns one of the untried actions by weight, or -1. */
+  private int drawAction() {
+    double total = 0;
+    for (double weight : untried) {
+      total += weight;
+    }
+    double rest = random.nextDouble() * total;
+    int drawn = -1;
+    for (int action = 0; action < untried.length && rest >= 0; action++) {
+      if (untried[action] > 0) {
+        drawn = action;
+        rest -= untried[action];
+      }
+    }
+    return drawn;
+  }
+
+  private @Nullable Choice anyElement(Disjunct disjunct, int quantifier, @Nullable Bias filter) {
+    if (quantifier == disjunct.quantifiers().size()) {
+      return anyTarget(disjunct);
+    }
+    Value[] all = cursor.elements(disjunct, quantifier);
+    int[] order = indices(all.length);
+    int left =
+        filter == null || all.length < 2
+            ? all.length
+            : prefer(disjunct.quantifiers().get(quantifier), all, filter, order);
+    hasPassedOver |= left < all.length;
+    for (; left > 0; left--) {
+      int index = draw(order, left);
+      cursor.bind(disjunct, quantifier, index);
+      elements[quantifier] = all[index].hash();
+      Choice choice = anyElement(disjunct, quantifier + 1, filter);
+      if (choice != null) {
+        return choice;
+      }
+    }
+    return null;
+  }
+
+  /** Puts the indices of the elements that are neither slow nor old first, and counts them. */
+  private int prefer(Disjunct.Quantifier quantifier, Value[] all, Bias bias, int[] order) {
+    int count = 0;
+    if (quantifier.isConstant()) {
+      for (int i = 0; i < all.length; i++) {
+        if (!bias.isSlow(i)) {
+          order[count++] = i;
+        }
+      }
+      return count == 0 ? all.length : count;
+    }
+    if (all[0].isAtom()) {
+      return all.length;
+    }
+    int[] firstMet = ages.firstMet(all, step);
+    for (int i = 0; i < all.length; i++) {
+      if (step - firstMet[i] <= bias.horizon()) {
+        order[count++] = i;
+      }
+    }
+    return count;
+  }
+
+  private @Nullable Choice anyTarget(Disjunct disjunct) {
+    List<Value[]> targets = cursor.targets(disjunct, /* isNew= */ true);
+    if (targets.isEmpty()) {
+      return null;
+    }
+    isEnabled = true;
+    long source = Cursor.hash(cursor.state());
+    int[] distinct = Move.distinct(targets);
+    generated += distinct.length;
+    int inside = 0;
+    int chosen = -1;
+    for (int i = 0; i < distinct.length; i++) {
+      long target = Cursor.hash(targets.get(distinct[i]));
+      checked += target;
+      if (target == source && !mayStutter) {
+        // The state has been checked, and [][A]_v allows the step.
+        continue;
+      }
+      StepStatus status = cursor.check(disjunct, distinct[i]);
+      if (status == StepStatus.VIOLATED) {
+        return new Choice(new Move(disjunct, elements, i), distinct[i], true);
+      }
+      if (status == StepStatus.INSIDE && random.nextInt(++inside) == 0) {
+        chosen = i;
+      }
+    }
+    return chosen < 0
+        ? null
+        : new Choice(new Move(disjunct, elements, chosen), distinct[chosen], false);
+  }
+
+  private static int[] indices(int count) {
+    int[] indices = new int[count];
+    for (int i = 0; i < count; i++) {
+      indices[i] = i;
+    }
+    return indices;
+  }
+
+  /** Takes one out of the first {@code left}. */
+  private int draw(int[] indices, int left) {
+    int place = left == 1 ? 0 : random.nextInt(left);
+    int drawn = indices[place];
+    indices[place] = indices[left - 1];
+    return drawn;
+  }
+}

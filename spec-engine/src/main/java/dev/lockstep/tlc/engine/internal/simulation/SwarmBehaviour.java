@@ -1,0 +1,169 @@
+package dev.lockstep.tlc.engine.internal.simulation;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** A behaviour of the {@link SwarmWalk}: it repeats a prefix, and goes on at random. */
+final class SwarmBehaviour implements Behaviour {
+
+  /** That it had a feature after so many moves. */
+  record Visit(long feature, int moves, Bias bias) {}
+
+  /** The bias changes after so many steps, on average. */
+  private static final int STRETCH = 16;
+
+  private final SwarmWalk.Settings settings;
+  private final long number;
+  private final Prefix start;
+  private final Cursor cursor;
+  private final RandomGenerator random;
+  private final StepChooser chooser;
+  private final Features features = new Features();
+  private final List<Move> moves = new ArrayList<>();
+  private final List<Visit> visits = new ArrayList<>();
+  private final SpecState initial;
+  private final List<SpecStep> steps = new ArrayList<>();
+  private Bias bias;
+  private int repeated;
+  private boolean isViolated;
+  private @Nullable Move violation;
+
+  SwarmBehaviour(
+      SwarmWalk.Settings settings,
+      long number,
+      Prefix start,
+      Cursor cursor,
+      RandomGenerator random) {
+    this.settings = settings;
+    this.number = number;
+    this.start = start;
+    this.cursor = cursor;
+    this.random = random;
+    this.chooser = new StepChooser(settings.actions(), cursor, random, settings.hasSideEffects());
+    this.initial = cursor.specState();
+    this.bias = start.bias().varied(random);
+  }
+
+  @Override
+  public boolean grow(LongConsumer generated) {
+    if (repeated == moves.size() && repeated < start.moves().size()) {
+      Move move = start.moves().get(repeated);
+      int target = move.repeat(cursor);
+      // With an operator in Java that is no function, the prefix may end early.
+      StepStatus status = target < 0 ? StepStatus.OUTSIDE : cursor.recheck(move.disjunct(), target);
+      if (status == StepStatus.VIOLATED) {
+        return violate(move);
+      }
+      if (status == StepStatus.INSIDE) {
+        repeated++;
+        take(move, target);
+        return true;
+      }
+    }
+    return explore(generated);
+  }
+
+  private boolean explore(LongConsumer generated) {
+    if (random.nextInt(STRETCH) == 0) {
+      bias = bias.varied(random);
+    }
+    long before = chooser.generated();
+    StepChooser.Choice choice = chooser.choose(bias);
+    generated.accept(chooser.generated() - before);
+    if (choice == null) {
+      isViolated = chooser.isStuck() && cursor.deadlock();
+      return false;
+    }
+    if (choice.isViolation()) {
+      return violate(choice.move());
+    }
+    take(choice.move(), choice.target());
+    return true;
+  }
+
+  private boolean violate(Move move) {
+    isViolated = true;
+    violation = move;
+    return false;
+  }
+
+  private void take(Move move, int target) {
+    Value[] from = cursor.state();
+    List<ActionCall> calls = settings.hasListener() ? cursor.calls(move.disjunct()) : List.of();
+    cursor.take(move.disjunct(), target);
+    moves.add(move);
+    if (settings.hasListener()) {
+      steps.add(new SpecStep(calls, cursor.specState()));
+    }
+    if (moves.size() <= settings.maxPrefix()) {
+      features.add(from, move, cursor.state(), this::visit);
+    }
+  }
+
+  private void visit(long feature) {
+    if (moves.size() > repeated) {
+      visits.add(new Visit(feature, moves.size(), bias));
+    }
+  }
+
+  @Override
+  public int length() {
+    return moves.size() + 1;
+  }
+
+  @Override
+  public Outcome outcome() {
+    return new Outcome(length(), Cursor.hash(cursor.state()) + chooser.checked(), isViolated);
+  }
+
+  @Override
+  public Optional<TlcRun> run() {
+    return cursor.run();
+  }
+
+  long generated() {
+    return chooser.generated();
+  }
+
+  /** Returns the index of its initial state. */
+  int initial() {
+    return start.initial();
+  }
+
+  /** Returns all its moves, with the one that is a violation. */
+  List<Move> moves() {
+    List<Move> all = new ArrayList<>(moves);
+    if (violation != null) {
+      all.add(violation);
+    }
+    return all;
+  }
+
+  /** Returns how many of its moves are those of an earlier behaviour. */
+  int repeated() {
+    return repeated;
+  }
+
+  /** Returns the features of the other moves. */
+  List<Visit> visits() {
+    return visits;
+  }
+
+  Prefix prefix(Visit visit) {
+    return new Prefix(
+        number, initial(), List.copyOf(moves.subList(0, visit.moves())), visit.bias());
+  }
+
+  Search.Behaviour forListener() {
+    return new Search.Behaviour(number, initial, steps, start.behaviour(), repeated);
+  }
+}

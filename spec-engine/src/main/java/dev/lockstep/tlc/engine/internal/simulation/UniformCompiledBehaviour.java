@@ -1,0 +1,107 @@
+package dev.lockstep.tlc.engine.internal.simulation;
+
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.engine.internal.questions.Binding;
+import dev.lockstep.tlc.engine.internal.questions.DualState;
+import dev.lockstep.tlc.engine.internal.questions.StepTree;
+import dev.lockstep.tlc.engine.internal.questions.StepWalk;
+import dev.lockstep.tlc.internal.evaluation.Session;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.TLCState;
+
+/**
+ * A behaviour of the {@link UniformWalk} by Lockstep's evaluator. It draws the same numbers for the
+ * same choices as {@link UniformTlcBehaviour}.
+ */
+final class UniformCompiledBehaviour implements Behaviour {
+
+  private record Choice(StepTree.Leaf leaf, @Nullable Binding binding) {}
+
+  private final CompiledModel model;
+  private final Session session;
+  private final RandomGenerator random;
+  private final NextRelation.Selection all;
+  private final List<Choice> choices = new ArrayList<>();
+  private DualState last;
+  private int length = 1;
+  private long checked;
+  private boolean isViolated;
+
+  UniformCompiledBehaviour(
+      CompiledModel model, Session session, RandomGenerator random, TLCState initial) {
+    this.model = model;
+    this.session = session;
+    this.random = random;
+    this.all = model.spec().next().select(ActionFilter.ALL);
+    this.last = model.state(initial);
+  }
+
+  @Override
+  public boolean grow(LongConsumer generated) {
+    choices.clear();
+    new StepWalk(model.program(), session, last, all) {
+      @Override
+      protected void visit(StepTree.Leaf leaf, @Nullable Binding binding, @Nullable Path path) {
+        choices.add(new Choice(leaf, binding));
+      }
+    }.walk();
+    long before = checked;
+    while (!choices.isEmpty() && !isViolated) {
+      Collections.swap(choices, random.nextInt(choices.size()), choices.size() - 1);
+      Choice choice = choices.removeLast();
+      Binding.restore(choice.binding(), session);
+      List<Value[]> targets = session.targets(choice.leaf().action());
+      if (!targets.isEmpty()) {
+        checked += targets.size();
+        generated.accept(targets.size());
+        if (takeOneOf(targets)) {
+          return true;
+        }
+      }
+    }
+    isViolated |= checked == before && model.checksDeadlock();
+    return false;
+  }
+
+  private boolean takeOneOf(List<Value[]> targets) {
+    List<Value[]> inside = new ArrayList<>(targets.size());
+    for (Value[] target : targets) {
+      StepStatus status = model.check(session, last.vector(), target);
+      if (status == StepStatus.VIOLATED) {
+        isViolated = true;
+        return false;
+      }
+      if (status == StepStatus.INSIDE) {
+        inside.add(target);
+      }
+    }
+    if (!inside.isEmpty()) {
+      last = model.program().states().of(inside.get(random.nextInt(inside.size())));
+      length++;
+    }
+    return !inside.isEmpty();
+  }
+
+  @Override
+  public int length() {
+    return length;
+  }
+
+  @Override
+  public Outcome outcome() {
+    return new Outcome(length, Cursor.hash(last.vector()) + checked, isViolated);
+  }
+
+  @Override
+  public Optional<TlcRun> run() {
+    return Optional.empty();
+  }
+}
