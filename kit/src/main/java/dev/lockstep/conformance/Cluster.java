@@ -161,6 +161,13 @@ public final class Cluster<M> {
         : this;
   }
 
+  /**
+   * Returns the same cluster with bounds that count, for variables of a model, but forbid nothing.
+   */
+  Cluster<M> beyondBounds() {
+    return bounded(new OnlyCounting<>(bounds));
+  }
+
   /** Returns the bounds of the model, if they are the ones that hold here. */
   Optional<ModelBounds<M>> modelBounds() {
     return bounds instanceof InModel<M> in ? Optional.of(in.ofModel()) : Optional.empty();
@@ -404,6 +411,19 @@ public final class Cluster<M> {
     @Override
     public Optional<Object> after(Object used, World<M> source, Action action, World<M> target) {
       return Optional.of(used);
+    }
+  }
+
+  private record OnlyCounting<M, U>(Bounds<M, U> within) implements Bounds<M, U> {
+
+    @Override
+    public U initial() {
+      return within.initial();
+    }
+
+    @Override
+    public Optional<U> after(U used, World<M> source, Action action, World<M> target) {
+      return Optional.of(within.after(used, source, action, target).orElse(used));
     }
   }
 

@@ -176,15 +176,20 @@ final class Encoding<M> {
   private TlaValue encodeEach(List<?> set) {
     List<TlaValue> elements = new ArrayList<>(set.size());
     for (Object message : set) {
-      int hash = message.hashCode();
-      long spread = Mix.of(0, hash);
-      Encoded known = messages.get(spread);
-      if (known == null || !known.isOf(message, hash)) {
-        known = new Encoded(message, hash, codec.encode(message));
-        messages.put(spread, known);
-      }
-      elements.add(known.tla());
+      elements.add(message(message));
     }
     return TlaValue.set(elements);
+  }
+
+  /** Returns a message as the spec writes it. */
+  TlaValue message(Object message) {
+    int hash = message.hashCode();
+    long spread = Mix.of(0, hash);
+    Encoded known = messages.get(spread);
+    if (known == null || !known.isOf(message, hash)) {
+      known = new Encoded(message, hash, codec.encode(message));
+      messages.put(spread, known);
+    }
+    return known.tla();
   }
 }

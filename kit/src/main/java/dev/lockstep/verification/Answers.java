@@ -70,6 +70,25 @@ final class Answers {
     figures.put("asExpected", good);
     figures.put("refinement", refinements);
     figures.put("distinct", distinct);
+    List<Verdict> verdicts = new ArrayList<>();
+    checks.forEach(checked -> verdicts.add(checked.check().verdict()));
+    long randomSteps = 0;
+    Duration work = work(checks);
+    for (Piece.Walked walked : pieces(Piece.Walked.class)) {
+      ModelChecker.Result result = walked.report().result();
+      randomSteps += walked.report().steps();
+      work = work.plus(result.elapsed());
+      verdicts.add(walked.ofSpec());
+      if (walked.ofSpec() != Verdict.HOLDS) {
+        problems.add(
+            walked.place()
+                + result
+                    .property()
+                    .map(name -> "violated (" + name + ")")
+                    .orElse("it ended early"));
+      }
+    }
+    figures.put("randomSteps", randomSteps);
     String refined =
         protocol.problem().isPresent()
             ? String.format(
@@ -77,17 +96,22 @@ final class Answers {
             : "";
     add(
         Question.SPEC,
-        checks.stream().map(checked -> checked.check().verdict()).toList(),
+        verdicts,
         String.format(
             Locale.ROOT,
-            "%d of %d models hold%s; %,d distinct states",
+            "%d of %d models hold%s; %,d distinct states%s",
             good,
             checks.size(),
             refined,
-            distinct),
+            distinct,
+            andRandomSteps(randomSteps)),
         figures,
         problems,
-        work(checks));
+        work);
+  }
+
+  private static String andRandomSteps(long steps) {
+    return steps == 0 ? "" : String.format(Locale.ROOT, ", %,d random steps", steps);
   }
 
   private void models(Question question, String asExpected) {
@@ -134,6 +158,16 @@ final class Answers {
       report.countMismatch().ifPresent(mismatch -> problems.add(model + mismatch));
       notTlcs(report).ifPresent(mismatch -> problems.add(model + mismatch));
     }
+    long randomSteps = 0;
+    List<Verdict> verdicts = new ArrayList<>();
+    reports.forEach(report -> verdicts.add(report.verdict()));
+    for (Piece.Walked walked : pieces(Piece.Walked.class)) {
+      randomSteps += walked.report().comparedSteps();
+      if (walked.report().difference().isPresent()) {
+        problems.add(walked.place() + walked.report().difference().get());
+        verdicts.add(Verdict.VIOLATED);
+      }
+    }
     never.removeAll(taken);
     never.retainAll(actionsOfSpec());
     if (!never.isEmpty() && unfinished(Question.CODE).isEmpty()) {
@@ -147,17 +181,19 @@ final class Answers {
     figures.put("actions", (long) taken.size());
     figures.put("actionsOfSpec", (long) taken.size() + never.size());
     figures.put("edgesPerSecond", perSecond);
+    figures.put("randomSteps", randomSteps);
     add(
         Question.CODE,
-        reports.stream().map(ConformanceReport::verdict).toList(),
+        verdicts,
         String.format(
             Locale.ROOT,
-            "%,d states%s, %,d edges both ways, %d of %d actions; %,d edges/s",
+            "%,d states%s, %,d edges both ways, %d of %d actions%s; %,d edges/s",
             states,
             problems.isEmpty() && !reports.isEmpty() ? " as TLC counts" : "",
             edges,
             taken.size(),
             taken.size() + never.size(),
+            andRandomSteps(randomSteps),
             perSecond),
         figures,
         problems,

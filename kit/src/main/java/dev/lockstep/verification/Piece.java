@@ -1,8 +1,11 @@
 package dev.lockstep.verification;
 
 import dev.lockstep.catalog.PinnedCheck;
+import dev.lockstep.catalog.WalkModel;
 import dev.lockstep.conformance.ConformanceReport;
+import dev.lockstep.conformance.WalkReport;
 import dev.lockstep.mutants.KillMatrix;
+import dev.lockstep.tlc.Verdict;
 import java.time.Duration;
 
 /** What one piece of work found. */
@@ -13,6 +16,22 @@ sealed interface Piece {
 
   /** Code and spec were compared in a model. */
   record Compared(ConformanceReport report) implements Piece {}
+
+  /** A large model was searched at random. */
+  record Walked(WalkModel walk, long seed, WalkReport report) implements Piece {
+
+    /** Returns whether all behaviours that were asked for keep the properties. */
+    Verdict ofSpec() {
+      return report.result().violation().isPresent()
+          ? Verdict.VIOLATED
+          : report.behaviours() < walk.behaviours() ? Verdict.INCONCLUSIVE : Verdict.HOLDS;
+    }
+
+    /** Returns the beginning of a sentence about a problem. */
+    String place() {
+      return "model %s with --simulate --seed %d: ".formatted(walk.model().name(), seed);
+    }
+  }
 
   /** Runs were simulated and validated. */
   record Simulated(Runs runs) implements Piece {}

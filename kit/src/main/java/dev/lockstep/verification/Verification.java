@@ -4,10 +4,12 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.WalkModel;
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Bindings;
 import dev.lockstep.conformance.Budget;
 import dev.lockstep.conformance.LoadedModel;
+import dev.lockstep.conformance.WalkReport;
 import dev.lockstep.mutants.ComparisonLayer;
 import dev.lockstep.mutants.Effects;
 import dev.lockstep.mutants.FirstKills;
@@ -84,7 +86,7 @@ public final class Verification {
   // About how long things take on one processor, so that the longest begin first and the share of
   // what is done can be told.
   private static final long MILLIS_TO_START = 200;
-  private static final long CHECKED_PER_MILLI = 40;
+  private static final long CHECKED_PER_MILLI = 400;
   private static final long COMPARED_PER_MILLI = 20;
   private static final long MILLIS_OF_MUTANT = 1_500;
   private static final long MILLIS_OF_SHARED = 1_000;
@@ -266,6 +268,7 @@ public final class Verification {
         opened.add(files);
         Checks checks = new Checks(files);
         models(files, checks, works);
+        files.walks().forEach(walk -> works.add(walk(files, walk)));
         Bindings.of(protocol.name()).ifPresent(binding -> code(files, binding, checks, works));
         Subjects.of(protocol.name(), options.nodes())
             .ifPresent(subject -> works.add(runs(files, subject)));
@@ -296,6 +299,20 @@ public final class Verification {
               MILLIS_TO_START + model.total().orElse(0) / CHECKED_PER_MILLI,
               () -> new Piece.Checked(checks.of(model), refines(files, model))));
     }
+  }
+
+  private Work walk(SpecFiles files, WalkModel walk) {
+    Protocol protocol = files.protocol();
+    Optional<Binding<?>> code =
+        Bindings.of(protocol.name()).filter(binding -> questions.contains(Question.CODE));
+    return new Work(
+        protocol,
+        Question.SPEC,
+        "search " + walk.model().name() + " at random",
+        MILLIS_OF_RUNS,
+        () ->
+            new Piece.Walked(
+                walk, options.seed(), WalkReport.of(files, walk, options.seed(), code)));
   }
 
   private static boolean refines(SpecFiles files, Model model) throws SpecException {
