@@ -54,10 +54,11 @@ public record Anomaly(
 
   /** Says whether a database that gives {@code consistency} never shows this. */
   public boolean isExcludedBy(Consistency consistency) {
-    return switch (order) {
-      case NONE -> kind.excludedBy().contains(consistency);
-      case PROCESS -> consistency.compareTo(Consistency.STRONG_SESSION_SERIALIZABLE) >= 0;
-      case REALTIME -> consistency == Consistency.STRICT_SERIALIZABLE;
-    };
+    return consistency.level().excludes(this);
+  }
+
+  /** Returns the weakest rules that forbid it. */
+  Rules weakest() {
+    return new Rules(kind.weakest(), order);
   }
 }

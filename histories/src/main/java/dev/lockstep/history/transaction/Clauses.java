@@ -233,7 +233,7 @@ final class Clauses {
     watching.add(clause);
   }
 
-  private boolean isFalse(int literal) {
+  boolean isFalse(int literal) {
     return values.get(literal / 2) == (literal ^ 1);
   }
 

@@ -2,12 +2,12 @@ package dev.lockstep.history.transaction;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a database promises about transactions, weakest first. All operations of the histories here
- * are on single items, so repeatable read (PL-2.99 of Adya) excludes as much as serializability.
+ * Seven of the {@link IsolationLevel}s that form a line, weakest first. All operations of the
+ * histories here are on single items, so repeatable read (PL-2.99 of Adya) excludes as much as
+ * serializability.
  */
 public enum Consistency {
   /** PL-1: writes are not interleaved. */
@@ -25,9 +25,14 @@ public enum Consistency {
   /** An order that is true to real time. */
   STRICT_SERIALIZABLE;
 
+  /** Returns the level of the same name. */
+  public IsolationLevel level() {
+    return IsolationLevel.valueOf(name());
+  }
+
   /** Returns the name in options and messages. */
   public String word() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return level().word();
   }
 
   /** Returns the one of that name. */

@@ -47,7 +47,11 @@ final class Counterexample {
       finished = false;
     }
     return new Anomaly(
-        rules.hasSnapshots() ? AnomalyKind.NO_SNAPSHOTS : AnomalyKind.NO_SERIAL_ORDER,
+        switch (rules.cycles()) {
+          case SINGLE -> AnomalyKind.G_SINGLE;
+          case NONADJACENT -> AnomalyKind.NO_SNAPSHOTS;
+          default -> AnomalyKind.NO_SERIAL_ORDER;
+        },
         rules.order(),
         example.kept,
         List.of(example.sentence(finished)));

@@ -32,13 +32,51 @@ final class Decision {
   }
 
   /**
-   * Returns that it holds or is violated.
+   * Returns an anomaly that the rules forbid, or nothing if they hold.
+   *
+   * @throws Allowance.Exhausted if the budget runs out first
+   */
+  static Optional<Anomaly> violation(Evidence evidence, Rules rules, Allowance allowance) {
+    Decision decision = new Decision(evidence, rules, allowance);
+    if (decision.sorted.isCyclic()) {
+      return Optional.of(decision.anomaly());
+    }
+    if (rules.areOfVisibility()) {
+      return new Visibility(evidence, decision.polygraph, decision.sorted.order(), allowance)
+          .violation();
+    }
+    if (rules.cycles() == Rules.Cycles.SINGLE) {
+      return decision.readSkew();
+    }
+    return decision.verdict() == HistoryVerdict.HOLDS
+        ? Optional.empty()
+        : Optional.of(decision.anomaly());
+  }
+
+  /** Snapshot isolation is decided faster and explained better, and only a long fork needs more. */
+  private Optional<Anomaly> readSkew() {
+    Rules rules = polygraph.rules();
+    Optional<Anomaly> found =
+        violation(evidence, new Rules(Rules.Cycles.NONADJACENT, rules.order()), allowance);
+    if (found.isEmpty() || rules.include(found.get().weakest())) {
+      return found;
+    }
+    return verdict() == HistoryVerdict.HOLDS
+        ? Optional.empty()
+        : Optional.of(Counterexample.of(evidence, rules, allowance.steps(), allowance));
+  }
+
+  /**
+   * Returns that it holds or is violated. It is not for the rules of {@link Visibility}.
    *
    * @throws Allowance.Exhausted if the budget runs out first
    */
   HistoryVerdict verdict() {
     if (sorted.isCyclic()) {
       return HistoryVerdict.VIOLATED;
+    }
+    if (polygraph.rules().cycles() == Rules.Cycles.SINGLE) {
+      return new ReadSkewSearch(evidence, polygraph, sorted.order(), allowance).run();
     }
     if (!polygraph.rules().ordersVersions()) {
       return HistoryVerdict.HOLDS;
@@ -78,7 +116,7 @@ final class Decision {
   }
 
   /** Says why it is violated, as well as the budget allows. */
-  Anomaly anomaly() {
+  private Anomaly anomaly() {
     long effort = allowance.steps();
     Optional<Anomaly> cycle;
     try {

@@ -50,6 +50,22 @@ final class Explanation {
     return joined;
   }
 
+  /** Makes one edge of several steps of a process, or of real time. */
+  static List<Edge> merged(List<Edge> path) {
+    List<Edge> edges = new ArrayList<>();
+    for (Edge edge : path) {
+      if (edge.order() != Anomaly.Order.NONE
+          && !edges.isEmpty()
+          && edges.getLast().type() == edge.type()) {
+        int from = edges.removeLast().from();
+        edges.add(new Edge(from, edge.to(), edge.type(), edge.key(), edge.before(), edge.after()));
+      } else {
+        edges.add(edge);
+      }
+    }
+    return edges;
+  }
+
   static AnomalyKind kind(List<Edge> cycle) {
     List<Edge> anti = cycle.stream().filter(edge -> edge.type() == Edge.Type.RW).toList();
     boolean reads =
@@ -82,7 +98,7 @@ final class Explanation {
     return cycle.stream().map(Edge::order).max(Comparator.naturalOrder()).orElseThrow();
   }
 
-  private static String sentence(Dependencies graph, Edge edge) {
+  static String sentence(Dependencies graph, Edge edge) {
     return graph.transaction(edge.from()).name()
         + " comes before "
         + graph.transaction(edge.to()).name()

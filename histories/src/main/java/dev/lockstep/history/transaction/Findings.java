@@ -1,10 +1,16 @@
 package dev.lockstep.history.transaction;
 
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** Collects anomalies; of each kind, some are kept and all are counted. */
 final class Findings {
@@ -14,6 +20,20 @@ final class Findings {
   private final List<Anomaly> kept = new ArrayList<>();
   private final Map<String, Integer> counts = new HashMap<>();
   private final Map<Value, Map<Value, Transaction>> readToWrite = new HashMap<>();
+  private final ExcusedReads excused;
+
+  Findings() {
+    this(Set.of());
+  }
+
+  /** Creates one that also collects the reads that show these kinds of anomalies. */
+  Findings(Set<AnomalyKind> allowed) {
+    excused = new ExcusedReads(allowed);
+  }
+
+  ExcusedReads excused() {
+    return excused;
+  }
 
   void add(Anomaly anomaly) {
     int count = counts.merge(anomaly.name(), 1, Integer::sum);
@@ -26,13 +46,21 @@ final class Findings {
     add(new Anomaly(kind, Anomaly.Order.NONE, transactions, List.of(sentence)));
   }
 
+  /** Adds an anomaly in what the last of the transactions read of an item. */
+  void add(AnomalyKind kind, Value key, List<Transaction> transactions, String sentence) {
+    excused.by(kind, transactions.getLast(), key);
+    add(kind, transactions, sentence);
+  }
+
   /** Notes that a transaction read a version of an item and wrote the item. */
   void readAndWrote(Transaction transaction, Value key, Value version) {
     Transaction other =
         readToWrite.computeIfAbsent(key, item -> new HashMap<>()).putIfAbsent(version, transaction);
     if (other != null) {
+      excused.by(AnomalyKind.LOST_UPDATE, other, key);
       add(
           AnomalyKind.LOST_UPDATE,
+          key,
           List.of(other, transaction),
           other.name()
               + " and "
@@ -45,15 +73,30 @@ final class Findings {
     }
   }
 
-  boolean exclude(Consistency level) {
-    return kept.stream().anyMatch(anomaly -> anomaly.isExcludedBy(level));
+  boolean exclude(Rules rules) {
+    return kept.stream().anyMatch(anomaly -> rules.include(anomaly.weakest()));
   }
 
   List<Anomaly> anomalies() {
     return kept;
   }
 
-  Map<String, Integer> counts() {
-    return counts;
+  Isolation result(History history, HistoryVerdict verdict, Optional<String> exhausted) {
+    List<Anomaly> anomalies =
+        kept.stream()
+            .distinct()
+            .sorted(
+                Comparator.comparing(Anomaly::order)
+                    .thenComparing(Anomaly::kind)
+                    .thenComparingInt(anomaly -> anomaly.transactions().size()))
+            .toList();
+    return new Isolation(
+        verdict,
+        history.operations().size(),
+        (int) history.operations().stream().filter(Operation::isOk).count(),
+        anomalies,
+        counts,
+        Consistency.excludedBy(anomalies),
+        exhausted);
   }
 }

@@ -178,7 +178,7 @@ final class ForcedCycle {
     return path.reversed();
   }
 
-  /** The edges between transactions; several steps of a process, or of real time, are one. */
+  /** The edges between transactions. */
   private List<Edge> edges(List<Edge> first, List<Integer> arcs) {
     List<Edge> found = new ArrayList<>(first);
     for (int arc : arcs) {
@@ -187,18 +187,7 @@ final class ForcedCycle {
         found.add(edge);
       }
     }
-    List<Edge> edges = new ArrayList<>();
-    for (Edge edge : Explanation.joined(dependencies, found)) {
-      if (edge.order() != Anomaly.Order.NONE
-          && !edges.isEmpty()
-          && edges.getLast().type() == edge.type()) {
-        int from = edges.removeLast().from();
-        edges.add(new Edge(from, edge.to(), edge.type(), edge.key(), edge.before(), edge.after()));
-      } else {
-        edges.add(edge);
-      }
-    }
-    return edges;
+    return Explanation.merged(Explanation.joined(dependencies, found));
   }
 
   /**

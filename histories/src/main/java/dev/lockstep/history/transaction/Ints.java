@@ -41,6 +41,13 @@ final class Ints {
     size = length;
   }
 
+  /** Returns the last element below a limit, or -1. The elements must ascend. */
+  int lastBelow(int limit) {
+    int found = Arrays.binarySearch(elements, 0, size, limit);
+    int index = found >= 0 ? found - 1 : -found - 2;
+    return index < 0 ? -1 : elements[index];
+  }
+
   int[] toArray() {
     return Arrays.copyOf(elements, size);
   }

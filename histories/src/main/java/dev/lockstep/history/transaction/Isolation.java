@@ -1,6 +1,7 @@
 package dev.lockstep.history.transaction;
 
 import dev.lockstep.history.HistoryVerdict;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,5 +32,12 @@ public record Isolation(
     anomalies = List.copyOf(anomalies);
     counts = Map.copyOf(counts);
     excluded = List.copyOf(excluded);
+  }
+
+  /** Returns {@link #excluded} with the levels that {@link Consistency} does not have. */
+  public List<IsolationLevel> excludedLevels() {
+    return Arrays.stream(IsolationLevel.values())
+        .filter(level -> anomalies.stream().anyMatch(level::excludes))
+        .toList();
   }
 }

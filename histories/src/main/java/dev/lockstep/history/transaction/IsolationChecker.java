@@ -3,9 +3,8 @@ package dev.lockstep.history.transaction;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
-import dev.lockstep.history.Operation;
 import dev.lockstep.history.linearizability.Budget;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,20 +28,30 @@ public final class IsolationChecker {
   /** The most steps for each kind of work that adds to the explanation, not to the verdict. */
   private static final long EXTRA_STEPS = 300_000_000;
 
-  /** One of each set of rules under which the order of versions matters, but for the strongest. */
-  private static final List<Consistency> SEARCHED =
+  /** If a stronger level is violated, these are decided too, to say how bad it is. */
+  private static final List<Rules> SEARCHED =
       List.of(
-          Consistency.SNAPSHOT_ISOLATION,
-          Consistency.SERIALIZABLE,
-          Consistency.STRONG_SESSION_SERIALIZABLE);
+          IsolationLevel.SNAPSHOT_ISOLATION.rules(),
+          IsolationLevel.SERIALIZABLE.rules(),
+          IsolationLevel.STRONG_SESSION_SERIALIZABLE.rules());
 
   private final Items items;
-  private final Consistency consistency;
+  private final Requirement requirement;
   private final Budget budget;
 
   /** Creates a checker for what a database promises, with the default budget. */
   public IsolationChecker(Items items, Consistency consistency) {
     this(items, consistency, Budget.DEFAULT);
+  }
+
+  /** Creates a checker for the {@link IsolationLevel} of the same name. */
+  public IsolationChecker(Items items, Consistency consistency, Budget budget) {
+    this(items, consistency.level(), budget);
+  }
+
+  /** Creates a checker for what a database promises, with the default budget. */
+  public IsolationChecker(Items items, IsolationLevel level) {
+    this(items, level, Budget.DEFAULT);
   }
 
   /**
@@ -51,10 +60,59 @@ public final class IsolationChecker {
    * @param budget for each history; a configuration is a pair of writes whose order is derived or
    *     tried
    */
-  public IsolationChecker(Items items, Consistency consistency, Budget budget) {
+  public IsolationChecker(Items items, IsolationLevel level, Budget budget) {
+    this(items, Requirement.of(level), budget);
+  }
+
+  private IsolationChecker(Items items, Requirement requirement, Budget budget) {
     this.items = items;
-    this.consistency = consistency;
+    this.requirement = requirement;
     this.budget = budget;
+  }
+
+  /**
+   * Decides every level, with the default budget; {@link Levels#strongest} names the strongest.
+   *
+   * @throws HistoryException as {@link #check} does
+   */
+  public static Levels levels(Items items, History history) throws HistoryException {
+    return levels(items, history, Budget.DEFAULT);
+  }
+
+  /**
+   * Decides every level. Those that are open when the budget runs out, or when the thread is
+   * interrupted, are inconclusive.
+   *
+   * @param budget its time is for all levels together, its configurations are for each
+   * @throws HistoryException as {@link #check} does
+   */
+  public static Levels levels(Items items, History history, Budget budget) throws HistoryException {
+    return LevelSearch.run(history, items == Items.LISTS, new Allowance(budget));
+  }
+
+  /**
+   * Returns a checker for which this kind of anomaly is no violation. If it is {@linkplain
+   * AnomalyKind#isCycle a cycle}, all milder cycles are allowed with it: G0, G1c, G-single,
+   * G-nonadjacent and G2 are each milder than the one before. Otherwise the reads that show it are
+   * left out, and the rest of the history has to meet the level.
+   */
+  public IsolationChecker allowing(AnomalyKind kind) {
+    return allowing(kind, Anomaly.Order.NONE);
+  }
+
+  /**
+   * Returns a checker that allows a kind of cycle, and the milder ones, only if they need this
+   * order or real time. A stale read is a G-single that needs real time.
+   *
+   * @throws IllegalArgumentException if there is an order, and the kind is no cycle
+   */
+  public IsolationChecker allowing(AnomalyKind kind, Anomaly.Order order) {
+    return new IsolationChecker(items, requirement.allowing(kind, order), budget);
+  }
+
+  /** Says whether an anomaly is a violation: the level excludes it, and it is not allowed. */
+  public boolean forbids(Anomaly anomaly) {
+    return requirement.forbids(anomaly);
   }
 
   /**
@@ -65,80 +123,84 @@ public final class IsolationChecker {
    */
   public Isolation check(History history) throws HistoryException {
     Allowance allowance = new Allowance(budget);
-    Findings findings = new Findings();
+    Findings findings = new Findings(requirement.excused());
     boolean holds = false;
     Optional<String> exhausted = Optional.empty();
     try {
       TransactionReader reader = TransactionReader.read(history, items == Items.LISTS, allowance);
-      Evidence evidence = Evidence.of(reader, Rules.of(consistency), findings, allowance);
+      Evidence evidence = infer(reader, findings, allowance);
       Optional<Anomaly> violation = Optional.empty();
-      if (!findings.exclude(consistency)) {
-        violation = decide(evidence, consistency, allowance);
+      if (!isViolated(findings)) {
+        for (Rules rules : requirement.toDecide()) {
+          violation = violation.or(() -> Decision.violation(evidence, rules, allowance));
+        }
         holds = violation.isEmpty();
       }
-      exhausted = findMore(evidence, holds, findings, allowance);
-      violation.filter(anomaly -> !findings.exclude(weakest(anomaly))).ifPresent(findings::add);
+      // A fractured read would be found again as a G-single, and be called allowed.
+      if (violation.filter(anomaly -> anomaly.weakest().areOfVisibility()).isEmpty()) {
+        exhausted = findMore(evidence, holds, findings, allowance);
+      }
+      violation.filter(anomaly -> isNew(anomaly, findings)).ifPresent(findings::add);
     } catch (Allowance.Exhausted e) {
       exhausted = Optional.ofNullable(e.getMessage());
     }
-    List<Anomaly> anomalies =
-        findings.anomalies().stream()
-            .distinct()
-            .sorted(
-                Comparator.comparing(Anomaly::order)
-                    .thenComparing(Anomaly::kind)
-                    .thenComparingInt(anomaly -> anomaly.transactions().size()))
-            .toList();
-    return new Isolation(
-        findings.exclude(consistency)
+    return findings.result(
+        history,
+        isViolated(findings)
             ? HistoryVerdict.VIOLATED
             : holds ? HistoryVerdict.HOLDS : HistoryVerdict.INCONCLUSIVE,
-        history.operations().size(),
-        (int) history.operations().stream().filter(Operation::isOk).count(),
-        anomalies,
-        findings.counts(),
-        Consistency.excludedBy(anomalies),
         holds ? Optional.empty() : exhausted);
   }
 
-  private static Optional<Anomaly> decide(
-      Evidence evidence, Consistency level, Allowance allowance) {
-    Decision decision = new Decision(evidence, Rules.of(level), allowance);
-    return decision.verdict() == HistoryVerdict.HOLDS
-        ? Optional.empty()
-        : Optional.of(decision.anomaly());
+  /** Returns the evidence of all reads but those that show an allowed anomaly. */
+  private Evidence infer(TransactionReader reader, Findings findings, Allowance allowance) {
+    Evidence evidence = Evidence.of(reader, requirement.level().rules(), findings, allowance);
+    if (findings.excused().isEmpty()) {
+      return evidence;
+    }
+    Findings rest = new Findings(requirement.excused());
+    evidence = infer(reader.without(findings.excused(), allowance), rest, allowance);
+    if (!isViolated(findings)) {
+      rest.anomalies().stream().filter(this::forbids).forEach(findings::add);
+    }
+    return evidence;
   }
 
-  private static Consistency weakest(Anomaly anomaly) {
-    return Consistency.excludedBy(List.of(anomaly)).getFirst();
+  private boolean isViolated(Findings findings) {
+    return findings.anomalies().stream().anyMatch(this::forbids);
+  }
+
+  /** Says whether the findings lack the violation, or a level that this anomaly excludes. */
+  private boolean isNew(Anomaly anomaly, Findings findings) {
+    return !isViolated(findings)
+        || Arrays.stream(IsolationLevel.values())
+            .anyMatch(level -> level.excludes(anomaly) && !findings.exclude(level.rules()));
   }
 
   /** Finds the cycles of every kind, and the weakest level that is violated. Returns why not. */
   private Optional<String> findMore(
       Evidence evidence, boolean holds, Findings findings, Allowance allowance) {
     Optional<String> exhausted = Optional.empty();
+    Rules asked = requirement.level().rules();
     for (Anomaly.Order order : Anomaly.Order.values()) {
       try {
-        if (order.compareTo(Rules.of(consistency).order()) <= 0) {
+        if (order.compareTo(asked.order()) <= 0) {
           CycleSearch.run(evidence.graph(), findings, order, allowance.atMost(EXTRA_STEPS));
         }
       } catch (Allowance.Exhausted e) {
         exhausted = Optional.ofNullable(e.getMessage());
       }
     }
-    for (Consistency level : SEARCHED) {
+    for (Rules rules : SEARCHED) {
       try {
-        if (!holds && isWeaker(level) && !findings.exclude(level)) {
-          decide(evidence, level, allowance.atMost(EXTRA_STEPS)).ifPresent(findings::add);
+        if (!holds && asked.include(rules) && !asked.equals(rules) && !findings.exclude(rules)) {
+          Decision.violation(evidence, rules, allowance.atMost(EXTRA_STEPS))
+              .ifPresent(findings::add);
         }
       } catch (Allowance.Exhausted e) {
         exhausted = Optional.ofNullable(e.getMessage());
       }
     }
     return exhausted;
-  }
-
-  private boolean isWeaker(Consistency level) {
-    return level.compareTo(consistency) < 0 && !Rules.of(level).equals(Rules.of(consistency));
   }
 }

@@ -127,6 +127,7 @@ final class ListAppend {
       Transaction transaction, Step step, @Nullable List<Value> before, List<Value> own) {
     findings.add(
         AnomalyKind.INTERNAL,
+        step.key(),
         List.of(transaction),
         transaction.name()
             + " read "
@@ -189,6 +190,7 @@ final class ListAppend {
   private void future(Value key, Read read, Value own) {
     findings.add(
         AnomalyKind.FUTURE_READ,
+        key,
         List.of(read.transaction()),
         read.transaction().name()
             + " read "
@@ -206,6 +208,7 @@ final class ListAppend {
     for (Value element : read.elements()) {
       Write write = writes.get(element);
       if (places.putIfAbsent(element, places.size()) != null) {
+        findings.excused().with(AnomalyKind.DUPLICATE_ELEMENTS, key, element);
         findings.add(
             AnomalyKind.DUPLICATE_ELEMENTS,
             List.of(witness),
@@ -213,6 +216,7 @@ final class ListAppend {
         continue;
       }
       if (write == null) {
+        findings.excused().with(AnomalyKind.UNWRITTEN_READ, key, element);
         findings.add(
             AnomalyKind.UNWRITTEN_READ,
             List.of(witness),
@@ -223,6 +227,7 @@ final class ListAppend {
       graph.see(writer.number());
       if (writer.operation().outcome() == Outcome.FAILED) {
         aborted = writer;
+        findings.excused().with(AnomalyKind.G1A, key, element);
         findings.add(
             AnomalyKind.G1A,
             List.of(writer, witness),
@@ -266,6 +271,7 @@ final class ListAppend {
           && places.getOrDefault(write.previous(), places.size())
               > places.getOrDefault(element, 0)) {
         Transaction writer = graph.transaction(write.transaction());
+        findings.excused().all(AnomalyKind.INCOMPATIBLE_ORDER, key);
         findings.add(
             AnomalyKind.INCOMPATIBLE_ORDER,
             List.of(longest.transaction(), writer),
@@ -289,6 +295,7 @@ final class ListAppend {
     if (!write.next().isNil()) {
       findings.add(
           AnomalyKind.G1B,
+          key,
           List.of(writer, read.transaction()),
           read.transaction().name()
               + " read "
@@ -304,6 +311,7 @@ final class ListAppend {
   }
 
   private void incompatible(Value key, Read read, Read longest) {
+    findings.excused().all(AnomalyKind.INCOMPATIBLE_ORDER, key);
     findings.add(
         AnomalyKind.INCOMPATIBLE_ORDER,
         List.of(read.transaction(), longest.transaction()),

@@ -80,6 +80,7 @@ final class RegisterInference {
       } else if (!known.equals(step.value()) && !ahead) {
         findings.add(
             AnomalyKind.INTERNAL,
+            step.key(),
             List.of(transaction),
             transaction.name()
                 + " read "
@@ -122,6 +123,7 @@ final class RegisterInference {
     if (write == null && !value.isNil()) {
       findings.add(
           AnomalyKind.UNWRITTEN_READ,
+          step.key(),
           List.of(transaction),
           read(transaction, step) + ", which nobody wrote");
       return false;
@@ -132,6 +134,7 @@ final class RegisterInference {
       }
       findings.add(
           AnomalyKind.FUTURE_READ,
+          step.key(),
           List.of(transaction),
           read(transaction, step) + ", which it wrote itself, later");
       return true;
@@ -159,6 +162,7 @@ final class RegisterInference {
     if (writer.operation().outcome() == Outcome.FAILED) {
       findings.add(
           AnomalyKind.G1A,
+          step.key(),
           List.of(writer, transaction),
           read(transaction, step)
               + ", which "
@@ -170,6 +174,7 @@ final class RegisterInference {
     if (!write.next().isNil()) {
       findings.add(
           AnomalyKind.G1B,
+          step.key(),
           List.of(writer, transaction),
           read(transaction, step)
               + ", and "

@@ -8,30 +8,35 @@ package dev.lockstep.history.transaction;
  */
 record Rules(Cycles cycles, Anomaly.Order order) {
 
-  /** What a forbidden cycle is made of. */
+  /** What a forbidden cycle is made of. Each forbids all that those before it forbid. */
   enum Cycles {
     /** Writes. */
     WRITES,
     /** Writes and reads of them. */
     DEPENDENCIES,
+    /** Also a read that misses a write of a transaction that the reader has seen directly. */
+    FRACTURED,
+    /** Also a read that misses a write in the causal past of the reader. */
+    CAUSAL,
+    /** Dependencies, and at most one anti-dependency. */
+    SINGLE,
     /** Anti-dependencies as well, but no two in a row (Cerone and Gotsman 2016). */
     NONADJACENT,
     /** Anything. */
     ALL
   }
 
-  static Rules of(Consistency level) {
-    return switch (level) {
-      case READ_UNCOMMITTED -> new Rules(Cycles.WRITES, Anomaly.Order.NONE);
-      case READ_COMMITTED -> new Rules(Cycles.DEPENDENCIES, Anomaly.Order.NONE);
-      case SNAPSHOT_ISOLATION -> new Rules(Cycles.NONADJACENT, Anomaly.Order.NONE);
-      case REPEATABLE_READ, SERIALIZABLE -> new Rules(Cycles.ALL, Anomaly.Order.NONE);
-      case STRONG_SESSION_SERIALIZABLE -> new Rules(Cycles.ALL, Anomaly.Order.PROCESS);
-      case STRICT_SERIALIZABLE -> new Rules(Cycles.ALL, Anomaly.Order.REALTIME);
-    };
+  /** Says whether these rules forbid all that the others do. */
+  boolean include(Rules others) {
+    return cycles.compareTo(others.cycles) >= 0 && order.compareTo(others.order) >= 0;
   }
 
-  /** Says whether edges of this type can be part of a forbidden cycle. */
+  /** Says whether {@link Visibility} decides these rules. */
+  boolean areOfVisibility() {
+    return cycles == Cycles.FRACTURED || cycles == Cycles.CAUSAL;
+  }
+
+  /** Says whether edges of this type are arcs of the {@link Polygraph}. */
   boolean counts(Edge.Type type) {
     return switch (type) {
       case WW -> true;
@@ -43,8 +48,8 @@ record Rules(Cycles cycles, Anomaly.Order order) {
   }
 
   /**
-   * Says whether the order of versions has to be sought. Without anti-dependencies, versions can
-   * follow any topological order of their writers.
+   * Says whether the polygraph has choices. Without anti-dependencies, versions can follow any
+   * topological order of their writers.
    */
   boolean ordersVersions() {
     return cycles == Cycles.NONADJACENT || cycles == Cycles.ALL;

@@ -79,6 +79,18 @@ final class TransactionReader {
     return part;
   }
 
+  /** Returns the same transactions without some of their reads. */
+  TransactionReader without(ExcusedReads reads, Allowance allowance) {
+    TransactionReader rest = new TransactionReader(history, lists);
+    for (Transaction transaction : transactions) {
+      allowance.spend(20L * transaction.steps().size());
+      rest.add(
+          transaction.operation(),
+          transaction.steps().stream().filter(step -> !reads.contains(transaction, step)).toList());
+    }
+    return rest;
+  }
+
   private boolean isOf(Set<Integer> writers, Value key, Value value) {
     Write write = writes.getOrDefault(key, Map.of()).get(value);
     return write != null && writers.contains(write.transaction());

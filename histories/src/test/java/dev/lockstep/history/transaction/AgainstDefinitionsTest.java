@@ -6,46 +6,131 @@ import dev.lockstep.history.Cases;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.linearizability.Budget;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.RandomTransactions.Shape;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checker against {@link Definitions}, for every level. */
 class AgainstDefinitionsTest {
 
   private static final int QUICK = 1000;
 
-  private static Isolation check(History history, boolean lists, Consistency consistency) {
+  /** A level with an allowed cycle, and the levels that are left of it. */
+  private record Allowed(
+      IsolationLevel level, AnomalyKind kind, Anomaly.Order order, List<IsolationLevel> left) {}
+
+  private static final List<Allowed> ALLOWED =
+      List.of(
+          new Allowed(
+              IsolationLevel.STRICT_SERIALIZABLE,
+              AnomalyKind.G_SINGLE,
+              Anomaly.Order.REALTIME,
+              List.of(
+                  IsolationLevel.STRONG_SESSION_SERIALIZABLE,
+                  IsolationLevel.STRONG_READ_COMMITTED)),
+          new Allowed(
+              IsolationLevel.STRICT_SERIALIZABLE,
+              AnomalyKind.G2,
+              Anomaly.Order.PROCESS,
+              List.of(IsolationLevel.SERIALIZABLE, IsolationLevel.STRONG_SNAPSHOT_ISOLATION)),
+          new Allowed(
+              IsolationLevel.SERIALIZABLE,
+              AnomalyKind.WRITE_SKEW,
+              Anomaly.Order.NONE,
+              List.of(IsolationLevel.SNAPSHOT_ISOLATION)),
+          new Allowed(
+              IsolationLevel.CAUSAL,
+              AnomalyKind.CAUSALITY_VIOLATION,
+              Anomaly.Order.NONE,
+              List.of(IsolationLevel.READ_ATOMIC)));
+
+  private static HistoryVerdict verdict(boolean holds) {
+    return holds ? HistoryVerdict.HOLDS : HistoryVerdict.VIOLATED;
+  }
+
+  private static List<IsolationLevel> excluded(History history, boolean lists) {
+    Definitions definitions = new Definitions(history, lists);
+    return Arrays.stream(IsolationLevel.values())
+        .filter(level -> !definitions.allow(level))
+        .toList();
+  }
+
+  /** Where the checker and the definitions differ, in either direction. */
+  private static String difference(History history, boolean lists) {
     try {
-      return new IsolationChecker(
-              lists ? IsolationChecker.Items.LISTS : IsolationChecker.Items.REGISTERS, consistency)
-          .check(history);
+      Items items = lists ? Items.LISTS : Items.REGISTERS;
+      List<IsolationLevel> right = excluded(history, lists);
+      return inLevels(history, items, right) + inAllowedCycles(history, items, right);
     } catch (HistoryException e) {
       throw new AssertionError(e);
     }
   }
 
-  private static List<Consistency> excluded(History history, boolean lists) {
-    Definitions definitions = new Definitions(history, lists);
-    return Arrays.stream(Consistency.values()).filter(level -> !definitions.allow(level)).toList();
-  }
-
-  /** Where the checker and the definitions differ, in either direction. */
-  private static String difference(History history, boolean lists) {
-    List<Consistency> right = excluded(history, lists);
-    for (Consistency level : Consistency.values()) {
-      Isolation found = check(history, lists, level);
-      HistoryVerdict verdict =
-          right.contains(level) ? HistoryVerdict.VIOLATED : HistoryVerdict.HOLDS;
-      if (found.verdict() != verdict || !right.containsAll(found.excluded())) {
+  private static String inLevels(History history, Items items, List<IsolationLevel> right)
+      throws HistoryException {
+    Levels all = IsolationChecker.levels(items, history);
+    for (IsolationLevel level : IsolationLevel.values()) {
+      Isolation found = new IsolationChecker(items, level).check(history);
+      HistoryVerdict verdict = verdict(!right.contains(level));
+      if (found.verdict() != verdict || !right.containsAll(found.excludedLevels())) {
         return level + " " + found.verdict() + " " + found.anomalies() + ", excluded " + right;
+      }
+      if (all.verdicts().get(level) != verdict
+          || verdict(all.strongest().stream().anyMatch(one -> one.implies(level))) != verdict) {
+        return all + ", excluded " + right;
       }
     }
     return "";
+  }
+
+  private static String inAllowedCycles(History history, Items items, List<IsolationLevel> right)
+      throws HistoryException {
+    for (Allowed allowed : ALLOWED) {
+      Isolation found =
+          new IsolationChecker(items, allowed.level())
+              .allowing(allowed.kind(), allowed.order())
+              .check(history);
+      if (found.verdict() != verdict(Collections.disjoint(allowed.left(), right))) {
+        return allowed + " " + found;
+      }
+    }
+    return "";
+  }
+
+  /** The search by itself too, because the checker needs it only if there is a long fork. */
+  private static void agreeWithLongForks(
+      History history,
+      boolean lists,
+      IsolationLevel level,
+      BiPredicate<Operation, Operation> before)
+      throws HistoryException {
+    HistoryVerdict right = verdict(new Definitions(history, lists).allowWithLongForks(before));
+    IsolationChecker checker = new IsolationChecker(lists ? Items.LISTS : Items.REGISTERS, level);
+    assertThat(checker.allowing(AnomalyKind.G_NONADJACENT).check(history).verdict())
+        .isEqualTo(right);
+
+    Rules rules = new Rules(Rules.Cycles.SINGLE, level.rules().order());
+    Allowance allowance = new Allowance(Budget.DEFAULT);
+    Findings findings = new Findings();
+    Evidence evidence =
+        Evidence.of(TransactionReader.read(history, lists, allowance), rules, findings, allowance);
+    assertThat(
+            findings.exclude(rules)
+                ? HistoryVerdict.VIOLATED
+                : new Decision(evidence, rules, allowance).verdict())
+        .isEqualTo(right);
   }
 
   private static void agree(long seed, boolean lists, boolean readBeforeWrite) {
@@ -62,8 +147,8 @@ class AgainstDefinitionsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Consistency.class)
-  void every_level_is_kept_by_some_random_histories_and_by_some_not(Consistency level) {
+  @EnumSource(IsolationLevel.class)
+  void every_level_is_kept_by_some_random_histories_and_by_some_not(IsolationLevel level) {
     int allowed = 0;
     for (int seed = 0; seed < 200; seed++) {
       History history = RandomTransactions.of(seed, new Shape(true, 4, 2, false));
@@ -71,6 +156,49 @@ class AgainstDefinitionsTest {
     }
 
     assertThat(allowed).isBetween(50, 199);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void partial_views_are_judged_as_the_definitions_say_and_tell_levels_apart(boolean lists) {
+    Set<IsolationLevel> strongest = EnumSet.noneOf(IsolationLevel.class);
+    Cases.run(
+        "partial views",
+        300,
+        seed -> {
+          History history = PartialViews.of(seed, lists);
+          agree(history, lists);
+          strongest.addAll(
+              IsolationChecker.levels(lists ? Items.LISTS : Items.REGISTERS, history).strongest());
+        });
+    assertThat(strongest)
+        .contains(
+            IsolationLevel.READ_COMMITTED,
+            IsolationLevel.STRONG_SESSION_READ_COMMITTED,
+            IsolationLevel.STRONG_READ_COMMITTED,
+            IsolationLevel.READ_ATOMIC,
+            IsolationLevel.CAUSAL,
+            IsolationLevel.STRONG_SESSION_SNAPSHOT_ISOLATION);
+  }
+
+  @Test
+  void allowed_long_forks_are_judged_as_the_definition_says() {
+    Cases.run(
+        "long forks",
+        600,
+        seed -> {
+          boolean lists = seed % 2 == 0;
+          History history =
+              seed % 3 == 0
+                  ? RandomTransactions.of(seed, new Shape(lists, 4, 3, false))
+                  : PartialViews.of(seed, lists);
+          agreeWithLongForks(
+              history, lists, IsolationLevel.SNAPSHOT_ISOLATION, Definitions.UNORDERED);
+          agreeWithLongForks(
+              history, lists, IsolationLevel.STRONG_SESSION_SERIALIZABLE, Definitions.SESSION);
+          agreeWithLongForks(
+              history, lists, IsolationLevel.STRICT_SERIALIZABLE, Definitions.REAL_TIME);
+        });
   }
 
   @Test

@@ -5,12 +5,15 @@ import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Value;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * Isolation levels by their definitions, for histories of a few transactions: is there an outcome
@@ -49,6 +52,12 @@ final class Definitions {
 
   private record Pair(Txn from, Txn to) {}
 
+  static final BiPredicate<Operation, Operation> UNORDERED = (a, b) -> false;
+  static final BiPredicate<Operation, Operation> SESSION =
+      (a, b) -> a.process().equals(b.process()) && a.invoked() < b.invoked();
+  static final BiPredicate<Operation, Operation> REAL_TIME =
+      (a, b) -> a.isOk() && a.returned() < b.invoked();
+
   private final boolean lists;
   private final List<Txn> all = new ArrayList<>();
   private final Set<Value> keys = new HashSet<>();
@@ -73,12 +82,44 @@ final class Definitions {
   }
 
   /** Says whether a database that gives this level can have given these answers. */
-  boolean allow(Consistency level) {
-    if (level == Consistency.READ_UNCOMMITTED) {
+  boolean allow(IsolationLevel level) {
+    if (level == IsolationLevel.READ_UNCOMMITTED) {
       // Others than those that were answered may have aborted, whoever read from them.
       return all.stream().allMatch(this::readsWhatWasWritten)
-          && versions(answered(), new ArrayList<>(keys), new HashMap<>(), level);
+          && acyclic(answered(), level, UNORDERED);
     }
+    return outcomes(committed -> allow(level, committed));
+  }
+
+  /** Says whether some order of versions has no cycle with fewer than two anti-dependencies. */
+  boolean allowWithLongForks(BiPredicate<Operation, Operation> before) {
+    return outcomes(
+        committed ->
+            committed.stream().allMatch(this::agreesWithItself)
+                && versions(
+                    committed,
+                    new ArrayList<>(keys),
+                    new HashMap<>(),
+                    IsolationLevel.READ_COMMITTED,
+                    orders -> needsTwo(committed, orders, before)));
+  }
+
+  private boolean needsTwo(
+      List<Txn> committed,
+      Map<Value, List<Value>> orders,
+      BiPredicate<Operation, Operation> before) {
+    Set<Pair> dependencies = edges(committed, orders, IsolationLevel.READ_COMMITTED, before);
+    for (Pair any : edges(committed, orders, IsolationLevel.REPEATABLE_READ, before)) {
+      Set<Pair> edges = new HashSet<>(dependencies);
+      edges.add(any);
+      if (!isAcyclic(committed, edges)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean outcomes(Predicate<List<Txn>> allowed) {
     List<Txn> pending = all.stream().filter(txn -> txn.is(Outcome.PENDING)).toList();
     for (int chosen = 0; chosen < 1 << pending.size(); chosen++) {
       List<Txn> committed = answered();
@@ -87,7 +128,7 @@ final class Definitions {
           committed.add(pending.get(i));
         }
       }
-      if (allow(level, committed)) {
+      if (allowed.test(committed)) {
         return true;
       }
     }
@@ -98,39 +139,94 @@ final class Definitions {
     return new ArrayList<>(all.stream().filter(txn -> txn.is(Outcome.OK)).toList());
   }
 
-  private boolean allow(Consistency level, List<Txn> committed) {
+  private boolean allow(IsolationLevel level, List<Txn> committed) {
     return switch (level) {
       case READ_UNCOMMITTED -> throw new AssertionError();
-      case READ_COMMITTED -> versions(committed, new ArrayList<>(keys), new HashMap<>(), level);
+      case READ_COMMITTED -> acyclic(committed, level, UNORDERED);
+      case STRONG_SESSION_READ_COMMITTED -> acyclic(committed, level, SESSION);
+      case STRONG_READ_COMMITTED -> acyclic(committed, level, REAL_TIME);
+      case READ_ATOMIC -> views(committed, new LinkedHashMap<>(), false);
+      case CAUSAL -> views(committed, new LinkedHashMap<>(), true);
       case REPEATABLE_READ ->
           committed.stream().allMatch(this::agreesWithItself)
-              && versions(committed, new ArrayList<>(keys), new HashMap<>(), level);
-      case SNAPSHOT_ISOLATION -> snapshots(new ArrayList<>(committed), new HashMap<>(), Map.of());
-      case SERIALIZABLE -> serial(committed, Map.of(), (a, b) -> false);
-      case STRONG_SESSION_SERIALIZABLE ->
-          serial(
-              committed,
-              Map.of(),
-              (a, b) ->
-                  a.operation().process().equals(b.operation().process())
-                      && a.operation().invoked() < b.operation().invoked());
-      case STRICT_SERIALIZABLE ->
-          serial(
-              committed,
-              Map.of(),
-              (a, b) -> a.is(Outcome.OK) && a.operation().returned() < b.operation().invoked());
+              && acyclic(committed, level, UNORDERED);
+      case SNAPSHOT_ISOLATION -> snapshots(committed, Map.of(), Map.of(), UNORDERED);
+      case STRONG_SESSION_SNAPSHOT_ISOLATION -> snapshots(committed, Map.of(), Map.of(), SESSION);
+      case STRONG_SNAPSHOT_ISOLATION -> snapshots(committed, Map.of(), Map.of(), REAL_TIME);
+      case SERIALIZABLE -> serial(committed, Map.of(), UNORDERED);
+      case STRONG_SESSION_SERIALIZABLE -> serial(committed, Map.of(), SESSION);
+      case STRICT_SERIALIZABLE -> serial(committed, Map.of(), REAL_TIME);
     };
+  }
+
+  private static boolean isFirst(
+      Txn txn, Collection<Txn> others, BiPredicate<Operation, Operation> before) {
+    return others.stream().noneMatch(other -> before.test(other.operation(), txn.operation()));
+  }
+
+  // ---- Each transaction sees some of those that committed before it.
+
+  /**
+   * A view has all earlier transactions of its session; a transitive one has their views, too.
+   *
+   * @param done the view of each transaction so far, in the order of commits
+   */
+  private boolean views(List<Txn> left, Map<Txn, List<Txn>> done, boolean transitive) {
+    List<Txn> order = List.copyOf(done.keySet());
+    for (Txn next : left) {
+      List<Txn> rest = left.stream().filter(other -> !other.equals(next)).toList();
+      List<List<Txn>> tried = new ArrayList<>();
+      boolean possible = isFirst(next, rest, SESSION) && readsPrefixes(next, order);
+      for (int chosen = 0; possible && chosen < 1 << order.size(); chosen++) {
+        List<Txn> view = new ArrayList<>();
+        List<Txn> unseen = new ArrayList<>();
+        for (int i = 0; i < order.size(); i++) {
+          ((chosen & (1 << i)) != 0 ? view : unseen).add(order.get(i));
+        }
+        // A view that contains one that has failed only demands more of later transactions.
+        if (tried.stream().noneMatch(view::containsAll)
+            && isFirst(next, unseen, SESSION)
+            && (!transitive || view.stream().map(done::get).allMatch(view::containsAll))
+            && sees(next, state(view))) {
+          tried.add(view);
+          done.put(next, view);
+          if (views(rest, done, transitive)) {
+            return true;
+          }
+          done.remove(next);
+        }
+      }
+    }
+    return left.isEmpty();
+  }
+
+  /** There is one list for each item, and a read has no gaps. */
+  private boolean readsPrefixes(Txn txn, List<Txn> earlier) {
+    Map<Value, List<Value>> whole = after(txn, state(earlier));
+    return !lists
+        || !txn.is(Outcome.OK)
+        || txn.accesses().stream()
+            .allMatch(
+                one -> one.write() || begins(whole.getOrDefault(one.key(), List.of()), seen(one)));
+  }
+
+  private Map<Value, List<Value>> state(List<Txn> txns) {
+    Map<Value, List<Value>> state = Map.of();
+    for (Txn txn : txns) {
+      state = after(txn, state);
+    }
+    return state;
   }
 
   // ---- One transaction after the other, and snapshots.
 
   private boolean serial(
-      List<Txn> left, Map<Value, List<Value>> state, BiPredicate<Txn, Txn> before) {
+      List<Txn> left, Map<Value, List<Value>> state, BiPredicate<Operation, Operation> before) {
     if (left.isEmpty()) {
       return true;
     }
     for (Txn next : left) {
-      if (left.stream().noneMatch(other -> before.test(other, next)) && sees(next, state)) {
+      if (isFirst(next, left, before) && sees(next, state)) {
         List<Txn> rest = new ArrayList<>(left);
         rest.remove(next);
         if (serial(rest, after(next, state), before)) {
@@ -148,17 +244,22 @@ final class Definitions {
    * @param open what each transaction saw when it began
    */
   private boolean snapshots(
-      List<Txn> left, Map<Txn, Map<Value, List<Value>>> open, Map<Value, List<Value>> state) {
+      List<Txn> left,
+      Map<Txn, Map<Value, List<Value>>> open,
+      Map<Value, List<Value>> state,
+      BiPredicate<Operation, Operation> before) {
     if (left.isEmpty() && open.isEmpty()) {
       return true;
     }
     for (Txn next : left) {
-      if (sees(next, state)) {
+      if (isFirst(next, left, before)
+          && isFirst(next, open.keySet(), before)
+          && sees(next, state)) {
         List<Txn> rest = new ArrayList<>(left);
         rest.remove(next);
         Map<Txn, Map<Value, List<Value>>> more = new HashMap<>(open);
         more.put(next, state);
-        if (snapshots(rest, more, state)) {
+        if (snapshots(rest, more, state, before)) {
           return true;
         }
       }
@@ -175,7 +276,7 @@ final class Definitions {
       if (first) {
         Map<Txn, Map<Value, List<Value>>> fewer = new HashMap<>(open);
         fewer.remove(next);
-        if (snapshots(left, fewer, after(next, state))) {
+        if (snapshots(left, fewer, after(next, state), before)) {
           return true;
         }
       }
@@ -282,11 +383,25 @@ final class Definitions {
     return from >= 0 && list.subList(from, list.size()).equals(end.subList(1, end.size()));
   }
 
+  private boolean acyclic(
+      List<Txn> committed, IsolationLevel level, BiPredicate<Operation, Operation> before) {
+    return versions(
+        committed,
+        new ArrayList<>(keys),
+        new HashMap<>(),
+        level,
+        orders -> isAcyclic(committed, edges(committed, orders, level, before)));
+  }
+
   /** Tries all orders of the versions of each item. */
   private boolean versions(
-      List<Txn> committed, List<Value> left, Map<Value, List<Value>> orders, Consistency level) {
+      List<Txn> committed,
+      List<Value> left,
+      Map<Value, List<Value>> orders,
+      IsolationLevel level,
+      Predicate<Map<Value, List<Value>>> allowed) {
     if (left.isEmpty()) {
-      return isAcyclic(committed, edges(committed, orders, level));
+      return allowed.test(orders);
     }
     Value key = left.getFirst();
     List<Value> written = new ArrayList<>();
@@ -298,7 +413,7 @@ final class Definitions {
     for (List<Value> order : permutations(written)) {
       if (fits(committed, key, order, level)) {
         orders.put(key, order);
-        if (versions(committed, left.subList(1, left.size()), orders, level)) {
+        if (versions(committed, left.subList(1, left.size()), orders, level, allowed)) {
           return true;
         }
       }
@@ -307,8 +422,8 @@ final class Definitions {
   }
 
   /** Says whether all reads of an item are of versions in this order. */
-  private boolean fits(List<Txn> committed, Value key, List<Value> order, Consistency level) {
-    if (level == Consistency.READ_UNCOMMITTED) {
+  private boolean fits(List<Txn> committed, Value key, List<Value> order, IsolationLevel level) {
+    if (level == IsolationLevel.READ_UNCOMMITTED) {
       return !lists || fitsDirtyReads(committed, key, order);
     }
     for (Txn txn : committed) {
@@ -383,8 +498,17 @@ final class Definitions {
     return start.size() <= list.size() && list.subList(0, start.size()).equals(start);
   }
 
-  private Set<Pair> edges(List<Txn> committed, Map<Value, List<Value>> orders, Consistency level) {
+  private Set<Pair> edges(
+      List<Txn> committed,
+      Map<Value, List<Value>> orders,
+      IsolationLevel level,
+      BiPredicate<Operation, Operation> before) {
     Set<Pair> edges = new HashSet<>();
+    for (Txn txn : committed) {
+      committed.stream()
+          .filter(other -> before.test(txn.operation(), other.operation()))
+          .forEach(later -> edges.add(new Pair(txn, later)));
+    }
     orders.forEach(
         (key, order) -> {
           for (int i = 1; i < order.size(); i++) {
@@ -393,7 +517,7 @@ final class Definitions {
                     writer(committed, key, order.get(i - 1)),
                     writer(committed, key, order.get(i))));
           }
-          if (level == Consistency.READ_UNCOMMITTED) {
+          if (level == IsolationLevel.READ_UNCOMMITTED) {
             return;
           }
           for (Txn txn : committed) {
@@ -407,7 +531,7 @@ final class Definitions {
               }
               boolean own = !seen.isEmpty() && txn.writes(key).contains(seen.getLast());
               int next = seen.isEmpty() ? 0 : order.indexOf(seen.getLast()) + 1;
-              if (level == Consistency.REPEATABLE_READ && !own && next < order.size()) {
+              if (level == IsolationLevel.REPEATABLE_READ && !own && next < order.size()) {
                 edges.add(new Pair(txn, writer(committed, key, order.get(next))));
               }
             }

@@ -1,0 +1,124 @@
+package dev.lockstep.history.transaction;
+
+import dev.lockstep.history.Value;
+import dev.lockstep.history.transaction.ReadsFrom.Read;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
+
+/**
+ * Finds for each read the last writers of its item in the causal past of the reader, with vector
+ * clocks. A clock has one entry for each path of a cover of the graph, and there are no more paths
+ * than sessions. A block of entries is computed at a time, so memory is linear.
+ */
+final class CausalPast {
+
+  private static final int BLOCK = 32;
+
+  private final ReadsFrom seen;
+  private final Digraph graph;
+  private final Allowance allowance;
+  private final int[] order;
+  private final int[] paths;
+  private final int pathCount;
+
+  /** For each transaction and path of the block, one more than the last place that it has seen. */
+  private final int[] clocks;
+
+  /**
+   * Prepares it.
+   *
+   * @param order all transactions, each after those that it has seen
+   */
+  CausalPast(ReadsFrom seen, int[] order, Allowance allowance) {
+    this.seen = seen;
+    this.order = order;
+    this.allowance = allowance;
+    graph = seen.graph();
+    paths = new int[order.length];
+    clocks = new int[Math.multiplyExact(order.length, BLOCK)];
+    pathCount = cover();
+  }
+
+  /** A path follows a session, and goes on with another one that begins by reading from its end. */
+  private int cover() {
+    int[] next = new int[order.length];
+    Arrays.fill(next, ReadsFrom.NOBODY);
+    Arrays.fill(paths, -1);
+    for (int node : order) {
+      if (seen.previous(node) != ReadsFrom.NOBODY) {
+        next[seen.previous(node)] = node;
+      }
+    }
+    int count = 0;
+    for (int node : order) {
+      if (graph.firstOut(node) == Digraph.NONE) {
+        continue;
+      }
+      int before = seen.previous(node);
+      for (int arc = graph.firstIn(node);
+          arc != Digraph.NONE && before == ReadsFrom.NOBODY;
+          arc = graph.nextIn(arc)) {
+        if (next[graph.from(arc)] == ReadsFrom.NOBODY) {
+          before = graph.from(arc);
+          next[before] = node;
+        }
+      }
+      paths[node] = before != ReadsFrom.NOBODY && next[before] == node ? paths[before] : count++;
+    }
+    return count;
+  }
+
+  /** Gives each read with those writers, but for those in the past of the version that it read. */
+  void forEach(ObjIntConsumer<Read> action) {
+    for (int first = 0; first < pathCount; first += BLOCK) {
+      Arrays.fill(clocks, 0);
+      List<Map<Value, Ints>> writers =
+          Stream.<Map<Value, Ints>>generate(HashMap::new).limit(BLOCK).toList();
+      boolean begun = false;
+      for (int place = 0; place < order.length; place++) {
+        int node = order[place];
+        if (begun) {
+          merge(node);
+          seen.reads(node).values().forEach(read -> lastWriters(read, writers, action));
+        }
+        int path = paths[node] - first;
+        if (path >= 0 && path < BLOCK) {
+          begun = true;
+          clocks[node * BLOCK + path] = place + 1;
+          for (Value key : seen.writes(node).keySet()) {
+            writers.get(path).computeIfAbsent(key, item -> new Ints()).add(place);
+          }
+        }
+      }
+    }
+  }
+
+  private void merge(int node) {
+    int to = node * BLOCK;
+    allowance.spend(1);
+    for (int arc = graph.firstIn(node); arc != Digraph.NONE; arc = graph.nextIn(arc)) {
+      allowance.spend(8);
+      int from = graph.from(arc) * BLOCK;
+      for (int path = 0; path < BLOCK; path++) {
+        clocks[to + path] = Math.max(clocks[to + path], clocks[from + path]);
+      }
+    }
+  }
+
+  private void lastWriters(Read read, List<Map<Value, Ints>> writers, ObjIntConsumer<Read> action) {
+    allowance.spend(BLOCK);
+    for (int path = 0; path < BLOCK; path++) {
+      int from = read.writer() == ReadsFrom.NOBODY ? 0 : clocks[read.writer() * BLOCK + path];
+      int to = clocks[read.reader() * BLOCK + path];
+      Ints places = from < to ? writers.get(path).get(read.key()) : null;
+      int last = places == null ? -1 : places.lastBelow(to);
+      if (last >= from) {
+        action.accept(read, order[last]);
+      }
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package dev.lockstep.history.transaction;
+
+import dev.lockstep.history.Value;
+import dev.lockstep.history.transaction.Transaction.Step;
+import dev.lockstep.history.transaction.TransactionReader.Write;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Whom each committed transaction has seen directly: the writers of all values and elements that it
+ * read, and the transaction before it in its session. The history must be read committed, and each
+ * transaction must agree with itself.
+ */
+final class ReadsFrom {
+
+  /** In place of a transaction. */
+  static final int NOBODY = -1;
+
+  /**
+   * What a transaction found in an item, apart from its own writes.
+   *
+   * @param values the elements of a list, or the value of a register; none if it was empty
+   * @param writer of the last of them, or {@link #NOBODY}
+   */
+  record Read(int reader, Value key, List<Value> values, int writer) {
+    Value version() {
+      return values.isEmpty() ? Value.Nil.NIL : values.getLast();
+    }
+  }
+
+  private final TransactionReader history;
+  private final List<Map<Value, Read>> reads = new ArrayList<>();
+  private final List<Map<Value, Value>> writes = new ArrayList<>();
+  private final int[] previous;
+  private final Digraph graph;
+
+  ReadsFrom(Evidence evidence, boolean sessions, Allowance allowance) {
+    history = evidence.reader();
+    previous = new int[history.transactions().size()];
+    graph = new Digraph(previous.length);
+    Arrays.fill(previous, NOBODY);
+    for (Transaction transaction : history.transactions()) {
+      reads.add(new LinkedHashMap<>(4));
+      writes.add(new LinkedHashMap<>(4));
+      if (evidence.graph().isCommitted(transaction.number())) {
+        look(transaction, allowance);
+      }
+      for (Edge edge : evidence.graph().from(transaction.number())) {
+        if (sessions
+            && edge.type() == Edge.Type.PROCESS
+            && evidence.graph().isCommitted(edge.to())) {
+          previous[edge.to()] = edge.from();
+          graph.add(edge.from(), edge.to());
+        }
+      }
+    }
+  }
+
+  private void look(Transaction transaction, Allowance allowance) {
+    int reader = transaction.number();
+    Set<Integer> sources = new LinkedHashSet<>();
+    for (Step step : transaction.steps()) {
+      Value key = step.key();
+      if (step.kind() != Step.Kind.READ) {
+        writes(reader).put(key, step.value());
+      } else if (transaction.isCommitted()
+          && (history.hasLists() || !writes(reader).containsKey(key))) {
+        List<Value> values = values(step);
+        allowance.spend(20 + 5L * values.size());
+        int last = NOBODY;
+        int others = 0;
+        for (Value value : values) {
+          int writer = writer(key, value);
+          if (writer != reader) {
+            sources.add(writer);
+            last = writer;
+            others++;
+          }
+        }
+        reads(reader).putIfAbsent(key, new Read(reader, key, values.subList(0, others), last));
+      }
+    }
+    sources.forEach(source -> graph.add(source, reader));
+  }
+
+  private List<Value> values(Step read) {
+    if (history.hasLists() && read.value() instanceof Value.Sequence list) {
+      return list.elements();
+    }
+    return read.value().isNil() ? List.of() : List.of(read.value());
+  }
+
+  private int writer(Value key, Value value) {
+    Write write = history.writes().getOrDefault(key, Map.of()).get(value);
+    return Objects.requireNonNull(write).transaction();
+  }
+
+  /** Returns a graph with an arc to each transaction from those that it has seen directly. */
+  Digraph graph() {
+    return graph;
+  }
+
+  Map<Value, Read> reads(int transaction) {
+    return reads.get(transaction);
+  }
+
+  /** Returns the last value that a transaction wrote to each item. */
+  Map<Value, Value> writes(int transaction) {
+    return writes.get(transaction);
+  }
+
+  /** Returns the transaction before this one in its session, or {@link #NOBODY}. */
+  int previous(int transaction) {
+    return previous[transaction];
+  }
+
+  /** Returns how one transaction has seen another: by a read, or else in its session. */
+  Edge edge(int seen, int reader) {
+    for (Read read : reads(reader).values()) {
+      for (Value value : read.values()) {
+        if (writer(read.key(), value) == seen) {
+          return new Edge(seen, reader, Edge.Type.WR, read.key(), value, value);
+        }
+      }
+    }
+    return new Edge(seen, reader, Edge.Type.PROCESS, Value.Nil.NIL, Value.Nil.NIL, Value.Nil.NIL);
+  }
+}

@@ -1,0 +1,54 @@
+package dev.lockstep.history.transaction;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/** Breadth-first searches in a graph, whose arcs may change between two searches. */
+final class ShortestPaths {
+
+  private final Digraph graph;
+  private final Allowance allowance;
+  private final long[] visited;
+  private final int[] arrived;
+  private long searches;
+
+  ShortestPaths(Digraph graph, Allowance allowance) {
+    this.graph = graph;
+    this.allowance = allowance;
+    visited = new long[graph.nodes()];
+    arrived = new int[graph.nodes()];
+  }
+
+  /** Returns the arcs of a shortest cycle through an arc that is on one. */
+  List<Integer> cycle(int arc) {
+    List<Integer> arcs = new ArrayList<>(List.of(arc));
+    arcs.addAll(path(graph.to(arc), graph.from(arc), node -> true));
+    return arcs;
+  }
+
+  /** Returns the arcs of a shortest path over the given nodes; empty if there is none. */
+  List<Integer> path(int from, int to, IntPredicate over) {
+    Ints queue = new Ints();
+    queue.add(from);
+    visited[from] = ++searches;
+    for (int done = 0; done < queue.size() && visited[to] != searches; done++) {
+      for (int arc = graph.firstOut(queue.get(done));
+          arc != Digraph.NONE;
+          arc = graph.nextOut(arc)) {
+        allowance.spend(2);
+        int next = graph.to(arc);
+        if (visited[next] != searches && over.test(next)) {
+          visited[next] = searches;
+          arrived[next] = arc;
+          queue.add(next);
+        }
+      }
+    }
+    List<Integer> arcs = new ArrayList<>();
+    for (int node = to; visited[to] == searches && node != from; node = graph.from(arrived[node])) {
+      arcs.add(arrived[node]);
+    }
+    return arcs.reversed();
+  }
+}

@@ -1,0 +1,110 @@
+package dev.lockstep.history.transaction;
+
+import static dev.lockstep.history.HistoryVerdict.HOLDS;
+import static dev.lockstep.history.HistoryVerdict.VIOLATED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.history.Cases;
+import dev.lockstep.history.Histories;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
+import dev.lockstep.history.transaction.RandomTransactions.Shape;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AllowedAnomaliesTest {
+
+  /** Transactions are separated by a slash; each has a process of its own. */
+  private static History history(String transactions) throws HistoryException {
+    StringBuilder events = new StringBuilder();
+    int process = 0;
+    for (String steps : transactions.split("/", -1)) {
+      String answer = steps.contains("fails") ? "f" : "o";
+      events.append(
+          "%1$si txn [%2$s]; %1$s%3$s txn [%2$s];"
+              .formatted(process++, steps.replace("fails", ""), answer));
+    }
+    return Histories.of(events.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REGISTERS, UNWRITTEN_READ, [r x 1]",
+    "REGISTERS, G1A, [w x 1] fails / [r x 1]",
+    "REGISTERS, G1B, [w x 1] [w x 2] / [r x 1]",
+    "REGISTERS, FUTURE_READ, [r x 1] [w x 1]",
+    "REGISTERS, INTERNAL, [w x 1] / [r x nil] [r x 1]",
+    "REGISTERS, LOST_UPDATE, [r x nil] [w x 1] / [r x nil] [w x 2]",
+    "LISTS, UNWRITTEN_READ, [r x [1]] / [r x [1 2]]",
+    "LISTS, DUPLICATE_ELEMENTS, [append x 1] / [r x [1 1]]",
+    "LISTS, INCOMPATIBLE_ORDER, [append x 1] / [append x 2] / [r x [1]] / [r x [2]]",
+    "LISTS, G1A, [append x 1] fails / [r x [1]] / [r x [1]]",
+    "LISTS, DIRTY_UPDATE, [append x 1] fails / [append x 2] / [r x [1 2]]",
+    "LISTS, G1B, [append x 1] [append x 2] / [r x [1]]",
+    "LISTS, FUTURE_READ, [r x [1]] [append x 1]",
+    "LISTS, INTERNAL, [append x 1] [r x []]",
+    "LISTS, LOST_UPDATE, [r x []] [append x 1] / [r x []] [append x 2]"
+  })
+  void an_allowed_read_is_shown_and_hides_no_other_anomaly_of_its_transaction(
+      Items items, AnomalyKind kind, String transactions) throws Exception {
+    IsolationChecker checker = new IsolationChecker(items, IsolationLevel.SERIALIZABLE);
+    String skew =
+        "[r a nil] [w b 1] / [r b nil] [w a 1]".replace("w", items == Items.LISTS ? "append" : "w");
+
+    Isolation found = checker.allowing(kind).check(history(transactions));
+
+    assertThat(found.verdict()).isEqualTo(HOLDS);
+    assertThat(found.anomalies()).extracting(Anomaly::kind).contains(kind);
+    assertThat(checker.allowing(kind).check(history(transactions + skew)).verdict())
+        .isEqualTo(VIOLATED);
+    assertThat(checker.allowing(AnomalyKind.G0).check(history(transactions)).verdict())
+        .isEqualTo(VIOLATED);
+  }
+
+  @Test
+  void with_all_faulty_reads_allowed_only_cycles_are_violations() {
+    Cases.run(
+        "allowed reads",
+        400,
+        seed -> {
+          boolean lists = seed % 2 == 0;
+          History history = RandomTransactions.of(seed, new Shape(lists, 6, 2, false));
+          for (IsolationLevel level :
+              List.of(IsolationLevel.CAUSAL, IsolationLevel.STRICT_SERIALIZABLE)) {
+            IsolationChecker checker =
+                new IsolationChecker(lists ? Items.LISTS : Items.REGISTERS, level);
+            HistoryVerdict before = checker.check(history).verdict();
+            for (AnomalyKind kind : AnomalyKind.values()) {
+              checker = kind.isCycle() ? checker : checker.allowing(kind);
+            }
+            assertThat(checker.check(history).verdict()).isIn(HOLDS, before);
+            assertThat(checker.allowing(AnomalyKind.G0).check(history).verdict()).isEqualTo(HOLDS);
+          }
+        });
+  }
+
+  @Test
+  void an_allowed_long_fork_hides_no_read_skew_that_only_a_search_shows() throws Exception {
+    IsolationChecker checker =
+        new IsolationChecker(Items.REGISTERS, IsolationLevel.SNAPSHOT_ISOLATION)
+            .allowing(AnomalyKind.G_NONADJACENT);
+    String fork = "[w a 1] / [w b 1] / [r a 1] [r b nil] / [r a nil] [r b 1]";
+
+    Isolation found =
+        checker.check(history(fork + "/ [w x 1] [w y 1] / [w x 2] [w y 2] / [r x 1] [r y 2]"));
+
+    assertThat(checker.check(history(fork)).verdict()).isEqualTo(HOLDS);
+    assertThat(found.anomalies())
+        .filteredOn(checker::forbids)
+        .singleElement()
+        .satisfies(
+            anomaly ->
+                assertThat(anomaly.transactions())
+                    .extracting(Transaction::name)
+                    .containsExactly("T5", "T6", "T7"));
+  }
+}

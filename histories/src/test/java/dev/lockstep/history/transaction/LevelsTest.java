@@ -1,0 +1,78 @@
+package dev.lockstep.history.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.history.Histories;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.linearizability.Budget;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class LevelsTest {
+
+  private static String transaction(int process, String steps) {
+    return "%1$si txn [%2$s]; %1$so txn [%2$s];".formatted(process, steps);
+  }
+
+  @Test
+  void a_fractured_read_says_why_each_writer_comes_before_the_other() throws Exception {
+    History history =
+        Histories.of(
+            transaction(0, "[w x 1] [w y 1]")
+                + transaction(1, "[w x 2] [w y 2]")
+                + transaction(2, "[r x 1] [r y 2]"));
+
+    Levels levels = IsolationChecker.levels(Items.REGISTERS, history);
+
+    assertThat(levels.strongest()).containsExactly(IsolationLevel.STRONG_READ_COMMITTED);
+    assertThat(levels.isolation().anomalies())
+        .flatExtracting(Anomaly::sentences)
+        .containsExactlyInAnyOrder(
+            "T1 comes before T2: T3 read y as 2 from T2, not as 1 from T1, though T3 read 1 of x,"
+                + " which T1 wrote",
+            "T2 comes before T1: T3 read x as 1 from T1, not as 2 from T2, though T3 read 2 of y,"
+                + " which T2 wrote");
+  }
+
+  @Test
+  void a_missed_cause_is_found_in_any_of_many_sessions() throws Exception {
+    int sessions = 70;
+    StringBuilder events = new StringBuilder();
+    for (int i = 0; i < sessions; i++) {
+      events
+          .append(transaction(i, "[w cause" + i + " 1]"))
+          .append(transaction(i, "[w effect" + i + " 1]"));
+    }
+    IsolationChecker checker = new IsolationChecker(Items.REGISTERS, IsolationLevel.CAUSAL);
+    for (int cause : new int[] {0, 31, 32, 69}) {
+      for (int effect : new int[] {0, 31, 32, 69}) {
+        String read =
+            transaction(sessions, "[r effect%s 1] [r cause%s nil]".formatted(effect, cause));
+
+        assertThat(checker.check(Histories.of(events + read)).verdict())
+            .isEqualTo(cause == effect ? HistoryVerdict.VIOLATED : HistoryVerdict.HOLDS);
+      }
+    }
+  }
+
+  @Test
+  void a_level_that_was_not_decided_is_not_among_the_strongest() throws Exception {
+    History history = Histories.of(transaction(0, "[w x 1]"));
+
+    Levels levels = IsolationChecker.levels(Items.REGISTERS, history, new Budget(1, Duration.ZERO));
+
+    assertThat(levels.strongest()).isEmpty();
+    assertThat(levels.isolation().verdict()).isEqualTo(HistoryVerdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void the_order_of_consistency_is_a_part_of_the_order_of_levels() {
+    for (Consistency one : Consistency.values()) {
+      for (Consistency other : Consistency.values()) {
+        assertThat(one.level().implies(other.level())).isEqualTo(one.compareTo(other) >= 0);
+      }
+    }
+  }
+}
