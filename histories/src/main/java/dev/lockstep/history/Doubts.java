@@ -15,19 +15,19 @@ import java.util.function.Consumer;
  */
 final class Doubts {
 
-  /** Operations whose answer tells something of the object's state, even if it repeats a value. */
-  private static final Set<String> TELLING = Set.of("cas", "acquire", "release", "contains");
-
-  private static final Set<String> READS = Set.of("read", "get", "dequeue", "pop");
+  /** Operations that are possible in every state, so that their success alone tells nothing. */
+  private static final Set<String> WRITES =
+      Set.of("write", "put", "append", "delete", "enqueue", "push", "add", "remove", "transfer");
 
   private Doubts() {}
 
   static List<String> of(List<Operation> operations) {
     List<String> doubts = new ArrayList<>();
     if (operations.stream().noneMatch(Operation::isOk)) {
-      doubts.add("no operation was answered with ok, so whatever the system does, this holds");
+      doubts.add(
+          "no operation was answered with ok, so whatever the system does, no violation can show");
     } else if (operations.stream().noneMatch(Doubts::tells)) {
-      doubts.add("no read was answered, so whatever the system does, this holds");
+      doubts.add("no read was answered, so whatever the system does, no violation can show");
     }
     if (operations.stream().anyMatch(operation -> operation.key().isNil())
         && operations.stream().anyMatch(operation -> !operation.key().isNil())) {
@@ -49,8 +49,8 @@ final class Doubts {
   }
 
   private static boolean tells(Operation operation) {
-    if (!operation.isOk() || TELLING.contains(operation.function())) {
-      return operation.isOk();
+    if (!operation.isOk()) {
+      return false;
     }
     if (operation.function().equals("txn")) {
       return operation.result() instanceof Value.Sequence steps
@@ -62,7 +62,7 @@ final class Doubts {
                           && parts.elements().getFirst().plain().equals("r"));
     }
     Value result = operation.result();
-    return READS.contains(operation.function())
+    return !WRITES.contains(operation.function())
         || !(result.isNil() || result.equals(operation.argument()));
   }
 

@@ -44,7 +44,7 @@ final class EdnValues {
         }
         yield new Value.Sequence(values);
       }
-      // Maps are compared as a whole: what is in them matters to nobody here.
+      // A map is one word, in the form that PrintedMap reads.
       case Map<?, ?> map -> {
         List<String> members = new ArrayList<>();
         map.forEach((name, member) -> members.add(of(name) + " " + of(member)));

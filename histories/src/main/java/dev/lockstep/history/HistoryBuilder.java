@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class HistoryBuilder {
 
   private static final String NEMESIS = "nemesis";
+  private static final Value ONLY_CLIENT = new Value.Int(0);
 
   /** What Jepsen and others write beside what matters; nobody needs to be told. */
   private static final Set<String> USUAL = Set.of("index", "time", "error", "node", "thread");
@@ -71,7 +72,7 @@ final class HistoryBuilder {
   /** Takes the next event of the log. */
   void add(Event event) throws HistoryException {
     place = new Place(event.line(), events, place.line());
-    Value process = event.process();
+    Value process = event.process() == null && isOfLongFork(event) ? ONLY_CLIENT : event.process();
     if (process == null || process.isNil()) {
       throw problem("there is no process", "Say which client it was: \"process\": 3.");
     }
@@ -270,11 +271,18 @@ final class HistoryBuilder {
     if (event.function() != null && !event.function().isNil()) {
       return event.function().plain();
     }
+    return hasSteps(event) ? "txn" : "";
+  }
+
+  /** The rule of that workload does not ask who read or wrote, and some logs do not say it. */
+  private static boolean isOfLongFork(Event event) {
+    return hasSteps(event) && (function(event).equals("read") || function(event).equals("write"));
+  }
+
+  private static boolean hasSteps(Event event) {
     return event.value() instanceof Value.Sequence steps
-            && !steps.elements().isEmpty()
-            && steps.elements().stream().allMatch(HistoryBuilder::isStep)
-        ? "txn"
-        : "";
+        && !steps.elements().isEmpty()
+        && steps.elements().stream().allMatch(HistoryBuilder::isStep);
   }
 
   private static boolean isStep(Value value) {

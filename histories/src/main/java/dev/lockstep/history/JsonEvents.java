@@ -218,7 +218,7 @@ final class JsonEvents {
     return new Value.Sequence(elements);
   }
 
-  /** Objects are compared as a whole: what is in them matters to nobody here. */
+  /** An object is one word, in the form that {@link PrintedMap} reads. */
   private Value object() throws IOException, HistoryException {
     List<String> members = new ArrayList<>();
     while (parser.nextToken() == JsonToken.FIELD_NAME) {

@@ -2,7 +2,9 @@ package dev.lockstep.history;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -86,7 +88,10 @@ public sealed interface Value {
     }
   }
 
-  /** A keyword or symbol of EDN, as it is written: {@code :nemesis}. */
+  /**
+   * A keyword or symbol of EDN, as it is written: {@code :nemesis}. Also a map, which has {@link
+   * #members}.
+   */
   record Word(String name) implements Value {
     @Override
     public String toString() {
@@ -142,5 +147,10 @@ public sealed interface Value {
       case Word word -> word.name().startsWith(":") ? word.name().substring(1) : word.name();
       default -> toString();
     };
+  }
+
+  /** Returns the members of a JSON object or a map of EDN, or nothing for any other value. */
+  default Optional<Map<Value, Value>> members() {
+    return this instanceof Word word ? PrintedMap.members(word.name()) : Optional.empty();
   }
 }

@@ -291,12 +291,13 @@ class HistoryFormatsTest {
       delimiter = '|',
       value = {
         "0i write 1; 0f write 1 | no operation was answered with ok, so whatever the system does,"
-            + " this holds",
+            + " no violation can show",
         "0i read; 0? read | no operation was answered with ok, so whatever the system does, this"
             + " holds",
-        "0i write 1; 0o write 1 | no read was answered, so whatever the system does, this holds",
+        "0i write 1; 0o write 1 | no read was answered, so whatever the system does, no violation"
+            + " can show",
         "0i txn [[:w x 1]]; 0o txn [[:w x 1]] | no read was answered, so whatever the system does,"
-            + " this holds",
+            + " no violation can show",
         "0i write 1; 0o write 1; 0i read; 0o read \"1\" | the values 1 and \"1\" are both there,"
             + " and are two: one is a text",
         "0i txn [[:w 5 1] [:r \"5\" nil]]; 0o txn [[:w 5 1] [:r \"5\" nil]] | the keys 5 and \"5\""

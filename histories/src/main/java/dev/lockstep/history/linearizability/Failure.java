@@ -3,6 +3,7 @@ package dev.lockstep.history.linearizability;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The place where a history stops being linearizable: all operations that returned before {@link
@@ -20,6 +21,9 @@ import java.util.List;
  *     invocations
  * @param around the window, the operations that overlap with it, and the last ones before it
  * @param prefix how many operations of this object returned before {@link #stuck} did
+ * @param reason the rule that is broken, if that showed the violation without a search. The window
+ *     then has the operations that break it. For a read of what nobody wrote, no order and no
+ *     states are sought, and an earlier answer may be wrong, too
  */
 public record Failure(
     Value key,
@@ -30,7 +34,8 @@ public record Failure(
     boolean allStates,
     List<Operation> window,
     List<Operation> around,
-    int prefix) {
+    int prefix,
+    Optional<String> reason) {
 
   /** Copies the lists. */
   public Failure {
@@ -38,5 +43,20 @@ public record Failure(
     states = List.copyOf(states);
     window = List.copyOf(window);
     around = List.copyOf(around);
+  }
+
+  /** Creates one that a search has found. */
+  public Failure(
+      Value key,
+      Operation stuck,
+      List<Operation> order,
+      List<String> states,
+      int stateCount,
+      boolean allStates,
+      List<Operation> window,
+      List<Operation> around,
+      int prefix) {
+    this(
+        key, stuck, order, states, stateCount, allStates, window, around, prefix, Optional.empty());
   }
 }

@@ -8,7 +8,7 @@ import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.model.Model;
-import dev.lockstep.history.model.SequentialObject;
+import dev.lockstep.history.model.ObjectModel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
+import java.util.function.BiFunction;
 
 /**
  * Decides whether a history is linearizable (Herlihy and Wing 1990). Linearizability is local: a
@@ -33,8 +33,7 @@ public final class LinearizabilityChecker {
   private static final long FIRST_ROUND = 4_000;
   private static final long LAST_ROUND = 4_000_000;
 
-  private final Model model;
-  private final Value initial;
+  private final Semantics model;
   private final Budget budget;
   private final int threads;
 
@@ -45,8 +44,20 @@ public final class LinearizabilityChecker {
    * @param threads how many processors to use
    */
   public LinearizabilityChecker(Model model, Value initial, Budget budget, int threads) {
+    this(new Semantics.BuiltIn(model, initial), budget, threads);
+  }
+
+  /**
+   * Creates a checker for a model of your own.
+   *
+   * @param threads how many processors to use; each works on other partitions
+   */
+  public LinearizabilityChecker(ObjectModel<?> model, Budget budget, int threads) {
+    this(new Semantics.Own<>(model), budget, threads);
+  }
+
+  private LinearizabilityChecker(Semantics model, Budget budget, int threads) {
     this.model = model;
-    this.initial = initial;
     this.budget = budget;
     this.threads = threads;
   }
@@ -111,36 +122,27 @@ public final class LinearizabilityChecker {
     Map<Value, List<Operation>> byKey = new LinkedHashMap<>();
     for (Operation operation : history.operations()) {
       checkKnown(history, operation);
-      List<Operation> ofKey = byKey.computeIfAbsent(operation.key(), key -> new ArrayList<>());
+      List<Operation> ofKey = byKey.computeIfAbsent(model.key(operation), key -> new ArrayList<>());
       if (operation.outcome() != Outcome.FAILED) {
         ofKey.add(operation);
       }
     }
     List<Partition<?>> partitions = new ArrayList<>();
-    Supplier<SequentialObject<?>> objects = model.objects(initial, history);
-    byKey.forEach((key, operations) -> partitions.add(partition(key, objects.get(), operations)));
+    BiFunction<Value, List<Operation>, Partition<?>> partition = model.partitions(history);
+    byKey.forEach((key, operations) -> partitions.add(partition.apply(key, operations)));
     partitions.sort(Comparator.comparingInt(Partition::length));
     return partitions;
   }
 
   private void checkKnown(History history, Operation operation) throws HistoryException {
-    Place place = Place.ofInvocation(operation);
     Optional<String> problem = model.problemOfInvocation(operation);
-    if (problem.isEmpty() && operation.isOk()) {
-      place = Place.ofAnswer(operation);
-      problem = model.problemOfAnswer(operation);
-    }
     if (problem.isPresent()) {
-      throw place.problem(
-          history.name(),
-          problem.get(),
-          "docs/histories.md shows the operations of every model; --model picks another.");
+      throw Place.ofInvocation(operation).problem(history.name(), problem.get(), model.hint());
     }
-  }
-
-  private static <S> Partition<S> partition(
-      Value key, SequentialObject<S> object, List<Operation> operations) {
-    return new Partition<>(key, object, operations);
+    problem = operation.isOk() ? model.problemOfAnswer(operation) : Optional.empty();
+    if (problem.isPresent()) {
+      throw Place.ofAnswer(operation).problem(history.name(), problem.get(), model.hint());
+    }
   }
 
   /** Every partition searches for a while; what comes after one that failed is not needed. */
@@ -180,16 +182,22 @@ public final class LinearizabilityChecker {
         started.add(thread);
         thread.start();
       }
-      work();
-      for (Thread thread : started) {
-        thread.join();
+      try {
+        work();
+      } finally {
+        // Also after an exception of the model: the caller may close it next.
+        for (Thread thread : started) {
+          thread.join();
+        }
       }
       synchronized (thrown) {
         if (!thrown.isEmpty()) {
           if (thrown.getFirst() instanceof Error error) {
             throw error;
           }
-          throw new IllegalStateException(thrown.getFirst());
+          throw thrown.getFirst() instanceof RuntimeException ofModel
+              ? ofModel
+              : new IllegalStateException(thrown.getFirst());
         }
       }
     }

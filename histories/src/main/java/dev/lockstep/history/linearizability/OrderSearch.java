@@ -2,8 +2,10 @@ package dev.lockstep.history.linearizability;
 
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.model.SequentialObject;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,6 +58,10 @@ final class OrderSearch<S> {
   private final Timeline timeline;
   private final Visited<S> visited;
   private final List<S> roots;
+
+  /** Further results of the steps on the way to {@link #current}, those of the last step on top. */
+  private final Deque<Configuration<S>> alternatives = new ArrayDeque<>();
+
   private int nextRoot;
   private @Nullable Configuration<S> current;
   private long steps;
@@ -95,6 +101,16 @@ final class OrderSearch<S> {
     return steps;
   }
 
+  /** Returns what a step costs, roughly: it grows with the operations that can be open at once. */
+  int costOfStep() {
+    return Math.max(1, timeline.words);
+  }
+
+  /** Says whether the search leaves ways out because of later reads. */
+  boolean hasForesight() {
+    return !needed.isEmpty();
+  }
+
   /** Returns how many operations have to take effect. */
   int length() {
     return timeline.returns.length;
@@ -120,21 +136,35 @@ final class OrderSearch<S> {
       if (at.position == timeline.returns.length) {
         return Answer.FOUND;
       }
-      timeline.moveTo(at.position);
-      int candidate = nextCandidate(at);
-      if (candidate < 0) {
-        current = at.parent;
-        continue;
-      }
-      S state = object.step(at.state, timeline.operations.get(candidate));
-      if (state != null) {
-        Configuration<S> child = after(at, candidate, state);
-        if (visit(child)) {
-          current = child;
-        }
+      if (!alternatives.isEmpty() && at.equals(alternatives.element().parent)) {
+        descend(alternatives.pop());
+      } else {
+        advance(at);
       }
     }
     return Answer.OPEN;
+  }
+
+  private void advance(Configuration<S> at) {
+    timeline.moveTo(at.position);
+    int candidate = nextCandidate(at);
+    if (candidate < 0) {
+      current = at.parent;
+      return;
+    }
+    List<S> states = object.steps(at.state, timeline.operations.get(candidate));
+    for (int i = states.size() - 1; i > 0; i--) {
+      alternatives.push(after(at, candidate, states.get(i)));
+    }
+    if (!states.isEmpty()) {
+      descend(after(at, candidate, states.get(0)));
+    }
+  }
+
+  private void descend(Configuration<S> child) {
+    if (visit(child)) {
+      current = child;
+    }
   }
 
   private boolean visit(Configuration<S> configuration) {

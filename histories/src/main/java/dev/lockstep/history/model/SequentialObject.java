@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What one object does when nothing is concurrent: the sequential specification that histories are
- * compared with. It may keep tables of values it has seen, so one thread uses it at a time.
+ * compared with. It may keep tables of values it has seen, so one thread uses it at a time. For a
+ * model of your own, implement {@link ObjectModel}.
  *
  * @param <S> its states: immutable, equal if no operation can tell them apart
  */
@@ -15,11 +16,22 @@ public interface SequentialObject<S> {
   /** Returns the state that it begins in. */
   S initial();
 
+  /** Returns all states that it may begin in, if there is a choice. */
+  default List<S> initialStates() {
+    return List.of(initial());
+  }
+
   /**
    * Returns the state after an operation with the answer that it got, or null if the object cannot
    * answer that in {@code state}. A pending operation was answered whatever the object answers.
    */
   @Nullable S step(S state, Operation operation);
+
+  /** Returns all states that {@link #step} may lead to, if there is a choice. */
+  default List<S> steps(S state, Operation operation) {
+    S next = step(state, operation);
+    return next == null ? List.of() : List.of(next);
+  }
 
   /**
    * Says whether the operation, with the answer that it got, changes no state in which it is

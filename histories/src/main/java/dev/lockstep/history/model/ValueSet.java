@@ -4,9 +4,12 @@ import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,16 @@ final class ValueSet implements SequentialObject<ValueSet.Members> {
       this.hash = hash;
     }
 
+    static Members of(BitSet numbers) {
+      long[] words = numbers.toLongArray();
+      long[][] blocks = new long[(words.length + 63) >> 6][];
+      Arrays.setAll(blocks, block -> Arrays.copyOfRange(words, block << 6, (block + 1) << 6));
+      return new Members(
+          blocks,
+          numbers.cardinality(),
+          numbers.stream().map(Members::mixed).reduce(0, (a, b) -> a ^ b));
+    }
+
     int size() {
       return size;
     }
@@ -55,8 +68,13 @@ final class ValueSet implements SequentialObject<ValueSet.Members> {
       }
       copy[block] = copy[block].clone();
       copy[block][(number >> 6) & 63] ^= 1L << (number & 63);
+
+      return new Members(copy, size + (has(number) ? -1 : 1), hash ^ mixed(number));
+    }
+
+    private static int mixed(int number) {
       int mixed = (number + 1) * 0x9E3779B9;
-      return new Members(copy, size + (has(number) ? -1 : 1), hash ^ mixed ^ (mixed >>> 15));
+      return mixed ^ (mixed >>> 15);
     }
 
     @Override
@@ -122,14 +140,11 @@ final class ValueSet implements SequentialObject<ValueSet.Members> {
   }
 
   private Members answer(Operation read) {
-    Members members = Members.NONE;
+    BitSet members = new BitSet();
     for (Value value : ((Value.Sequence) read.result()).elements()) {
-      int number = number(value);
-      if (!members.has(number)) {
-        members = members.flipped(number);
-      }
+      members.set(number(value));
     }
-    return members;
+    return Members.of(members);
   }
 
   private int number(Value value) {
@@ -151,10 +166,24 @@ final class ValueSet implements SequentialObject<ValueSet.Members> {
     };
   }
 
-  /** What is pending and adds or removes may have been seen by any read. */
+  /** Without a pending add, only an answer that found its element present can become wrong. */
   @Override
   public List<Operation> withoutUnseen(List<Operation> operations) {
-    return Unseen.withoutReads(operations);
+    Set<Value> found = new HashSet<>();
+    for (Operation operation : operations) {
+      if (operation.function().equals("read") && operation.result() instanceof Value.Sequence all) {
+        found.addAll(all.elements());
+      } else if (operation.result().equals(operation.function().equals("add") ? FALSE : TRUE)) {
+        found.add(operation.argument());
+      }
+    }
+    return Unseen.withoutReads(operations).stream()
+        .filter(
+            operation ->
+                operation.isOk()
+                    || !operation.function().equals("add")
+                    || found.contains(operation.argument()))
+        .toList();
   }
 
   @Override

@@ -203,7 +203,7 @@ class ModelsTest {
     for (int i = 0; i < 14; i++) {
       events.append(i).append("o append [k \"").append((char) ('a' + i)).append("\"]; ");
     }
-    events.append("20i get [k nil]; 20o get [k \"zz\"]");
+    events.append("20i get [k nil]; 20o get [k \"aa\"]");
     History history = Histories.of(Keys.PAIR, events.toString());
 
     Linearizability found =

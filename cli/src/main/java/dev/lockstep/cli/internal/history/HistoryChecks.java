@@ -5,13 +5,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.history.History;
-import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.linearizability.Failure;
 import dev.lockstep.history.linearizability.Linearizability;
-import dev.lockstep.history.linearizability.LinearizabilityChecker;
 import dev.lockstep.history.picture.Picture;
 import dev.lockstep.history.picture.Words;
 import dev.lockstep.tlc.Verdict;
@@ -19,8 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Runs the checkers of histories and puts what they find into words. */
+/** Puts what the checker of linearizability found into words. */
 final class HistoryChecks {
 
   private static final int SHOWN_ORDER = 8;
@@ -38,9 +37,7 @@ final class HistoryChecks {
   }
 
   static HistoryReport linearizability(
-      History history, LinearizabilityChecker checker, boolean draw, long started)
-      throws HistoryException, InterruptedException {
-    Linearizability found = checker.check(history);
+      History history, Linearizability found, boolean draw, long started) {
     List<String> lines = new ArrayList<>();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("operations", found.operations())
@@ -51,15 +48,24 @@ final class HistoryChecks {
     return new HistoryReport(
         history.name(),
         verdict(found.verdict()),
-        Output.number(found.operations())
-            + (found.operations() == 1 ? " operation" : " operations")
-            + (found.objects() > 1 ? ", " + Output.number(found.objects()) + " keys" : ""),
+        figures(found.operations(), found.objects()),
         lines,
         json,
         draw
             ? found.failure().map(failure -> Picture.of(history.name(), failure))
             : Optional.empty(),
-        Duration.ofNanos(System.nanoTime() - started));
+        Duration.ofNanos(System.nanoTime() - started),
+        found.failure().stream()
+            .flatMap(
+                failure -> Stream.concat(Stream.of(failure.stuck()), failure.window().stream()))
+            .distinct()
+            .toList());
+  }
+
+  static String figures(int operations, int objects) {
+    return Output.number(operations)
+        + (operations == 1 ? " operation" : " operations")
+        + (objects > 1 ? ", " + Output.number(objects) + " keys" : "");
   }
 
   private static void giveUp(
@@ -88,6 +94,49 @@ final class HistoryChecks {
     Operation stuck = failure.stuck();
     String key = stuck.key().isNil() ? "" : "Key " + stuck.key() + ": ";
     lines.add("  " + key + Words.sentence(stuck) + ", and no order explains that.");
+    if (failure.stateCount() > 0) {
+      explainOrder(failure, lines);
+    }
+    if (failure.reason().isPresent()) {
+      lines.add("    " + failure.reason().get() + ":");
+    } else if (failure.window().size() > 1) {
+      lines.add(
+          "    From any state that it can have had, these "
+              + Output.number(failure.window().size())
+              + " operations have no order:");
+    } else {
+      lines.add(
+          "    No state that it was ever in would give that answer; by itself it is impossible:");
+    }
+    int left = Math.max(0, failure.window().size() - SHOWN_WINDOW);
+    if (left > 0) {
+      lines.add("      … " + Output.number(left) + " before these");
+    }
+    failure.window().stream()
+        .skip(left)
+        .forEach(operation -> lines.add("      " + Words.line(operation)));
+    ObjectNode reason = json.putObject("failure");
+    if (!stuck.key().isNil()) {
+      reason.put("key", stuck.key().plain());
+    }
+    reason.put("sentence", Words.sentence(stuck));
+    reason.set("operation", json(stuck));
+    ArrayNode possible = reason.putArray("states");
+    failure.states().forEach(possible::add);
+    reason.put("stateCount", failure.stateCount()).put("returnedBefore", failure.prefix());
+    ArrayNode window = reason.putArray("window");
+    failure.window().forEach(operation -> window.add(json(operation)));
+    failure.reason().ifPresent(rule -> reason.put("reason", rule));
+    int shown = Math.min(SHOWN_ORDER, failure.order().size());
+    ArrayNode order = reason.putArray("longestOrder");
+    failure
+        .order()
+        .subList(failure.order().size() - shown, failure.order().size())
+        .forEach(operation -> order.add(json(operation)));
+    reason.put("longestOrderSize", failure.order().size());
+  }
+
+  private static void explainOrder(Failure failure, List<String> lines) {
     int states = failure.stateCount();
     if (states == 1) {
       lines.add(
@@ -117,39 +166,6 @@ final class HistoryChecks {
         .order()
         .subList(failure.order().size() - shown, failure.order().size())
         .forEach(operation -> lines.add("      " + Words.line(operation)));
-    if (failure.window().size() > 1) {
-      lines.add(
-          "    From any state that it can have had, these "
-              + Output.number(failure.window().size())
-              + " operations have no order:");
-    } else {
-      lines.add(
-          "    No state that it was ever in would give that answer; by itself it is impossible:");
-    }
-    int left = Math.max(0, failure.window().size() - SHOWN_WINDOW);
-    if (left > 0) {
-      lines.add("      … " + Output.number(left) + " before these");
-    }
-    failure.window().stream()
-        .skip(left)
-        .forEach(operation -> lines.add("      " + Words.line(operation)));
-    ObjectNode reason = json.putObject("failure");
-    if (!stuck.key().isNil()) {
-      reason.put("key", stuck.key().plain());
-    }
-    reason.put("sentence", Words.sentence(stuck));
-    reason.set("operation", json(stuck));
-    ArrayNode possible = reason.putArray("states");
-    failure.states().forEach(possible::add);
-    reason.put("stateCount", states).put("returnedBefore", failure.prefix());
-    ArrayNode window = reason.putArray("window");
-    failure.window().forEach(operation -> window.add(json(operation)));
-    ArrayNode order = reason.putArray("longestOrder");
-    failure
-        .order()
-        .subList(failure.order().size() - shown, failure.order().size())
-        .forEach(operation -> order.add(json(operation)));
-    reason.put("longestOrderSize", failure.order().size());
   }
 
   static ObjectNode json(Operation operation) {

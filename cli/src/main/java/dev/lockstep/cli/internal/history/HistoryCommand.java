@@ -7,6 +7,7 @@ import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OpenOption;
 import dev.lockstep.cli.internal.option.OutputFile;
+import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Phases;
 import dev.lockstep.cli.internal.output.Progress;
@@ -23,6 +24,10 @@ import dev.lockstep.history.session.SessionChecker;
 import dev.lockstep.history.session.VersionOrder;
 import dev.lockstep.history.transaction.Consistency;
 import dev.lockstep.history.transaction.IsolationChecker;
+import dev.lockstep.history.workload.WorkloadChecker;
+import dev.lockstep.sequential.internal.SpecModel;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.WholeFile;
@@ -48,7 +53,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "history",
     header = "Check the operations of clients: did they see a consistent system?",
-    customSynopsis = "lockstep history [OPTIONS] --model MODEL FILE...",
+    customSynopsis = "lockstep history [OPTIONS] (--model MODEL | --spec FILE) FILE...",
     description = {
       "",
       "Each FILE has the operations of clients, with their invocations and responses, as JSON lines"
@@ -63,6 +68,8 @@ import picocli.CommandLine.Parameters;
       "  lockstep history --model queue --svg why.svg run.edn",
       "  lockstep history --model list-append --consistency snapshot-isolation run.edn",
       "  lockstep history --model sessions run.ndjson",
+      "  lockstep history --model bank --total 100 run.edn",
+      "  lockstep history --spec Lease.tla run.ndjson",
       "  my-test | lockstep history --model register -"
     })
 public final class HistoryCommand implements Callable<Integer> {
@@ -76,7 +83,8 @@ public final class HistoryCommand implements Callable<Integer> {
   public static final List<String> MODELS =
       Stream.concat(
               Arrays.stream(Model.values()).map(Model::word),
-              Stream.of(LIST_APPEND, RW_REGISTER, SESSIONS))
+              Stream.concat(
+                  Stream.of(LIST_APPEND, RW_REGISTER, SESSIONS), WorkloadOptions.NAMES.stream()))
           .toList();
 
   /** The values of {@code --consistency}. */
@@ -92,13 +100,15 @@ public final class HistoryCommand implements Callable<Integer> {
 
   @Option(
       names = "--model",
-      required = true,
       paramLabel = "MODEL",
       description =
           "What the clients use. Linearizability: register, cas-register, key-value, queue, stack,"
-              + " mutex, set. Transactions: list-append, rw-register. Session guarantees:"
-              + " sessions.")
+              + " mutex, set. Transactions: list-append, rw-register. Session guarantees: sessions."
+              + " Workloads: bank, eventual-set, set-full, counter, total-queue, unique-ids,"
+              + " long-fork.")
   String model = "";
+
+  @Mixin SpecOptions own = new SpecOptions();
 
   @Option(
       names = "--independent",
@@ -138,6 +148,8 @@ public final class HistoryCommand implements Callable<Integer> {
           "With --model sessions, which of two values is newer: any consistent order is accepted"
               + " (default), the larger number, or the one that was written later.")
   Optional<VersionOrder> versionOrder = Optional.empty();
+
+  @Mixin WorkloadOptions workloads = new WorkloadOptions();
 
   @Option(
       names = "--svg",
@@ -181,7 +193,8 @@ public final class HistoryCommand implements Callable<Integer> {
 
   /** One way to check a history, as the options say. */
   private interface Check {
-    HistoryReport of(History history, long started) throws HistoryException, InterruptedException;
+    HistoryReport of(History history, long started)
+        throws HistoryException, SpecException, IOException, InterruptedException;
   }
 
   @Override
@@ -196,7 +209,7 @@ public final class HistoryCommand implements Callable<Integer> {
     opening.check(svg, "--svg");
     Optional<Model> object = Model.of(model);
     Check check = check(object);
-    checkOptions(object.isPresent());
+    checkOptions(object.isPresent() || own.isGiven());
     Keys keys = independent ? Keys.PAIR : object.map(Model::keys).orElse(Keys.FIELD);
     List<HistoryReport> reports = Collections.synchronizedList(new ArrayList<>());
     List<InputException> errors = Collections.synchronizedList(new ArrayList<>());
@@ -248,7 +261,7 @@ public final class HistoryCommand implements Callable<Integer> {
   /** Checks all files; one that cannot be read is no reason to leave out the others. */
   private void check(
       Check check, Keys keys, List<HistoryReport> reports, List<InputException> errors)
-      throws InputException, InterruptedException {
+      throws InputException, SpecException, InterruptedException {
     for (Path file : files) {
       InputException error;
       try (Progress progress = output.progress()) {
@@ -299,16 +312,35 @@ public final class HistoryCommand implements Callable<Integer> {
         : HistoryReader.read(file, keys);
   }
 
-  private Check check(Optional<Model> object) throws InputException {
+  private Check check(Optional<Model> object) throws InputException, SpecException {
+    if (model.isEmpty() != own.isGiven()) {
+      throw InputException.of(
+              own.isGiven()
+                  ? "--model and --spec exclude each other"
+                  : "--model MODEL is needed, or --spec FILE")
+          .hint("The models are: " + String.join(", ", MODELS) + ".");
+    }
+    Optional<SpecSource> source = own.sourceWithOptionalConfig();
+    Optional<WorkloadChecker> workload = workloads.checker(model);
+    if (workload.isPresent()) {
+      return (history, started) ->
+          WorkloadReport.of(history, workload.get().check(history), started);
+    }
+    Budget budget = new Budget(budgetStates, Duration.ofSeconds(budgetSeconds));
+    if (source.isPresent()) {
+      return (history, started) ->
+          HistoryChecks.linearizability(
+              history,
+              SpecModel.check(source.get(), history, budget, jobs),
+              svg.isPresent(),
+              started);
+    }
     if (object.isPresent()) {
       LinearizabilityChecker checker =
           new LinearizabilityChecker(
-              object.get(),
-              initial.map(HistoryCommand::value).orElse(Value.Nil.NIL),
-              new Budget(budgetStates, Duration.ofSeconds(budgetSeconds)),
-              jobs);
+              object.get(), initial.map(HistoryCommand::value).orElse(Value.Nil.NIL), budget, jobs);
       return (history, started) ->
-          HistoryChecks.linearizability(history, checker, svg.isPresent(), started);
+          HistoryChecks.linearizability(history, checker.check(history), svg.isPresent(), started);
     }
     return switch (model) {
       case LIST_APPEND -> isolation(IsolationChecker.Items.LISTS);
@@ -422,7 +454,7 @@ public final class HistoryCommand implements Callable<Integer> {
 
   private ObjectNode document(
       ObjectNode document, List<HistoryReport> reports, List<InputException> errors) {
-    document.put("model", model);
+    document.put("model", own.spec.map(Path::toString).orElse(model));
     ArrayNode histories = document.putArray("histories");
     for (HistoryReport report : List.copyOf(reports)) {
       ObjectNode node = histories.addObject();

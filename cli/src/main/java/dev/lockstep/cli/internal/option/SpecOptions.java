@@ -16,7 +16,8 @@ public final class SpecOptions {
   @Option(
       names = "--spec",
       paramLabel = "FILE",
-      description = "The root module of a spec of your own, instead of a protocol of the catalog.")
+      description =
+          "The root module of a spec of your own, instead of one that comes with Lockstep.")
   public Optional<Path> spec = Optional.empty();
 
   @Option(

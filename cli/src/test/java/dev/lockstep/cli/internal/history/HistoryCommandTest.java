@@ -184,7 +184,8 @@ class HistoryCommandTest {
             "failed.ndjson",
             "{\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"value\":1}",
             "{\"process\":0,\"type\":\"fail\",\"f\":\"write\",\"value\":1}");
-    String warning = "no operation was answered with ok, so whatever the system does, this holds";
+    String warning =
+        "no operation was answered with ok, so whatever the system does, no violation can show";
 
     CommandRun text = CommandRun.of("history", "--model", "register", log.toString());
     CommandRun json =
@@ -337,7 +338,7 @@ class HistoryCommandTest {
       }
     }
     lines.append("{\"process\":0,\"type\":\"invoke\",\"f\":\"get\",\"key\":\"k\"}\n");
-    lines.append("{\"process\":0,\"type\":\"ok\",\"f\":\"get\",\"key\":\"k\",\"value\":\"-\"}");
+    lines.append("{\"process\":0,\"type\":\"ok\",\"f\":\"get\",\"key\":\"k\",\"value\":\"0.0.\"}");
     Path hard = log("hard.ndjson", lines.toString());
 
     CommandRun run =

@@ -1,0 +1,84 @@
+package dev.lockstep.cli.internal.history;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.history.History;
+import dev.lockstep.history.picture.Words;
+import dev.lockstep.history.workload.Violation;
+import dev.lockstep.history.workload.WorkloadResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Puts what the checker of a workload found into words. */
+final class WorkloadReport {
+
+  private static final int SHOWN = 3;
+
+  private WorkloadReport() {}
+
+  static HistoryReport of(History history, WorkloadResult found, long started) {
+    return new HistoryReport(
+        history.name(),
+        HistoryChecks.verdict(found.verdict()),
+        HistoryChecks.figures(found.operations(), found.objects()),
+        lines(found),
+        json(found),
+        Optional.empty(),
+        Duration.ofNanos(System.nanoTime() - started),
+        found.violations().stream()
+            .flatMap(violation -> violation.operations().stream())
+            .distinct()
+            .toList());
+  }
+
+  private static List<String> lines(WorkloadResult found) {
+    List<String> lines = new ArrayList<>();
+    for (Map.Entry<String, Long> count : found.counts().entrySet()) {
+      String name = count.getKey();
+      List<Violation> shown =
+          found.violations().stream().filter(one -> one.name().equals(name)).limit(SHOWN).toList();
+      for (Violation violation : shown) {
+        lines.add("  " + name + ": " + violation.sentence() + ".");
+        violation.operations().forEach(operation -> lines.add("    " + Words.line(operation)));
+      }
+      rest(count.getValue(), lines);
+    }
+    found.undecided().stream()
+        .limit(SHOWN)
+        .forEach(text -> lines.add("  Not decided: " + text + "."));
+    rest(found.undecided().size(), lines);
+    found.notes().stream().limit(SHOWN).forEach(text -> lines.add("  Note: " + text + "."));
+    rest(found.notes().size(), lines);
+    return lines;
+  }
+
+  private static void rest(long count, List<String> lines) {
+    if (count > SHOWN) {
+      lines.add("  … and " + Output.number(count - SHOWN) + " more of this kind");
+    }
+  }
+
+  private static ObjectNode json(WorkloadResult found) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("operations", found.operations()).put("objects", found.objects());
+    found.counts().forEach(json.putObject("counts")::put);
+    ArrayNode violations = json.putArray("violations");
+    for (Violation violation : found.violations()) {
+      ArrayNode operations =
+          violations
+              .addObject()
+              .put("name", violation.name())
+              .put("sentence", violation.sentence())
+              .putArray("operations");
+      violation.operations().forEach(operation -> operations.add(HistoryChecks.json(operation)));
+    }
+    found.undecided().forEach(json.putArray("undecided")::add);
+    found.notes().forEach(json.putArray("notes")::add);
+    return json;
+  }
+}

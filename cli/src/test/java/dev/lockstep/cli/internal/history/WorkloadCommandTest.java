@@ -1,0 +1,69 @@
+package dev.lockstep.cli.internal.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WorkloadCommandTest {
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          bank | read -> {0 0.1, 1 0.2}; read -> {0 0.3} | 0 | no total was given
+          bank | read -> {0 1}; read -> {0 2} | 1 | add up to 2, not to 1
+          bank --total 2 --format json | read -> {0 1} | 1 | "wrong-total"
+          bank --accounts a,b | read -> {:a 1, :c 1} | 1 | there is no account c
+          bank --negative-balances | read -> {0 -1} | 0 | holds
+          bank | read -> {0 "1"} | 2 | log.edn:2
+          bank | transfer {:from 0, :to 1} | 2 | log.edn:1
+          eventual-set | add 1 | 3 | never read
+          eventual-set | add 1; remove 1 | 2 | log.edn:3
+          eventual-set | add 1 -> false | 2 | log.edn:2
+          set-full | add 1; read -> []; read -> [1] | 0 | stale reads lacked 1
+          set-full --no-stale-reads | add 1; read -> []; read -> [1] | 1 | stale: 1
+          set-full | read -> 1 | 2 | log.edn:2
+          counter --independent | add [:a 1]; read [:b nil] -> [:b 1] | 1 | too-high: for key :b
+          counter | add -1 | 2 | log.edn:1
+          counter --total 1 | add 1 | 2 | are for --model bank
+          total-queue | enqueue 1; drain -> [] | 1 | lost: 1
+          unique-ids | generate | 2 | log.edn:2
+          long-fork | write [[:w 0 1]]; read -> [[:r 0 1] [:r 1 nil]] | 0 | holds
+          long-fork | write [[:w 0 1]]; read -> [[:r 0 2]] | 1 | unexpected
+          long-fork | write [[:w 0 1]]; write [[:w 0 2]] | 2 | log.edn:3
+          long-fork | read -> [[:r 0 1]]; read -> [[:r 0 1] [:r 1 1]] | 2 | log.edn:4
+          """)
+  void gives_a_verdict_or_the_line_of_what_is_malformed(
+      String model, String log, int exit, String text) throws IOException {
+    CommandRun run = ShortLog.check(folder, log, ("--model " + model).split(" ", -1));
+
+    assertThat(run.out() + run.err()).contains(text);
+    assertThat(run.exitCode()).isEqualTo(exit);
+  }
+
+  @Test
+  void reads_of_a_long_fork_need_no_process() throws IOException {
+    Path log =
+        Files.writeString(
+            folder.resolve("fork.edn"),
+            """
+            {:type :invoke, :f :read, :value [[:r :x nil] [:r :y nil]]}
+            {:type :ok, :f :read, :value [[:r :x 1] [:r :y nil]]}
+            {:type :invoke, :f :read, :value [[:r :x nil] [:r :y nil]]}
+            {:type :ok, :f :read, :value [[:r :x nil] [:r :y 1]]}
+            """);
+
+    assertThat(CommandRun.of("history", "--model=long-fork", log.toString()).out())
+        .contains("violated", "key :y but not that of key :x");
+  }
+}

@@ -1,0 +1,270 @@
+package dev.lockstep.history.linearizability;
+
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.model.SequentialObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds where the operations of one object, which have no order, go wrong. */
+final class Explanation<S> {
+
+  /** With more states than this, the window is sought from the latest of them only. */
+  private static final int MOST_STATES = 20_000;
+
+  /** What the search for a short window may take: one attempt, and all. */
+  private static final long ATTEMPT_STEPS = 60_000;
+
+  private static final long WINDOW_STEPS = 200_000;
+
+  /** What the search for the place where it goes wrong may take. */
+  private static final long EXPLANATION_STEPS = 1_000_000;
+
+  /** The same, if a reason is known without it. */
+  private static final long OPTIONAL_STEPS = 20_000;
+
+  private static final int SHOWN_STATES = 5;
+  private static final int MOST_AROUND = 40;
+
+  /** A few operations before the window show where its state came from. */
+  private static final int BEFORE = 3;
+
+  private final Value key;
+  private final SequentialObject<S> object;
+  private final List<Operation> operations;
+  private long windowSteps;
+
+  /**
+   * Creates one.
+   *
+   * @param operations those that did not fail, in the order of their invocations
+   */
+  Explanation(Value key, SequentialObject<S> object, List<Operation> operations) {
+    this.key = key;
+    this.object = object;
+    this.operations = operations;
+  }
+
+  /** Explains a conflict. A search shows all possible states, so it is preferred if it is short. */
+  Failure ofConflict(DirectCheck.Conflict conflict, DirectCheck check) {
+    OrderSearch<S> plain = plainSearch();
+    if (plain.run(OPTIONAL_STEPS / plain.costOfStep()) == OrderSearch.Answer.NONE) {
+      return failure(plain);
+    }
+    List<Operation> answered = Prefixes.answered(operations);
+    if (check.check(operations) instanceof DirectCheck.Undecided) {
+      Operation read = conflict.operations().getFirst();
+      return failure(read, List.of(), List.of(), conflict, answered.indexOf(read));
+    }
+    DirectCheck.Conflict first = conflict;
+    List<Operation> before = List.of();
+    List<Operation> order = List.of();
+    int possible = 0;
+    int impossible = answered.size();
+    while (impossible - possible > 1) {
+      int middle = (possible + impossible) >>> 1;
+      List<Operation> prefix = Prefixes.until(operations, answered.get(middle - 1).returned());
+      DirectCheck.Result result = check.check(prefix);
+      if (result instanceof DirectCheck.Order found) {
+        possible = middle;
+        before = prefix;
+        order = found.operations();
+      } else {
+        impossible = middle;
+        first = (DirectCheck.Conflict) result;
+      }
+    }
+    String state = object.show(Replay.of(object, before, order));
+    return failure(answered.get(possible), order, List.of(state), first, possible);
+  }
+
+  private OrderSearch<S> plainSearch() {
+    return new OrderSearch<>(
+        object, object.withoutUnseen(operations), Operation::isOk, object.initialStates(), false);
+  }
+
+  /**
+   * Returns why there is no order, after the search said so. If that search used what is read
+   * later, it does not tell how far one gets: another one does, and if that takes too long, the
+   * length of the longest prefix that has an order is sought by halves.
+   */
+  Failure ofSearch(OrderSearch<S> finished) {
+    OrderSearch<S> plain = finished.hasForesight() ? plainSearch() : finished;
+    if (plain.run(EXPLANATION_STEPS) == OrderSearch.Answer.NONE) {
+      return failure(plain);
+    }
+    List<Operation> kept = object.withoutUnseen(operations);
+    List<Operation> returned = Prefixes.answered(kept);
+    int possible = plain.furthest();
+    int impossible = returned.size();
+    while (impossible - possible > 1) {
+      int middle = (possible + impossible) >>> 1;
+      if (prefix(kept, returned, middle).run(EXPLANATION_STEPS) == OrderSearch.Answer.FOUND) {
+        possible = middle;
+      } else {
+        impossible = middle;
+      }
+    }
+    OrderSearch<S> longest = prefix(kept, returned, possible);
+    longest.run(EXPLANATION_STEPS);
+    return failure(
+        returned.get(possible),
+        longest.order(),
+        longest.statesAtFurthest(),
+        false,
+        longest.states(MOST_STATES),
+        possible);
+  }
+
+  /** The search for an order of the first operations to return. */
+  private OrderSearch<S> prefix(List<Operation> kept, List<Operation> returned, int length) {
+    int end = length == 0 ? -1 : returned.get(length - 1).returned();
+    List<Operation> begun = kept.stream().filter(operation -> operation.invoked() < end).toList();
+    return new OrderSearch<>(
+        object, begun, operation -> operation.returned() <= end, object.initialStates(), true);
+  }
+
+  private Failure failure(OrderSearch<S> plain) {
+    return failure(
+        plain.stuck(),
+        plain.longestOrder(),
+        plain.statesAtFurthest(),
+        true,
+        plain.states(MOST_STATES),
+        plain.furthest());
+  }
+
+  private Failure failure(
+      Operation stuck,
+      List<Operation> order,
+      List<String> states,
+      DirectCheck.Conflict conflict,
+      int prefix) {
+    // By their numbers, because the conflict of a prefix has copies without the later answers.
+    Set<Integer> involved =
+        conflict.operations().stream().map(Operation::number).collect(Collectors.toSet());
+    List<Operation> window =
+        operations.stream()
+            .filter(operation -> involved.contains(operation.number()) || operation.equals(stuck))
+            .toList();
+    return new Failure(
+        key,
+        stuck,
+        order,
+        states,
+        states.size(),
+        false,
+        window,
+        around(window),
+        prefix,
+        Optional.of(conflict.reason()));
+  }
+
+  private Failure failure(
+      Operation stuck,
+      List<Operation> order,
+      Set<S> states,
+      boolean allStates,
+      Set<S> met,
+      int prefix) {
+    List<Operation> window = window(stuck, states, met);
+    return new Failure(
+        key,
+        stuck,
+        order,
+        states.stream().limit(SHOWN_STATES).map(object::show).toList(),
+        states.size(),
+        allStates,
+        window,
+        around(window),
+        prefix);
+  }
+
+  /**
+   * The shortest run of operations that no order explains, whatever state it begins in of all that
+   * the search has met. It is widened step by step to the past; operations that were open when it
+   * begins may have taken effect before it, or take effect in it, or not at all.
+   */
+  private List<Operation> window(Operation stuck, Set<S> last, Set<S> met) {
+    List<Operation> returned =
+        operations.stream()
+            .filter(operation -> operation.returned() <= stuck.returned())
+            .sorted(Comparator.comparingInt(Operation::returned).reversed())
+            .toList();
+    Set<S> states = met.size() < MOST_STATES ? met : last;
+    // Doubles the length until nothing explains it, then looks for the shortest between.
+    int tooShort = 0;
+    int length = 1;
+    while (length < returned.size() && !isImpossible(returned, length, states)) {
+      tooShort = length;
+      length *= 2;
+    }
+    length = Math.min(length, returned.size());
+    while (length - tooShort > 1) {
+      int middle = (length + tooShort) >>> 1;
+      if (isImpossible(returned, middle, states)) {
+        length = middle;
+      } else {
+        tooShort = middle;
+      }
+    }
+    return required(returned, length).stream()
+        .sorted(Comparator.comparingInt(Operation::invoked))
+        .toList();
+  }
+
+  private boolean isImpossible(List<Operation> returned, int length, Set<S> states) {
+    Operation stuck = returned.getFirst();
+    Set<Operation> required = new HashSet<>(required(returned, length));
+    int from = returned.get(length - 1).returned();
+    List<Operation> inside =
+        operations.stream()
+            .filter(
+                operation -> operation.invoked() < stuck.returned() && operation.returned() >= from)
+            .toList();
+    OrderSearch<S> attempt = new OrderSearch<>(object, inside, required::contains, states, true);
+    OrderSearch.Answer found =
+        attempt.run(Math.clamp(WINDOW_STEPS - windowSteps, 1, ATTEMPT_STEPS));
+    windowSteps += attempt.steps();
+    return found == OrderSearch.Answer.NONE;
+  }
+
+  /** Those of the last operations to return that were invoked within their run, and the last. */
+  private static List<Operation> required(List<Operation> returned, int length) {
+    int cut = length < returned.size() ? returned.get(length).returned() : -1;
+    List<Operation> required = new ArrayList<>();
+    for (Operation operation : returned.subList(0, length)) {
+      if (operation.invoked() > cut) {
+        required.add(operation);
+      }
+    }
+    // The last one is what the window is about, even where it began before it.
+    if (!required.contains(returned.getFirst())) {
+      required.addFirst(returned.getFirst());
+    }
+    return required;
+  }
+
+  private List<Operation> around(List<Operation> window) {
+    int begin = window.stream().mapToInt(Operation::invoked).min().orElse(0);
+    int end = window.stream().mapToInt(Operation::returned).max().orElse(0);
+    Set<Operation> around = new LinkedHashSet<>(window);
+    operations.stream()
+        .filter(operation -> operation.invoked() < end && operation.returned() > begin)
+        .sorted(Comparator.comparingInt(Operation::returned))
+        .limit(MOST_AROUND)
+        .forEach(around::add);
+    operations.stream()
+        .filter(operation -> operation.returned() < begin)
+        .sorted(Comparator.comparingInt(Operation::returned).reversed())
+        .limit(BEFORE)
+        .forEach(around::add);
+    return around.stream().sorted(Comparator.comparingInt(Operation::invoked)).toList();
+  }
+}

@@ -1,0 +1,204 @@
+package dev.lockstep.history.linearizability;
+
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.linearizability.DirectCheck.Conflict;
+import dev.lockstep.history.linearizability.DirectCheck.Order;
+import dev.lockstep.history.linearizability.DirectCheck.Result;
+import dev.lockstep.history.linearizability.DirectCheck.Timed;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides a set from which nothing is removed, in the time that it takes to sort the operations and
+ * to look at every answer.
+ *
+ * <p>Such a set only grows, so the sizes of the reads give their order. An element enters between
+ * the last read without it and the first one with it; if nobody found it or was told of it, it
+ * never enters. Everything takes effect as early as this order allows, which must not be after its
+ * answer.
+ */
+final class GrowingSet {
+
+  private static final Value TRUE = new Value.Bool(true);
+  private static final Value FALSE = new Value.Bool(false);
+
+  /** The operations that name one value. */
+  private static final class Element {
+    final Value value;
+
+    /** Those that found it absent, in the order of their invocations. */
+    final List<Operation> absent = new ArrayList<>();
+
+    /** Those that were answered, and after which it is present. */
+    final List<Operation> present = new ArrayList<>(1);
+
+    /** The add that puts it in: the one that says so, or else the first that may. */
+    @Nullable Operation add;
+
+    /** The index of the last of the sorted reads that had it. */
+    int lastRead = -1;
+
+    Element(Value value) {
+      this.value = value;
+    }
+  }
+
+  private final Map<Value, Element> elements = new LinkedHashMap<>();
+  private final List<Operation> reads = new ArrayList<>();
+  private final List<Timed> timed = new ArrayList<>();
+
+  /** The last to be invoked of all that are ordered, and of those that precede what comes next. */
+  private Operation latest;
+
+  private Operation preceding;
+  private @Nullable Operation lastOrderedRead;
+  private @Nullable Conflict conflict;
+
+  private GrowingSet(Operation first) {
+    latest = first;
+    preceding = first;
+  }
+
+  static Result check(List<Operation> operations) {
+    if (operations.isEmpty()) {
+      return new Order(List.of());
+    }
+    if (operations.stream().anyMatch(operation -> operation.function().equals("remove"))) {
+      return new DirectCheck.Undecided();
+    }
+    GrowingSet set = new GrowingSet(operations.getFirst());
+    operations.forEach(set::collect);
+    return set.order();
+  }
+
+  private void collect(Operation operation) {
+    if (operation.function().equals("read")) {
+      if (operation.isOk()) {
+        reads.add(operation);
+      }
+      return;
+    }
+    Element element = elements.computeIfAbsent(operation.argument(), Element::new);
+    boolean adds = operation.function().equals("add");
+    if (operation.isOk()) {
+      (adds || operation.result().equals(TRUE) ? element.present : element.absent).add(operation);
+    }
+    if (adds && says(operation, TRUE)) {
+      if (element.add != null && says(element.add, TRUE)) {
+        refute("Two adds both found that " + element.value + " was new", element.add, operation);
+      }
+      element.add = operation;
+    } else if (adds && element.add == null && !says(operation, FALSE)) {
+      element.add = operation;
+    }
+  }
+
+  /** The answer to the add of a truth value only repeats it. */
+  private static boolean says(Operation add, Value answer) {
+    return add.isOk() && add.result().equals(answer) && !(add.argument() instanceof Value.Bool);
+  }
+
+  private Result order() {
+    for (Element element : elements.values()) {
+      element.absent.forEach(asked -> timed.add(new Timed(asked.invoked(), asked)));
+    }
+    reads.sort(Comparator.comparingInt(read -> answer(read).size()));
+    for (int i = 0; i < reads.size() && conflict == null; i++) {
+      Operation read = reads.get(i);
+      List<Element> added = addedBy(i);
+      if (!added.isEmpty()) {
+        preceding = latest;
+        added.forEach(element -> enter(element, read));
+        preceding = latest;
+      }
+      place(read, preceding);
+      latest = later(latest, read);
+      lastOrderedRead = read;
+    }
+    preceding = latest;
+    for (Element element : elements.values()) {
+      if (conflict == null && element.lastRead < 0 && !element.present.isEmpty()) {
+        enter(element, element.present.getFirst());
+      }
+    }
+    return conflict == null ? Order.of(timed) : conflict;
+  }
+
+  /** Returns the elements that a read has beyond those of the one before, all of which it needs. */
+  private List<Element> addedBy(int index) {
+    Operation read = reads.get(index);
+    List<Element> added = new ArrayList<>();
+    for (Value value : answer(read)) {
+      Element element = elements.computeIfAbsent(value, Element::new);
+      if (element.lastRead == index) {
+        refute("No set has " + value + " twice", read);
+      } else if (element.lastRead < 0) {
+        added.add(element);
+      }
+      element.lastRead = index;
+    }
+    if (index > 0 && answer(read).size() - added.size() < answer(reads.get(index - 1)).size()) {
+      Operation other = reads.get(index - 1);
+      Set<Value> missing = new LinkedHashSet<>(answer(other));
+      answer(read).forEach(missing::remove);
+      refute(
+          "Nothing is removed, but one read has %s without %s, and another one the reverse"
+              .formatted(missing.iterator().next(), added.getFirst().value),
+          other,
+          read);
+    }
+    return added;
+  }
+
+  private void enter(Element element, Operation finder) {
+    Operation add = element.add;
+    if (add == null || finder.isBefore(add)) {
+      refute("No add can have put in " + element.value + " by then", finder);
+      return;
+    }
+    Operation after = later(preceding, add);
+    if (!element.absent.isEmpty()) {
+      after = later(after, element.absent.getLast());
+    }
+    place(add, after);
+    for (Operation other : element.present) {
+      if (!other.equals(add)) {
+        place(other, after);
+      }
+    }
+    latest = later(latest, after);
+  }
+
+  private void place(Operation operation, Operation after) {
+    if (conflict == null && operation.isBefore(after)) {
+      refute(
+          "By what the set had, the %s of %s comes after the %s of %s, but it had ended before that began"
+              .formatted(operation.function(), operation.lines(), after.function(), after.lines()),
+          operation,
+          after,
+          lastOrderedRead == null ? after : lastOrderedRead);
+    }
+    timed.add(new Timed(later(operation, after).invoked(), operation));
+  }
+
+  private void refute(String reason, Operation... operations) {
+    if (conflict == null) {
+      conflict = Conflict.of(reason, operations);
+    }
+  }
+
+  private static Operation later(Operation one, Operation other) {
+    return one.invoked() < other.invoked() ? other : one;
+  }
+
+  private static List<Value> answer(Operation read) {
+    return ((Value.Sequence) read.result()).elements();
+  }
+}

@@ -1,0 +1,48 @@
+package dev.lockstep.history.linearizability;
+
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Outcome;
+import dev.lockstep.history.Value;
+import java.util.Comparator;
+import java.util.List;
+
+/** The beginnings of the history of one object. */
+final class Prefixes {
+
+  private Prefixes() {}
+
+  /** Returns the operations that were answered, in the order of their answers. */
+  static List<Operation> answered(List<Operation> operations) {
+    return operations.stream()
+        .filter(Operation::isOk)
+        .sorted(Comparator.comparingInt(Operation::returned))
+        .toList();
+  }
+
+  /** Returns what a log has that ends with the event at {@code position}. */
+  static List<Operation> until(List<Operation> operations, int position) {
+    return operations.stream()
+        .takeWhile(operation -> operation.invoked() <= position)
+        .map(
+            operation ->
+                operation.isOk() && operation.returned() > position
+                    ? unanswered(operation)
+                    : operation)
+        .toList();
+  }
+
+  private static Operation unanswered(Operation operation) {
+    return new Operation(
+        operation.number(),
+        operation.process(),
+        operation.function(),
+        operation.key(),
+        operation.argument(),
+        Value.Nil.NIL,
+        Outcome.PENDING,
+        operation.invoked(),
+        Operation.NEVER,
+        operation.invokedLine(),
+        0);
+  }
+}

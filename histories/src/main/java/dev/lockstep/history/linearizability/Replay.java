@@ -1,0 +1,36 @@
+package dev.lockstep.history.linearizability;
+
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.model.SequentialObject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Checks an order that was derived without a search against the definition. */
+final class Replay {
+
+  private Replay() {}
+
+  /**
+   * Returns the state after the order.
+   *
+   * @throws IllegalStateException if it is no linearization of the operations
+   */
+  static <S> S of(SequentialObject<S> object, List<Operation> operations, List<Operation> order) {
+    Set<Operation> left = new HashSet<>(operations);
+    S state = object.initial();
+    int now = 0;
+    for (Operation operation : order) {
+      now = Math.max(now, operation.invoked());
+      S next = object.step(state, operation);
+      if (next == null || operation.returned() < now || !left.remove(operation)) {
+        throw new IllegalStateException("the derived order is wrong at " + operation.lines());
+      }
+      state = next;
+    }
+    if (left.stream().anyMatch(Operation::isOk)) {
+      throw new IllegalStateException("the derived order lacks an operation that was answered");
+    }
+    return state;
+  }
+}

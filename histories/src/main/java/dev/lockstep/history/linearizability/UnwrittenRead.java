@@ -1,0 +1,120 @@
+package dev.lockstep.history.linearizability;
+
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.model.Model;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds an answer with a value that nobody had begun to write. A search would try every order of
+ * all that came before it.
+ */
+final class UnwrittenRead {
+
+  private static final Value FALSE = new Value.Bool(false);
+
+  private final Set<Value> written = new HashSet<>();
+
+  /** What appends can have continued, and what they added. */
+  private final Pieces beginnings = new Pieces();
+
+  private final Pieces appended = new Pieces();
+
+  /** Texts that are looked for within others. */
+  private static final class Pieces {
+    private final Set<String> texts = new HashSet<>();
+    private final BitSet lengths = new BitSet();
+
+    void add(String text) {
+      texts.add(text);
+      lengths.set(text.length());
+    }
+
+    /** Marks where the pieces end that {@code text} has at {@code from}. */
+    void markEnds(String text, int from, BitSet ends) {
+      for (int n = lengths.nextSetBit(0);
+          n >= 0 && from + n <= text.length();
+          n = lengths.nextSetBit(n + 1)) {
+        if (texts.contains(text.substring(from, from + n))) {
+          ends.set(from + n);
+        }
+      }
+    }
+  }
+
+  private UnwrittenRead() {}
+
+  static DirectCheck.Result check(Model model, Value initial, List<Operation> operations) {
+    UnwrittenRead known = new UnwrittenRead();
+    switch (model) {
+      case REGISTER, CAS_REGISTER -> known.written.add(initial);
+      case KEY_VALUE -> {
+        known.written.add(Value.Nil.NIL);
+        known.write(new Value.Text(""));
+      }
+      case QUEUE, STACK -> known.written.add(Value.Nil.NIL);
+      case SET, MUTEX -> {}
+    }
+    int begun = 0;
+    for (Operation read : Prefixes.answered(operations)) {
+      while (begun < operations.size() && !read.isBefore(operations.get(begun))) {
+        known.begin(operations.get(begun++));
+      }
+      for (Value value : found(model, read)) {
+        if (!known.written.contains(value) && !known.isJoined(value)) {
+          return DirectCheck.Conflict.of("Nobody had written " + value, read);
+        }
+      }
+    }
+    return new DirectCheck.Undecided();
+  }
+
+  private void begin(Operation operation) {
+    switch (operation.function()) {
+      case "write", "put", "enqueue", "push", "add" -> write(operation.argument());
+      case "append" -> appended.add(operation.argument().plain());
+      case "cas" -> {
+        if (operation.isPending() || !operation.result().equals(FALSE)) {
+          write(elements(operation.argument()).getLast());
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void write(Value value) {
+    if (written.add(value)) {
+      beginnings.add(value.plain());
+    }
+  }
+
+  private static List<Value> found(Model model, Operation read) {
+    Value result = read.result();
+    return switch (read.function()) {
+      case "read", "get", "dequeue", "pop" ->
+          model == Model.SET ? elements(result) : List.of(result);
+      case "cas" -> result.equals(FALSE) ? List.of() : elements(read.argument()).subList(0, 1);
+      case "contains" -> result.equals(FALSE) ? List.of() : List.of(read.argument());
+      default -> List.of();
+    };
+  }
+
+  private boolean isJoined(Value value) {
+    if (appended.texts.isEmpty() || !(value instanceof Value.Text(String text))) {
+      return false;
+    }
+    BitSet ends = new BitSet();
+    beginnings.markEnds(text, 0, ends);
+    for (int from = 0; from >= 0; from = ends.nextSetBit(from + 1)) {
+      appended.markEnds(text, from, ends);
+    }
+    return ends.get(text.length());
+  }
+
+  private static List<Value> elements(Value list) {
+    return ((Value.Sequence) list).elements();
+  }
+}

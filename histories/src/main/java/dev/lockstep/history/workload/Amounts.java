@@ -1,0 +1,24 @@
+package dev.lockstep.history.workload;
+
+import dev.lockstep.history.Value;
+import java.math.BigDecimal;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Numbers that are added up exactly. */
+final class Amounts {
+
+  /** A sum with 1e999999999 would fill the memory. */
+  private static final int LARGEST_EXPONENT = 1_000;
+
+  private Amounts() {}
+
+  static Optional<BigDecimal> of(@Nullable Value value) {
+    return switch (value) {
+      case Value.Int number -> Optional.of(BigDecimal.valueOf(number.value()));
+      case Value.Decimal number when Math.abs((long) number.value().scale()) <= LARGEST_EXPONENT ->
+          Optional.of(number.value());
+      case null, default -> Optional.empty();
+    };
+  }
+}

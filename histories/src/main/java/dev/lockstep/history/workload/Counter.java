@@ -1,0 +1,62 @@
+package dev.lockstep.history.workload;
+
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.Operation;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** A read has at least the adds that had ended, and at most those that may have happened. */
+final class Counter implements Rule {
+
+  @Override
+  public void check(List<Operation> operations, Findings findings) throws HistoryException {
+    NavigableMap<Integer, BigDecimal> acknowledged = new TreeMap<>();
+    NavigableMap<Integer, BigDecimal> attempted = new TreeMap<>();
+    for (Operation add : Rule.attempted(operations, "add")) {
+      BigDecimal amount =
+          Amounts.of(add.argument())
+              .filter(number -> number.signum() >= 0)
+              .orElseThrow(() -> findings.badArgument(add, "a number of at least 0"));
+      findings.element(add);
+      attempted.put(add.invoked(), amount);
+      if (add.isOk()) {
+        acknowledged.put(add.returned(), amount);
+      }
+    }
+    accumulate(acknowledged);
+    accumulate(attempted);
+    for (Operation read : Rule.answered(operations, "read")) {
+      BigDecimal value =
+          Amounts.of(read.result()).orElseThrow(() -> findings.badAnswer(read, "a number"));
+      BigDecimal least = before(acknowledged, read.invoked());
+      BigDecimal most = before(attempted, read.returned());
+      if (value.compareTo(least) < 0) {
+        findings.violation(
+            "too-low",
+            "a read has " + value + ", but adds of " + least + " in all had ended before it",
+            read);
+      } else if (value.compareTo(most) > 0) {
+        findings.violation(
+            "too-high",
+            "a read has " + value + ", but at most " + most + " can have been added",
+            read);
+      }
+    }
+  }
+
+  private static void accumulate(NavigableMap<Integer, BigDecimal> amounts) {
+    BigDecimal sum = BigDecimal.ZERO;
+    for (Map.Entry<Integer, BigDecimal> entry : amounts.entrySet()) {
+      sum = sum.add(entry.getValue());
+      entry.setValue(sum);
+    }
+  }
+
+  private static BigDecimal before(NavigableMap<Integer, BigDecimal> sums, int position) {
+    Map.Entry<Integer, BigDecimal> last = sums.lowerEntry(position);
+    return last == null ? BigDecimal.ZERO : last.getValue();
+  }
+}

@@ -1,0 +1,113 @@
+package dev.lockstep.history.workload;
+
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Outcome;
+import dev.lockstep.history.Place;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.picture.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Collects what a rule finds in one history, key after key, and words its refusals. */
+final class Findings {
+
+  private static final String HINT =
+      "docs/history-workloads.md shows the operations of every workload.";
+
+  private final History history;
+  private final SortedMap<String, Long> counts = new TreeMap<>();
+  private final List<Violation> violations = new ArrayList<>();
+  private final List<String> undecided = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private String prefix = "";
+  private int objects;
+
+  Findings(History history) {
+    this.history = history;
+  }
+
+  void begin(Value key) {
+    prefix = key.isNil() ? "" : "for key " + show(key) + ", ";
+    objects++;
+  }
+
+  void violation(String name, String sentence, Operation... operations) {
+    if (counts.merge(name, 1L, Long::sum) <= WorkloadResult.KEPT) {
+      violations.add(new Violation(name, prefix + sentence, List.of(operations)));
+    }
+  }
+
+  void undecided(String sentence) {
+    undecided.add(prefix + sentence);
+  }
+
+  void note(String sentence) {
+    notes.add(prefix + sentence);
+  }
+
+  WorkloadResult result() {
+    long failed =
+        history.operations().stream()
+            .filter(operation -> operation.outcome() == Outcome.FAILED)
+            .count();
+    return new WorkloadResult(
+        history.operations().size() - (int) failed, objects, counts, violations, undecided, notes);
+  }
+
+  HistoryException badInvocation(Operation operation, String problem) {
+    return Place.ofInvocation(operation).problem(history.name(), problem, HINT);
+  }
+
+  HistoryException badArgument(Operation operation, String expected) {
+    return badInvocation(
+        operation,
+        operation.function() + " takes " + expected + ", not " + show(operation.argument()));
+  }
+
+  HistoryException badAnswer(Operation operation, String expected) {
+    String problem =
+        operation.function()
+            + " is answered with "
+            + expected
+            + ", not "
+            + show(operation.result());
+    return Place.ofAnswer(operation).problem(history.name(), problem, HINT);
+  }
+
+  /** Returns the answer of an operation that has to give a list. */
+  List<Value> elements(Operation read) throws HistoryException {
+    if (read.result() instanceof Value.Sequence list) {
+      return list.elements();
+    }
+    throw badAnswer(read, "a list of elements");
+  }
+
+  /** Returns what an operation puts in. Any other answer than these might be a refusal. */
+  Value element(Operation add) throws HistoryException {
+    Value answer = add.result();
+    if (add.argument().isNil()) {
+      throw badArgument(add, "an element");
+    }
+    if (add.isOk()
+        && !answer.isNil()
+        && !answer.equals(add.argument())
+        && !answer.equals(new Value.Bool(true))) {
+      throw badAnswer(add, "its argument, true or nothing");
+    }
+    return add.argument();
+  }
+
+  static String show(Value value) {
+    return Words.shorten(value.toString());
+  }
+
+  /** Returns the first of at least one value, and how many follow. */
+  static String some(List<Value> values) {
+    return show(values.getFirst())
+        + (values.size() > 1 ? " and " + (values.size() - 1) + " more" : "");
+  }
+}

@@ -1,0 +1,57 @@
+package dev.lockstep.history.workload;
+
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Value;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The values that were put into a set or a queue, or may have been. */
+final class Inserts {
+
+  private final Map<Value, List<Operation>> byValue = new LinkedHashMap<>();
+  private final Set<Value> unexpected = new HashSet<>();
+  private final String function;
+  private final Findings findings;
+
+  Inserts(List<Operation> operations, String function, Findings findings) throws HistoryException {
+    this.function = function;
+    this.findings = findings;
+    for (Operation insert : Rule.attempted(operations, function)) {
+      byValue.computeIfAbsent(findings.element(insert), value -> new ArrayList<>(1)).add(insert);
+    }
+  }
+
+  Set<Value> values() {
+    return byValue.keySet();
+  }
+
+  /** Returns the inserts of a value that did not fail, in the order of their invocations. */
+  List<Operation> attempted(Value value) {
+    return byValue.getOrDefault(value, List.of());
+  }
+
+  /** Returns those that ended with ok, in the order of their answers. */
+  List<Operation> acknowledged(Value value) {
+    return attempted(value).stream()
+        .filter(Operation::isOk)
+        .sorted(Comparator.comparingInt(Operation::returned))
+        .toList();
+  }
+
+  /** Reports a value, once, that came out although no insert of it had begun. */
+  void checkExpected(Value value, Operation read) {
+    List<Operation> attempts = attempted(value);
+    if ((attempts.isEmpty() || read.isBefore(attempts.getFirst())) && unexpected.add(value)) {
+      findings.violation(
+          "unexpected",
+          "no " + function + " can have put in " + Findings.show(value) + " by then",
+          read);
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package dev.lockstep.history.workload;
+
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Each key is written once. Of two reads of a group of keys, one saw all that the other saw. */
+final class LongFork implements Rule {
+
+  /** A read, and the keys for which it found a value. */
+  private record View(Operation read, Set<Value> seen) {}
+
+  @Override
+  public void check(List<Operation> operations, Findings findings) throws HistoryException {
+    Map<Value, Value> written = written(operations, findings);
+    boolean logsWrites =
+        operations.stream().anyMatch(operation -> operation.function().equals("write"));
+    Map<Set<Value>, List<View>> groups = new LinkedHashMap<>();
+    Set<Value> grouped = new HashSet<>();
+    for (Operation read : Rule.answered(operations, "read")) {
+      Map<Value, Value> answer =
+          steps(read.result(), "r")
+              .orElseThrow(() -> findings.badAnswer(read, "one step [r key value] for each key"));
+      if (!groups.containsKey(answer.keySet()) && !Collections.disjoint(grouped, answer.keySet())) {
+        throw findings.badAnswer(read, "all keys of an earlier read or none of them");
+      }
+      grouped.addAll(answer.keySet());
+      Set<Value> seen = new LinkedHashSet<>();
+      for (Map.Entry<Value, Value> step : answer.entrySet()) {
+        if (step.getValue().isNil()) {
+          continue;
+        }
+        seen.add(step.getKey());
+        if (!logsWrites) {
+          written.putIfAbsent(step.getKey(), step.getValue());
+        }
+        if (!step.getValue().equals(written.get(step.getKey()))) {
+          findings.violation(
+              "unexpected",
+              Findings.show(step.getValue())
+                  + " is not what was written to key "
+                  + Findings.show(step.getKey()),
+              read);
+        }
+      }
+      groups.computeIfAbsent(answer.keySet(), keys -> new ArrayList<>()).add(new View(read, seen));
+    }
+    groups.values().forEach(views -> compare(views, findings));
+  }
+
+  private static Map<Value, Value> written(List<Operation> operations, Findings findings)
+      throws HistoryException {
+    Map<Value, Value> written = new HashMap<>();
+    for (Operation write : Rule.attempted(operations, "write")) {
+      Map<Value, Value> steps =
+          steps(write.argument(), "w")
+              .orElseThrow(
+                  () -> findings.badArgument(write, "one step [w key value] for each key"));
+      for (Map.Entry<Value, Value> step : steps.entrySet()) {
+        if (written.put(step.getKey(), step.getValue()) != null) {
+          throw findings.badInvocation(
+              write, "key " + Findings.show(step.getKey()) + " is written a second time");
+        }
+      }
+    }
+    return written;
+  }
+
+  /** Sets form a chain if, in the order of their sizes, each has the one before. */
+  private static void compare(List<View> views, Findings findings) {
+    views.sort(Comparator.comparingInt(view -> view.seen().size()));
+    for (int i = 1; i < views.size(); i++) {
+      View smaller = views.get(i - 1);
+      View larger = views.get(i);
+      if (!larger.seen().containsAll(smaller.seen())) {
+        findings.violation(
+            "long-fork",
+            "one read saw the write of key %s but not that of key %s, and another one the reverse"
+                .formatted(onlyIn(larger, smaller), onlyIn(smaller, larger)),
+            larger.read(),
+            smaller.read());
+      }
+    }
+  }
+
+  private static String onlyIn(View one, View other) {
+    return Findings.show(
+        one.seen().stream().filter(key -> !other.seen().contains(key)).findFirst().orElseThrow());
+  }
+
+  private static Optional<Map<Value, Value>> steps(Value value, String kind) {
+    if (!(value instanceof Value.Sequence steps)) {
+      return Optional.empty();
+    }
+    Map<Value, Value> byKey = new LinkedHashMap<>();
+    for (Value step : steps.elements()) {
+      if (step instanceof Value.Sequence(List<Value> parts)
+          && parts.size() == 3
+          && parts.getFirst().plain().equals(kind)) {
+        byKey.put(parts.get(1), parts.get(2));
+      }
+    }
+    return byKey.size() == steps.elements().size() ? Optional.of(byKey) : Optional.empty();
+  }
+}

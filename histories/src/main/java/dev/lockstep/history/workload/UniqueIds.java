@@ -1,0 +1,27 @@
+package dev.lockstep.history.workload;
+
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Value;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** No identifier is given twice. */
+final class UniqueIds implements Rule {
+
+  @Override
+  public void check(List<Operation> operations, Findings findings) throws HistoryException {
+    Map<Value, Operation> given = new HashMap<>();
+    for (Operation generate : Rule.answered(operations, "generate")) {
+      if (generate.result().isNil()) {
+        throw findings.badAnswer(generate, "an identifier");
+      }
+      Operation first = given.putIfAbsent(generate.result(), generate);
+      if (first != null) {
+        findings.violation(
+            "duplicate", Findings.show(generate.result()) + " was given twice", generate, first);
+      }
+    }
+  }
+}

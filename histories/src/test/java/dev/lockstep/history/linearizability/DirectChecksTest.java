@@ -1,0 +1,176 @@
+package dev.lockstep.history.linearizability;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.history.Cases;
+import dev.lockstep.history.Clients;
+import dev.lockstep.history.Clients.Call;
+import dev.lockstep.history.Histories;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.model.Model;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What is decided without a search, against the definition. */
+class DirectChecksTest {
+
+  /** Calls of a queue or a set that goes wrong in some of a hundred. */
+  private static final class Faulty {
+    private final Random random;
+    private final int faults;
+    private final List<Integer> contents = new ArrayList<>();
+    private int next;
+
+    Faulty(Random random, int faults) {
+      this.random = random;
+      this.faults = faults;
+    }
+
+    boolean errs() {
+      return random.nextInt(100) < faults;
+    }
+
+    Call ofQueue() {
+      if (random.nextBoolean()) {
+        int value = next++;
+        return new Call(
+            "enqueue",
+            value,
+            () -> {
+              contents.add(errs() ? 0 : contents.size(), value);
+              return value;
+            });
+      }
+      return new Call(
+          "dequeue",
+          "nil",
+          () ->
+              errs() && errs()
+                  ? random.nextInt(3)
+                  : contents.isEmpty() || errs() ? "nil" : contents.removeFirst());
+    }
+
+    Call ofSet() {
+      int value = random.nextInt(3 + next++ / 10);
+      return switch (random.nextInt(5)) {
+        case 0 -> new Call("contains", value, () -> contents.contains(value) != errs());
+        case 1, 2 ->
+            new Call(
+                "read",
+                "nil",
+                () ->
+                    errs() && errs()
+                        ? List.of(value, 0)
+                        : contents.stream().filter(element -> !errs()).toList());
+        default ->
+            new Call(
+                "add",
+                value,
+                () -> {
+                  boolean added = !contents.contains(value) && contents.add(value);
+                  return random.nextBoolean() ? "nil" : added != errs();
+                });
+      };
+    }
+  }
+
+  private static History history(Model model, long seed, int count, int faults)
+      throws HistoryException {
+    Random random = new Random(seed);
+    Faulty object = new Faulty(random, faults);
+    return Clients.run(random, count, model == Model.QUEUE ? object::ofQueue : object::ofSet);
+  }
+
+  private static Linearizability check(Model model, History history) throws Exception {
+    return new LinearizabilityChecker(model, Value.Nil.NIL, Budget.DEFAULT, 1).check(history);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"QUEUE", "SET"})
+  void agrees_with_the_definition(Model model) {
+    Set<Boolean> seen = new HashSet<>();
+    Cases.run(
+        model.word(),
+        3000,
+        seed -> {
+          History history = history(model, seed, 3 + (int) (seed % 7), 30);
+          boolean holds = BruteForce.isLinearizable(model, Value.Nil.NIL, history.operations());
+          Linearizability found = check(model, history);
+          seen.add(holds);
+          assertThat(found.verdict())
+              .as(() -> Cases.show(history))
+              .isEqualTo(holds ? HistoryVerdict.HOLDS : HistoryVerdict.VIOLATED);
+          assertThat(found.configurations()).isZero();
+        });
+    assertThat(seen).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"QUEUE", "SET"})
+  void a_long_history_of_a_correct_object_holds(Model model) {
+    Cases.run(
+        model.word(),
+        10,
+        seed ->
+            assertThat(check(model, history(model, seed, 500, 0)).verdict())
+                .isEqualTo(HistoryVerdict.HOLDS));
+  }
+
+  @Test
+  void no_read_of_a_linearizable_history_is_called_unwritten() {
+    Set<Model> refuted = EnumSet.noneOf(Model.class);
+    Cases.run(
+        "unwritten",
+        3000,
+        seed -> {
+          Model model = Model.values()[Math.floorMod(seed, Model.values().length)];
+          List<Operation> operations = RandomHistory.of(model, seed, 6, 3, 3, 20, 20).operations();
+          if (UnwrittenRead.check(model, Value.Nil.NIL, operations)
+              instanceof DirectCheck.Conflict) {
+            refuted.add(model);
+            assertThat(BruteForce.isLinearizable(model, Value.Nil.NIL, operations)).isFalse();
+          }
+        });
+    assertThat(refuted).isEqualTo(EnumSet.complementOf(EnumSet.of(Model.MUTEX)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          QUEUE     | enqueue | 0i dequeue; 0o dequeue nil | never empty
+          QUEUE     | enqueue | 0i enqueue 7; 0o enqueue; 0i dequeue; 0o dequeue 7 | 7 came out, but
+          QUEUE     | enqueue | 0i dequeue; 0o dequeue "3"; 0i dequeue; 0o dequeue "3" | dequeued twice
+          SET       | add     | 0i read; 0o read ["1"] | had ended before
+          STACK     | push    | 0i pop; 0o pop 7 | Nobody had written 7
+          REGISTER  | write   | 0i read; 0o read 7 | Nobody had written 7
+          KEY_VALUE | append  | 0i get; 0o get "1x2" | Nobody had written "1x2"
+          """)
+  void a_violation_behind_too_many_orders_gets_a_reason(
+      Model model, String write, String wrong, String reason) throws Exception {
+    StringBuilder events = new StringBuilder();
+    for (int i = 0; i < 80; i++) {
+      events.append("%d%s %s \"%d\";".formatted(i % 40, i < 40 ? "i" : "o", write, i % 40));
+    }
+    History history = Histories.of(events + wrong + "; 0i " + write + " \"z\"; 0o " + write);
+
+    Failure failure = check(model, history).failure().orElseThrow();
+
+    assertThat(failure.reason().orElseThrow()).contains(reason);
+    assertThat(failure.stuck().number()).isEqualTo(history.operations().size() - 2);
+    assertThat(failure.window()).contains(failure.stuck());
+  }
+}

@@ -1,0 +1,101 @@
+package dev.lockstep.history.linearizability;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.history.Cases;
+import dev.lockstep.history.Clients;
+import dev.lockstep.history.Clients.Call;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Outcome;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.model.ObjectModel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class OwnModelTest {
+
+  /**
+   * A random automaton with choices, which tells processes apart. The argument names the object.
+   */
+  private record Automaton(long seed) implements ObjectModel<Integer> {
+    @Override
+    public List<Integer> initial() {
+      return List.of(0, 1);
+    }
+
+    @Override
+    public List<Integer> step(Integer state, Operation operation) {
+      Random table =
+          new Random(Objects.hash(seed, state, operation.process()) * 0x9E3779B97F4A7C15L);
+      List<Integer> after = new ArrayList<>();
+      for (int choice = 0; choice < 3; choice++) {
+        int next = table.nextInt(5);
+        if (operation.result().equals(new Value.Int(table.nextInt(3))) || operation.isPending()) {
+          after.add(next);
+        }
+      }
+      return after;
+    }
+
+    @Override
+    public Value partition(Operation operation) {
+      return operation.argument();
+    }
+
+    boolean hasOrder(Map<Value, Integer> states, List<Operation> left) {
+      for (Operation next : left) {
+        if (left.stream().anyMatch(other -> other.isBefore(next))) {
+          continue;
+        }
+        Integer known = states.get(next.argument());
+        for (int before : known == null ? initial() : List.of(known)) {
+          for (int after : step(before, next)) {
+            Map<Value, Integer> changed = new HashMap<>(states);
+            changed.put(next.argument(), after);
+            if (hasOrder(changed, left.stream().filter(other -> !other.equals(next)).toList())) {
+              return true;
+            }
+          }
+        }
+      }
+      return left.stream().allMatch(Operation::isPending);
+    }
+  }
+
+  @Test
+  void a_model_with_choices_agrees_with_the_definition() {
+    Set<Boolean> seen = new HashSet<>();
+    Cases.run(
+        "own model",
+        1500,
+        seed -> {
+          Random random = new Random(seed);
+          History history =
+              Clients.run(
+                  random,
+                  6,
+                  () -> new Call("step", random.nextInt(5) == 0, () -> random.nextInt(3)));
+          Automaton model = new Automaton(seed);
+          boolean holds =
+              model.hasOrder(
+                  Map.of(),
+                  history.operations().stream()
+                      .filter(o -> o.outcome() != Outcome.FAILED)
+                      .toList());
+          seen.add(holds);
+          assertThat(new LinearizabilityChecker(model, Budget.DEFAULT, 1).check(history).verdict())
+              .as(() -> Cases.show(history))
+              .isEqualTo(holds ? HistoryVerdict.HOLDS : HistoryVerdict.VIOLATED);
+        });
+    assertThat(seen).hasSize(2);
+  }
+}

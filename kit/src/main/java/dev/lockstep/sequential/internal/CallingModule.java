@@ -1,0 +1,140 @@
+package dev.lockstep.sequential.internal;
+
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Place;
+import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The module around the user's, whose next step is the call that one more variable holds. So the
+ * user's needs no next-state relation, and no finite sets of arguments.
+ */
+final class CallingModule {
+
+  /**
+   * The variable: a pair of the function of an operation, empty for an internal step, and its
+   * record.
+   */
+  static final String CALL = "lockstepCall";
+
+  static final String RESULT = "result";
+
+  private static final String INTERNAL = "Internal";
+  private static final String NAME = "LockstepCalls";
+  private static final String HINT = "docs/history-models.md shows what a module needs.";
+  private static final Pattern FUNCTION = Pattern.compile("[A-Za-z][\\w-]*");
+  private static final Pattern WORD_START = Pattern.compile("(?:^|[-_])(\\w)");
+
+  private static final String HEAD =
+      """
+      ---- MODULE LockstepCalls ----
+      EXTENDS %s
+      CONSTANT LockstepNil
+      VARIABLE lockstepCall
+      LockstepInit == lockstepCall = <<"", LockstepNil>> /\\ %s
+      LockstepNext ==
+      """;
+
+  /** One line for each action, so that the line of an error says which is missing. */
+  private static final String BRANCH =
+      "  \\/ lockstepCall[1] = \"%1$s\" /\\ %2$s /\\ UNCHANGED lockstepCall\n";
+
+  private final SpecSource source;
+  private final History history;
+  private final Path folder;
+
+  /** The first operation of each function. */
+  private final List<Operation> callers;
+
+  private CallingModule(SpecSource source, History history, Path folder) {
+    this.source = source;
+    this.history = history;
+    this.folder = folder;
+    Map<String, Operation> first = new LinkedHashMap<>();
+    history.operations().forEach(operation -> first.putIfAbsent(operation.function(), operation));
+    callers = List.copyOf(first.values());
+  }
+
+  /** Writes the module for the operations of a history into a folder, and loads it. */
+  static Spec load(SpecSource source, History history, Path folder)
+      throws SpecException, HistoryException, IOException {
+    return new CallingModule(source, history, folder).load(INTERNAL);
+  }
+
+  private Spec load(String internal) throws SpecException, HistoryException, IOException {
+    Configuration configuration =
+        Configuration.of(source).withConstants(Map.of("LockstepNil", LoggedValues.NIL));
+    String init = configuration.names("INIT").stream().findFirst().orElse("Init");
+    StringBuilder text = new StringBuilder(HEAD.formatted(source.module(), init));
+    for (Operation caller : callers) {
+      if (!FUNCTION.matcher(caller.function()).matches()) {
+        throw refusal(caller, "'" + caller.function() + "' cannot be the name of an action");
+      }
+      text.append(BRANCH.formatted(caller.function(), action(caller) + "(lockstepCall[2])"));
+    }
+    text.append(BRANCH.formatted("", internal)).append("====\n");
+    Files.writeString(folder.resolve(NAME + ".tla"), text);
+    List<Path> directories =
+        Stream.concat(Stream.of(folder), source.directories().stream()).toList();
+    String config = configuration.constantsText() + "INIT LockstepInit\nNEXT LockstepNext\n";
+    try {
+      return Spec.load(new SpecSource(NAME, directories, source.configName(), config));
+    } catch (SpecException e) {
+      if (!e.file().endsWith(NAME + ".tla")) {
+        throw e;
+      }
+      int branch = e.line() - (int) HEAD.lines().count() - 1;
+      if (branch >= 0 && branch < callers.size()) {
+        Operation caller = callers.get(branch);
+        throw refusal(
+            caller,
+            "module %s has no action %s(op) for the operation '%s'"
+                .formatted(source.module(), action(caller), caller.function()));
+      }
+      String message = String.valueOf(e.getMessage());
+      if (branch == callers.size()
+          && internal.equals(INTERNAL)
+          && message.contains("Unknown operator")) {
+        return load("FALSE");
+      }
+      throw unfit(source, message);
+    }
+  }
+
+  /** Returns the exception for a module that cannot be a sequential object. */
+  static SpecException unfit(SpecSource source, String problem) {
+    Path file = source.directories().getFirst().resolve(source.module() + ".tla");
+    return new SpecException(file.toString(), 0, 0, problem + "\n  " + HINT, null);
+  }
+
+  /** Returns where an error is, in parentheses, if that is in a file of the user's. */
+  static String place(SpecException error) {
+    return error.line() == 0 || error.file().endsWith(NAME + ".tla")
+        ? ""
+        : " (" + error.file() + ", line " + error.line() + ")";
+  }
+
+  /** Returns {@code KeepAlive} for {@code keep-alive}. */
+  private static String action(Operation operation) {
+    return WORD_START
+        .matcher(operation.function())
+        .replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT));
+  }
+
+  private HistoryException refusal(Operation operation, String problem) {
+    return Place.ofInvocation(operation).problem(history.name(), problem, HINT);
+  }
+}

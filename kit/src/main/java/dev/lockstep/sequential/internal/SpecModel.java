@@ -1,0 +1,210 @@
+package dev.lockstep.sequential.internal;
+
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Place;
+import dev.lockstep.history.linearizability.Budget;
+import dev.lockstep.history.linearizability.Linearizability;
+import dev.lockstep.history.linearizability.LinearizabilityChecker;
+import dev.lockstep.history.model.ObjectModel;
+import dev.lockstep.history.picture.Words;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.value.TlaValue;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * A module of TLA+ as a model of an object: an operation is an action, and its answer is the next
+ * value of the variable {@code result}. docs/history-models.md describes it for users.
+ */
+public final class SpecModel implements ObjectModel<SpecModel.State> {
+
+  private static final int MOST_INTERNAL_STATES = 10_000;
+  private static final int MOST_REMEMBERED = 50_000;
+  private static final TlaValue INTERNAL_CALL =
+      TlaValue.sequence(List.of(TlaValue.of(""), LoggedValues.NIL));
+
+  /** The variables without the last answer, which would only tell equal states apart. */
+  public record State(SortedMap<String, TlaValue> variables) {
+    @Override
+    public String toString() {
+      return variables.entrySet().stream()
+          .map(entry -> entry.getKey() + " = " + entry.getValue())
+          .collect(Collectors.joining(", "));
+    }
+  }
+
+  private record Question(State state, TlaValue call) {}
+
+  private record Effect(State state, TlaValue result) {}
+
+  /** Carries an error of the spec out of the search. */
+  private static final class Unevaluable extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private final transient Operation operation;
+
+    Unevaluable(Operation operation, String problem) {
+      super(problem);
+      this.operation = operation;
+    }
+  }
+
+  private final Spec spec;
+  private final LoggedValues values;
+  private final List<State> initial;
+  private final Map<Question, List<Effect>> remembered = new ConcurrentHashMap<>();
+
+  private SpecModel(Spec spec) throws SpecException {
+    this.spec = spec;
+    values = new LoggedValues(spec.modelValues());
+    initial = spec.initialStates().stream().map(SpecModel::state).distinct().toList();
+  }
+
+  /**
+   * Decides whether a history is linearizable for the object that a module describes.
+   *
+   * @throws SpecException if the module does not load, or describes no object
+   * @throws HistoryException if it has no action for an operation, or cannot evaluate one
+   */
+  public static Linearizability check(
+      SpecSource source, History history, Budget budget, int threads)
+      throws SpecException, HistoryException, IOException, InterruptedException {
+    try (TemporaryDirectory folder = TemporaryDirectory.create("lockstep-history");
+        Spec spec = CallingModule.load(source, history, folder.path())) {
+      if (!spec.variables().contains(CallingModule.RESULT)) {
+        throw CallingModule.unfit(source, "there is no variable result for the answers");
+      }
+      SpecModel model = new SpecModel(spec);
+      if (model.initial.isEmpty()) {
+        throw CallingModule.unfit(source, "there is no initial state");
+      }
+      return new LinearizabilityChecker(model, budget, threads).check(history);
+    } catch (Unevaluable e) {
+      throw Place.ofInvocation(e.operation)
+          .problem(
+              history.name(),
+              "the spec cannot evaluate " + Words.call(e.operation) + ": " + e.getMessage(),
+              "Correct the operation or the spec; docs/history-models.md shows what an action"
+                  + " gets.");
+    }
+  }
+
+  @Override
+  public List<State> initial() {
+    return initial;
+  }
+
+  @Override
+  public List<State> step(State state, Operation operation) {
+    TlaValue call = call(operation);
+    TlaValue answer = operation.isPending() ? null : values.of(operation.result());
+    Set<State> after = new LinkedHashSet<>();
+    for (State before : reachedInternally(state, operation)) {
+      for (Effect effect : effects(new Question(before, call), operation)) {
+        if (answer == null || LoggedValues.shows(answer, effect.result())) {
+          after.add(effect.state());
+        }
+      }
+    }
+    return List.copyOf(after);
+  }
+
+  private List<State> reachedInternally(State state, Operation next) {
+    List<State> reached = new ArrayList<>(List.of(state));
+    Set<State> known = new HashSet<>(reached);
+    for (int i = 0; i < reached.size(); i++) {
+      for (Effect effect : effects(new Question(reached.get(i), INTERNAL_CALL), next)) {
+        if (known.add(effect.state())) {
+          reached.add(effect.state());
+        }
+      }
+      if (reached.size() > MOST_INTERNAL_STATES) {
+        throw new Unevaluable(
+            next,
+            "before it, steps of Internal alone reach more than %,d states"
+                .formatted(MOST_INTERNAL_STATES));
+      }
+    }
+    return reached;
+  }
+
+  private List<Effect> effects(Question question, Operation operation) {
+    List<Effect> known = remembered.get(question);
+    if (known != null) {
+      return known;
+    }
+    Map<String, TlaValue> variables = new HashMap<>(question.state().variables());
+    variables.put(CallingModule.CALL, question.call());
+    variables.put(CallingModule.RESULT, LoggedValues.NIL);
+    List<Effect> effects = new ArrayList<>();
+    try {
+      for (SpecStep step : spec.successors(spec.state(variables))) {
+        effects.add(new Effect(state(step.target()), step.target().get(CallingModule.RESULT)));
+      }
+    } catch (SpecException e) {
+      throw new Unevaluable(operation, e.getMessage() + CallingModule.place(e));
+    }
+    if (remembered.size() >= MOST_REMEMBERED) {
+      remembered.clear();
+    }
+    remembered.put(question, effects);
+    return effects;
+  }
+
+  private TlaValue call(Operation operation) {
+    TlaValue op =
+        TlaValue.record(
+            Map.of(
+                "process",
+                values.of(operation.process()),
+                "key",
+                values.of(operation.key()),
+                "value",
+                values.of(operation.argument())));
+    return TlaValue.sequence(List.of(TlaValue.of(operation.function()), op));
+  }
+
+  private static State state(SpecState state) {
+    SortedMap<String, TlaValue> variables = new TreeMap<>(state.values());
+    variables.remove(CallingModule.CALL);
+    variables.remove(CallingModule.RESULT);
+    return new State(Collections.unmodifiableSortedMap(variables));
+  }
+
+  @Override
+  public Optional<String> problemOfInvocation(Operation operation) {
+    return problem(() -> call(operation));
+  }
+
+  @Override
+  public Optional<String> problemOfAnswer(Operation operation) {
+    return problem(() -> values.of(operation.result()));
+  }
+
+  private static Optional<String> problem(Runnable translation) {
+    try {
+      translation.run();
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+}
