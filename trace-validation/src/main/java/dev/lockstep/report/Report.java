@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.RunReport;
 import dev.lockstep.diagram.Roles;
+import dev.lockstep.report.internal.Page;
+import dev.lockstep.report.internal.PageJson;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
@@ -45,6 +47,10 @@ public final class Report {
 
   /** The details of a run; they are kept in the order of {@code rank}, then of the runs. */
   private record Details(int log, Id id, int rank, String json) {}
+
+  private static final Page PAGE =
+      new Page(
+          Report.class, List.of("values.js", "diagram.js", "reasons.js", "state.js", "page.js"));
 
   private final RunSpecs specs;
   private final List<LogReport> logs = new ArrayList<>();
@@ -137,7 +143,7 @@ public final class Report {
         details.add(each);
       }
     }
-    Page.write(
+    PAGE.write(
         file,
         PageJson.of(json -> overview(json, details)),
         details.stream().map(Details::json).toList());

@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.lockstep.report.internal.PageJson;
 import dev.lockstep.trace.Change;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;

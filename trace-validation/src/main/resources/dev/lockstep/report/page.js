@@ -1,11 +1,6 @@
 // The page: all runs, one run, the keys.
 
-const VERDICT = { holds: "good", violated: "bad", inconclusive: "unsure" };
 const ROWS_AT_ONCE = 500;
-
-function data(id) {
-  return JSON.parse(document.getElementById("data-" + id).textContent);
-}
 
 const overview = data("overview");
 const runs = overview.logs.flatMap((log) => log.runs.map((run) => ({
@@ -16,10 +11,6 @@ const broken = overview.logs.filter((log) => log.error !== undefined);
 const alone = runs.length === 1 && broken.length === 0 && detailed.length === 1;
 const story = alone ? overview.story : undefined;
 const main = document.getElementById("main");
-
-function badge(verdict) {
-  return h("span", { class: "badge " + VERDICT[verdict] }, verdict);
-}
 
 function called(run) {
   return run.log + (run.several ? ", run " + run.run : "");
@@ -296,39 +287,7 @@ document.getElementById("skip").addEventListener("click", (event) => {
   (document.querySelector(".scroller") || main.querySelector("a, input")).focus();
 });
 
-// ---- Light and dark
-
-const THEMES = ["auto", "light", "dark"];
-const themeButton = document.getElementById("theme");
-
-function remembered() {
-  try {
-    return localStorage.getItem("lockstep-theme");
-  } catch (ignored) {
-    return null; // A page from a file may have no storage.
-  }
-}
-
-function setTheme(theme) {
-  if (theme === "auto") {
-    delete document.documentElement.dataset.theme;
-  } else {
-    document.documentElement.dataset.theme = theme;
-  }
-  themeButton.textContent = "Theme: " + theme;
-  themeButton.dataset.theme = theme;
-}
-
-themeButton.addEventListener("click", () => {
-  const next = THEMES[(THEMES.indexOf(themeButton.dataset.theme) + 1) % THEMES.length];
-  setTheme(next);
-  try {
-    localStorage.setItem("lockstep-theme", next);
-  } catch (ignored) {
-    // It is forgotten when the page closes.
-  }
-});
-setTheme(THEMES.includes(remembered()) ? remembered() : "auto");
+// ---- The start
 
 window.addEventListener("beforeprint", () => page instanceof RunPage && page.diagram.print(true));
 window.addEventListener("afterprint", () => page instanceof RunPage && page.diagram.print(false));

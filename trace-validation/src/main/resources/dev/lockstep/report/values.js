@@ -1,36 +1,5 @@
 // Values of TLA+, and the states of a run. Values are never changed: a changed one is a new object that shares its parts.
 
-/** Returns an element; whatever is text becomes a text node, so that nothing from a log is ever markup. */
-function h(name, attributes, ...children) {
-  const element = document.createElement(name);
-  for (const [key, value] of Object.entries(attributes || {})) {
-    if (key === "class") {
-      element.className = value;
-    } else if (key.startsWith("on")) {
-      element.addEventListener(key.slice(2), value);
-    } else if (value !== false && value !== null && value !== undefined) {
-      element.setAttribute(key, value === true ? "" : String(value));
-    }
-  }
-  element.append(...children.flat().filter((child) => child !== null && child !== undefined));
-  return element;
-}
-
-/** Replaces what is in an element; leaves out what is null. */
-function fill(element, ...children) {
-  element.replaceChildren(...children.flat().filter((child) => child !== null && child !== undefined));
-}
-
-/** Returns 12,345 for 12345. */
-function figure(number) {
-  return number.toLocaleString("en-US");
-}
-
-/** Returns "1 event" or "2 events". */
-function count(number, one, many) {
-  return figure(number) + " " + (number === 1 ? one : many || one + "s");
-}
-
 // Kinds: "a" atom, "s" set, "q" sequence, "r" record, "f" function. Names are the keys of records and functions.
 // A record that is a message has a label, and is written as in the diagram: Vote(from s2, term 5, to s1).
 const BRACKETS = { s: ["{", "}"], q: ["<<", ">>"], r: ["[", "]"], f: ["(", ")"] };

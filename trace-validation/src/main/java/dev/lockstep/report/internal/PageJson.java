@@ -1,4 +1,4 @@
-package dev.lockstep.report;
+package dev.lockstep.report.internal;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * JSON that can stand inside an HTML page: no character of it ends a script, starts a comment or
  * ends a line.
  */
-final class PageJson {
+public final class PageJson {
 
   /** Writes a document. */
   @FunctionalInterface
-  interface Content {
+  public interface Content {
     void write(JsonGenerator json) throws IOException;
   }
 
@@ -66,7 +66,7 @@ final class PageJson {
   }
 
   /** Returns the document that {@code content} writes. */
-  static String of(Content content) {
+  public static String of(Content content) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = MAPPER.getFactory().createGenerator(text)) {
       content.write(json);

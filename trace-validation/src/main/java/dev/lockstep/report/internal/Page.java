@@ -1,4 +1,4 @@
-package dev.lockstep.report;
+package dev.lockstep.report.internal;
 
 import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.trace.WholeFile;
@@ -18,21 +18,19 @@ import java.util.stream.Stream;
 /**
  * The HTML file: a page that is always the same, and the data as JSON, which only the page's script
  * turns into text. The policy in its head lets a browser run this one script and load nothing.
+ *
+ * @param owner the class beside which {@code page.html}, {@code page.css} and the scripts are
+ * @param scripts their names, in the order in which they run
  */
-final class Page {
-
-  private static final List<String> SCRIPTS =
-      List.of("values.js", "diagram.js", "reasons.js", "state.js", "page.js");
-
-  private Page() {}
+public record Page(Class<?> owner, List<String> scripts) {
 
   /**
    * Writes {@code file} as a whole, or not at all.
    *
-   * @param overview the JSON about all runs
+   * @param overview the JSON about all runs, from {@link PageJson}
    * @param details the JSON about those that are drawn
    */
-  static void write(Path file, String overview, List<String> details) throws IOException {
+  public void write(Path file, String overview, List<String> details) throws IOException {
     WholeFile.write(
         file,
         bytes -> {
@@ -42,15 +40,15 @@ final class Page {
         });
   }
 
-  private static void write(Writer output, String overview, List<String> details)
-      throws IOException {
-    String style = colours() + resource("page.css");
+  private void write(Writer output, String overview, List<String> details) throws IOException {
+    String style = colours() + resource(Page.class, "common.css") + resource(owner, "page.css");
     String script =
-        SCRIPTS.stream()
-            .map(Page::resource)
+        Stream.concat(
+                Stream.of(resource(Page.class, "common.js")),
+                scripts.stream().map(name -> resource(owner, name)))
             .collect(Collectors.joining("\n", "(() => {\n\"use strict\";\n", "})();\n"));
     String page =
-        resource("page.html")
+        resource(owner, "page.html")
             .replace("{style-hash}", hash(style))
             .replace("{script-hash}", hash(script))
             .replace("{style}", style);
@@ -66,8 +64,8 @@ final class Page {
   }
 
   /** Returns the colours of the page as a style sheet: names for them, in light and in dark. */
-  static String colours() {
-    return resource("colours.css");
+  public static String colours() {
+    return resource(Page.class, "colours.css");
   }
 
   private static void data(Writer output, String id, String json) throws IOException {
@@ -86,9 +84,9 @@ final class Page {
     }
   }
 
-  private static String resource(String name) {
+  private static String resource(Class<?> beside, String name) {
     try {
-      return PackedFile.text(Page.class, name);
+      return PackedFile.text(beside, name);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,0 +1,76 @@
+// What all reports share: elements, figures, their data and the theme.
+
+const VERDICT = { holds: "good", violated: "bad", inconclusive: "unsure" };
+
+/** Returns an element; whatever is text becomes a text node, so that nothing from a log is ever markup. */
+function h(name, attributes, ...children) {
+  const element = document.createElement(name);
+  for (const [key, value] of Object.entries(attributes || {})) {
+    if (key === "class") {
+      element.className = value;
+    } else if (key.startsWith("on")) {
+      element.addEventListener(key.slice(2), value);
+    } else if (value !== false && value !== null && value !== undefined) {
+      element.setAttribute(key, value === true ? "" : String(value));
+    }
+  }
+  element.append(...children.flat().filter((child) => child !== null && child !== undefined));
+  return element;
+}
+
+/** Replaces what is in an element; leaves out what is null. */
+function fill(element, ...children) {
+  element.replaceChildren(...children.flat().filter((child) => child !== null && child !== undefined));
+}
+
+/** Returns 12,345 for 12345. */
+function figure(number) {
+  return number.toLocaleString("en-US");
+}
+
+/** Returns "1 event" or "2 events". */
+function count(number, one, many) {
+  return figure(number) + " " + (number === 1 ? one : many || one + "s");
+}
+
+function data(id) {
+  return JSON.parse(document.getElementById("data-" + id).textContent);
+}
+
+function badge(verdict) {
+  return h("span", { class: "badge " + VERDICT[verdict] }, verdict);
+}
+
+// ---- Light and dark
+
+const THEMES = ["auto", "light", "dark"];
+const themeButton = document.getElementById("theme");
+
+function remembered() {
+  try {
+    return localStorage.getItem("lockstep-theme");
+  } catch (ignored) {
+    return null; // A page from a file may have no storage.
+  }
+}
+
+function setTheme(theme) {
+  if (theme === "auto") {
+    delete document.documentElement.dataset.theme;
+  } else {
+    document.documentElement.dataset.theme = theme;
+  }
+  themeButton.textContent = "Theme: " + theme;
+  themeButton.dataset.theme = theme;
+}
+
+themeButton.addEventListener("click", () => {
+  const next = THEMES[(THEMES.indexOf(themeButton.dataset.theme) + 1) % THEMES.length];
+  setTheme(next);
+  try {
+    localStorage.setItem("lockstep-theme", next);
+  } catch (ignored) {
+    // It is forgotten when the page closes.
+  }
+});
+setTheme(THEMES.includes(remembered()) ? remembered() : "auto");
