@@ -36,6 +36,10 @@
       <artifactId>lockstep-durable</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-histories</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
     </dependency>
@@ -59,6 +63,7 @@
               <compileSourceRoots>
                 <root>${project.basedir}/durable-order/src/main/java</root>
                 <root>${project.basedir}/embedded-raft/src/main/java</root>
+                <root>${project.basedir}/jdbc-isolation/src/main/java</root>
               </compileSourceRoots>
             </configuration>
           </execution>
@@ -68,6 +73,7 @@
               <compileSourceRoots combine.children="append">
                 <root>${project.basedir}/durable-order/src/test/java</root>
                 <root>${project.basedir}/embedded-raft/src/test/java</root>
+                <root>${project.basedir}/jdbc-isolation/src/test/java</root>
               </compileSourceRoots>
             </configuration>
           </execution>

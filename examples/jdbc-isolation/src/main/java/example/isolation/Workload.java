@@ -1,0 +1,84 @@
+package example.isolation;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Random transactions that read lists and append to them. One thread interleaves the statements of
+ * all clients, so the same seed gives the same history.
+ */
+final class Workload {
+
+  private static final int CLIENTS = 4;
+  private static final int TRANSACTIONS = 400;
+
+  /** So many rows are in use at a time. They are replaced one by one, so lists stay short. */
+  private static final int ACTIVE_ROWS = 5;
+
+  private static final int TRANSACTIONS_PER_ROW = 10;
+
+  private final Random random;
+  private final List<Client> clients = new ArrayList<>();
+  private int begun;
+  private int appended;
+
+  private Workload(long seed) {
+    random = new Random(seed);
+  }
+
+  /** Returns the lines of a history. Creates the table {@code lockstep_lists}, and drops it. */
+  static List<String> run(String url, int isolation, long seed) throws SQLException {
+    Workload workload = new Workload(seed);
+    List<String> log = new ArrayList<>();
+    try (Connection setup = DriverManager.getConnection(url);
+        Statement statement = setup.createStatement()) {
+      statement.execute("CREATE TABLE lockstep_lists (id INT PRIMARY KEY, items VARCHAR(2000))");
+      try {
+        for (int row = 0; row < TRANSACTIONS / TRANSACTIONS_PER_ROW + ACTIVE_ROWS; row++) {
+          statement.execute("INSERT INTO lockstep_lists VALUES (" + row + ", '')");
+        }
+        for (int number = 0; number < CLIENTS; number++) {
+          workload.clients.add(new Client(number, url, isolation, log));
+        }
+        workload.interleave();
+      } finally {
+        for (Client client : workload.clients) {
+          client.close();
+        }
+        statement.execute("DROP TABLE lockstep_lists");
+      }
+    }
+    return log;
+  }
+
+  private void interleave() throws SQLException {
+    while (begun < TRANSACTIONS || !clients.stream().allMatch(Client::isIdle)) {
+      Client client = clients.get(random.nextInt(CLIENTS));
+      if (client.isIdle()) {
+        if (begun < TRANSACTIONS) {
+          client.begin(transaction());
+        }
+      } else if (clients.stream().noneMatch(client::wouldWaitFor)) {
+        client.step();
+      } else if (random.nextInt(4) == 0) {
+        // The only thread must not wait for a lock. Giving up now and then ends deadlocks.
+        client.rollBack();
+      }
+    }
+  }
+
+  private List<Client.Step> transaction() {
+    int firstRow = begun++ / TRANSACTIONS_PER_ROW;
+    List<Client.Step> steps = new ArrayList<>();
+    for (int left = 2 + random.nextInt(3); left > 0; left--) {
+      int row = firstRow + random.nextInt(ACTIVE_ROWS);
+      steps.add(random.nextInt(3) == 0 ? new Client.Append(row, ++appended) : new Client.Read(row));
+    }
+    return steps;
+  }
+}
