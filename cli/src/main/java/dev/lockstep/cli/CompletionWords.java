@@ -108,6 +108,7 @@ final class CompletionWords {
       // The mutants of a spec are known only when TLC has read it.
       case "--mutant" -> verb.name().equals("mutants") ? List.of() : List.of("@mutants");
       case "--consistency" -> HistoryCommand.LEVELS;
+      case "--allow" -> HistoryCommand.ANOMALIES;
       case "--guarantees" -> HistoryCommand.GUARANTEES;
       case "--disk" -> Arrays.stream(Disk.values()).map(Disk::toString).toList();
       default -> label.matches("[a-z|]*[|][a-z]+") ? List.of(label.split("[|]")) : List.of();

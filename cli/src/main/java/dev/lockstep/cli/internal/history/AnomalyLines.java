@@ -33,8 +33,7 @@ final class AnomalyLines {
     if (transactions.size() > TRANSACTIONS) {
       lines.add("    … and " + Output.number(transactions.size() - TRANSACTIONS) + " more.");
     }
-    List<String> cycle =
-        anomaly.sentences().stream().takeWhile(text -> EDGE.matcher(text).lookingAt()).toList();
+    List<String> cycle = cycle(anomaly);
     if (cycle.isEmpty()) {
       anomaly.sentences().forEach(sentence -> lines.add("    " + sentence + "."));
       return lines;
@@ -46,6 +45,11 @@ final class AnomalyLines {
       list(anomaly.sentences().subList(cycle.size(), anomaly.sentences().size()), lines);
     }
     return lines;
+  }
+
+  /** Returns the sentences about the edges of its cycle; none if it has no single cycle. */
+  static List<String> cycle(Anomaly anomaly) {
+    return anomaly.sentences().stream().takeWhile(text -> EDGE.matcher(text).lookingAt()).toList();
   }
 
   private static void list(List<String> sentences, List<String> lines) {

@@ -22,8 +22,8 @@ import dev.lockstep.history.model.Model;
 import dev.lockstep.history.session.Guarantee;
 import dev.lockstep.history.session.SessionChecker;
 import dev.lockstep.history.session.VersionOrder;
-import dev.lockstep.history.transaction.Consistency;
 import dev.lockstep.history.transaction.IsolationChecker;
+import dev.lockstep.history.transaction.IsolationLevel;
 import dev.lockstep.history.workload.WorkloadChecker;
 import dev.lockstep.sequential.internal.SpecModel;
 import dev.lockstep.tlc.SpecException;
@@ -67,6 +67,7 @@ import picocli.CommandLine.Parameters;
       "  lockstep history --model key-value run.ndjson",
       "  lockstep history --model queue --svg why.svg run.edn",
       "  lockstep history --model list-append --consistency snapshot-isolation run.edn",
+      "  lockstep history --model rw-register --strongest --report run.html run.edn",
       "  lockstep history --model sessions run.ndjson",
       "  lockstep history --model bank --total 100 run.edn",
       "  lockstep history --spec Lease.tla run.ndjson",
@@ -89,7 +90,10 @@ public final class HistoryCommand implements Callable<Integer> {
 
   /** The values of {@code --consistency}. */
   public static final List<String> LEVELS =
-      Arrays.stream(Consistency.values()).map(Consistency::word).toList();
+      Arrays.stream(IsolationLevel.values()).map(IsolationLevel::word).toList();
+
+  /** The values of {@code --allow}. */
+  public static final List<String> ANOMALIES = IsolationOptions.anomalyNames();
 
   /** The values of {@code --guarantees}. */
   public static final List<String> GUARANTEES =
@@ -123,14 +127,7 @@ public final class HistoryCommand implements Callable<Integer> {
       description = "The initial value of registers: a number or a text (default: nil).")
   Optional<String> initial = Optional.empty();
 
-  @Option(
-      names = "--consistency",
-      paramLabel = "LEVEL",
-      description =
-          "The isolation level that transactions must have: read-uncommitted, read-committed,"
-              + " snapshot-isolation, repeatable-read, serializable (default),"
-              + " strong-session-serializable, strict-serializable.")
-  Optional<String> consistency = Optional.empty();
+  @Mixin IsolationOptions isolation = new IsolationOptions();
 
   @Option(
       names = "--guarantees",
@@ -156,6 +153,8 @@ public final class HistoryCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "Draw the operations around the first violation of linearizability.")
   Optional<Path> svg = Optional.empty();
+
+  @Mixin ReportOption page = new ReportOption();
 
   @Mixin OpenOption opening = new OpenOption();
 
@@ -192,7 +191,7 @@ public final class HistoryCommand implements Callable<Integer> {
   @Mixin Output output;
 
   /** One way to check a history, as the options say. */
-  private interface Check {
+  interface Check {
     HistoryReport of(History history, long started)
         throws HistoryException, SpecException, IOException, InterruptedException;
   }
@@ -206,7 +205,8 @@ public final class HistoryCommand implements Callable<Integer> {
       throw InputException.of("standard input can be read once only; name - once");
     }
     OutputFile.check(svg);
-    opening.check(svg, "--svg");
+    OutputFile.check(page.file);
+    opening.check(page.file.or(() -> svg), "--report");
     Optional<Model> object = Model.of(model);
     Check check = check(object);
     checkOptions(object.isPresent() || own.isGiven());
@@ -217,6 +217,9 @@ public final class HistoryCommand implements Callable<Integer> {
     output.phases().ifEndedEarly((cause, members) -> endedEarly(cause, members, reports, errors));
     check(check, keys, reports, errors);
     draw(reports);
+    if (page.write(modelName(), reports, errors, output)) {
+      opening.show(page.file.orElseThrow(), output);
+    }
     writeJUnit(reports, errors);
     Verdict worst = Verdict.worstOf(reports.stream().map(HistoryReport::verdict).toList());
     if (output.isJson()) {
@@ -256,6 +259,7 @@ public final class HistoryCommand implements Callable<Integer> {
     }
     document(members, reports, unread);
     writeJUnit(reports, unread);
+    page.write(modelName(), reports, unread, output);
   }
 
   /** Checks all files; one that cannot be read is no reason to leave out the others. */
@@ -281,6 +285,7 @@ public final class HistoryCommand implements Callable<Integer> {
         reports.add(report);
         output.phases().found(report.verdict());
         output.phases().begin(Phases.REPORTING);
+        page.add(history, report);
         if (!output.isJson()) {
           print(report);
           history
@@ -343,32 +348,15 @@ public final class HistoryCommand implements Callable<Integer> {
           HistoryChecks.linearizability(history, checker.check(history), svg.isPresent(), started);
     }
     return switch (model) {
-      case LIST_APPEND -> isolation(IsolationChecker.Items.LISTS);
-      case RW_REGISTER -> isolation(IsolationChecker.Items.REGISTERS);
+      case LIST_APPEND -> isolation.check(IsolationChecker.Items.LISTS, budget);
+      case RW_REGISTER -> isolation.check(IsolationChecker.Items.REGISTERS, budget);
       case SESSIONS -> {
         SessionChecker checker =
             new SessionChecker(guarantees(), versionOrder.orElse(VersionOrder.ANY));
-        yield (history, started) -> TransactionChecks.sessions(history, checker, started);
+        yield (history, started) -> SessionReport.of(history, checker, started);
       }
       default -> throw unknown("model", model, MODELS);
     };
-  }
-
-  private Check isolation(IsolationChecker.Items items) throws InputException {
-    Consistency promised = consistency();
-    IsolationChecker checker =
-        new IsolationChecker(
-            items, promised, new Budget(budgetStates, Duration.ofSeconds(budgetSeconds)));
-    return (history, started) -> TransactionChecks.isolation(history, checker, promised, started);
-  }
-
-  private Consistency consistency() throws InputException {
-    String word = consistency.orElse(Consistency.SERIALIZABLE.word());
-    Optional<Consistency> level = Consistency.of(word);
-    if (level.isEmpty()) {
-      throw unknown("consistency", word, LEVELS);
-    }
-    return level.get();
   }
 
   private Set<Guarantee> guarantees() throws InputException {
@@ -386,7 +374,7 @@ public final class HistoryCommand implements Callable<Integer> {
     return chosen;
   }
 
-  private static InputException unknown(String kind, String word, List<String> known) {
+  static InputException unknown(String kind, String word, List<String> known) {
     return InputException.of(
             "there is no "
                 + kind
@@ -400,8 +388,8 @@ public final class HistoryCommand implements Callable<Integer> {
   /** Options of one kind of model mean nothing to another. */
   private void checkOptions(boolean object) throws InputException {
     boolean transactions = model.equals(LIST_APPEND) || model.equals(RW_REGISTER);
-    if (consistency.isPresent() && !transactions) {
-      throw InputException.of("--consistency is for transactions: list-append and rw-register");
+    if (!transactions) {
+      isolation.refuse();
     }
     if (!model.equals(SESSIONS) && (!guarantees.isEmpty() || versionOrder.isPresent())) {
       throw InputException.of("--guarantees and --version-order are for --model sessions");
@@ -447,14 +435,19 @@ public final class HistoryCommand implements Callable<Integer> {
       output.note("nothing to draw: no history was found not to be linearizable");
       return;
     }
-    if (output.save(svg.get(), () -> WholeFile.write(svg.get(), picture.get()))) {
+    if (output.save(svg.get(), () -> WholeFile.write(svg.get(), picture.get()))
+        && page.file.isEmpty()) {
       opening.show(svg.get(), output);
     }
   }
 
+  private String modelName() {
+    return own.spec.map(Path::toString).orElse(model);
+  }
+
   private ObjectNode document(
       ObjectNode document, List<HistoryReport> reports, List<InputException> errors) {
-    document.put("model", own.spec.map(Path::toString).orElse(model));
+    document.put("model", modelName());
     ArrayNode histories = document.putArray("histories");
     for (HistoryReport report : List.copyOf(reports)) {
       ObjectNode node = histories.addObject();

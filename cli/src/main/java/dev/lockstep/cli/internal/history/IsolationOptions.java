@@ -1,0 +1,111 @@
+package dev.lockstep.cli.internal.history;
+
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.history.linearizability.Budget;
+import dev.lockstep.history.transaction.Anomaly;
+import dev.lockstep.history.transaction.AnomalyKind;
+import dev.lockstep.history.transaction.IsolationChecker;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
+import dev.lockstep.history.transaction.IsolationLevel;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+
+/** The options that say what is asked about transactions. */
+final class IsolationOptions {
+
+  private record Allowed(AnomalyKind kind, Anomaly.Order order) {}
+
+  /** By the names in the output, with hyphens for blanks, and by those of Elle. */
+  private static final Map<String, Allowed> ANOMALIES = anomalies();
+
+  @Option(
+      names = "--consistency",
+      paramLabel = "LEVEL",
+      description =
+          "The isolation level that transactions must have: read-uncommitted, read-committed,"
+              + " read-atomic, causal, snapshot-isolation, repeatable-read, serializable (default),"
+              + " strict-serializable. Before read-committed, snapshot-isolation and serializable,"
+              + " strong-session- adds the order of each process, and strong- adds real time.")
+  Optional<String> consistency = Optional.empty();
+
+  @Option(
+      names = "--allow",
+      paramLabel = "ANOMALY",
+      split = ",",
+      description =
+          "Anomalies that are no violation, such as lost-update or G-single-realtime. With a"
+              + " cycle, all milder cycles are allowed too (docs/isolation.md).")
+  List<String> allow = List.of();
+
+  @Option(
+      names = "--strongest",
+      description = "Decide every isolation level, and name the strongest that the history meets.")
+  boolean strongest;
+
+  private static Map<String, Allowed> anomalies() {
+    Map<String, Allowed> names = new LinkedHashMap<>();
+    for (Anomaly.Order order : Anomaly.Order.values()) {
+      for (AnomalyKind kind : AnomalyKind.values()) {
+        if (kind.isCycle() || order == Anomaly.Order.NONE) {
+          Anomaly anomaly = new Anomaly(kind, order, List.of(), List.of());
+          names.put(anomaly.name().replace(' ', '-'), new Allowed(kind, order));
+          names.put(anomaly.elle(), new Allowed(kind, order));
+        }
+      }
+    }
+    names.remove("");
+    return names;
+  }
+
+  static List<String> anomalyNames() {
+    return List.copyOf(ANOMALIES.keySet());
+  }
+
+  /** Refuses these options for a model that has no transactions. */
+  void refuse() throws InputException {
+    if (consistency.isPresent() || strongest || !allow.isEmpty()) {
+      String option =
+          consistency.isPresent() ? "--consistency" : strongest ? "--strongest" : "--allow";
+      throw InputException.of(option + " is for transactions: list-append and rw-register");
+    }
+  }
+
+  HistoryCommand.Check check(Items items, Budget budget) throws InputException {
+    if (strongest) {
+      if (consistency.isPresent() || !allow.isEmpty()) {
+        throw InputException.of("--strongest decides every level as it is defined")
+            .hint("Leave out --consistency and --allow, which ask about one level.");
+      }
+      return (history, started) ->
+          IsolationReport.of(history, IsolationChecker.levels(items, history, budget), started);
+    }
+    String word = consistency.orElse(IsolationLevel.SERIALIZABLE.word());
+    IsolationLevel level =
+        IsolationLevel.of(word)
+            .orElseThrow(() -> HistoryCommand.unknown("consistency", word, HistoryCommand.LEVELS));
+    IsolationChecker checker = allowing(new IsolationChecker(items, level, budget));
+    return (history, started) -> IsolationReport.of(history, checker, level, allow, started);
+  }
+
+  private IsolationChecker allowing(IsolationChecker strict) throws InputException {
+    IsolationChecker checker = strict;
+    for (String word : allow) {
+      Allowed allowed = ANOMALIES.get(word.replace(' ', '-'));
+      if (allowed == null) {
+        String kinds =
+            Arrays.stream(AnomalyKind.values())
+                .map(kind -> kind.word().replace(' ', '-'))
+                .collect(Collectors.joining(", "));
+        throw HistoryCommand.unknown("anomaly", word, anomalyNames())
+            .hint("There are: " + kinds + ". A cycle may end in -process or -realtime.");
+      }
+      checker = checker.allowing(allowed.kind(), allowed.order());
+    }
+    return checker;
+  }
+}

@@ -1,0 +1,187 @@
+package dev.lockstep.cli.internal.history;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.transaction.Anomaly;
+import dev.lockstep.history.transaction.AnomalyKind;
+import dev.lockstep.history.transaction.Isolation;
+import dev.lockstep.history.transaction.IsolationChecker;
+import dev.lockstep.history.transaction.IsolationLevel;
+import dev.lockstep.history.transaction.Levels;
+import dev.lockstep.history.transaction.Transaction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Puts into words and JSON what is found about the isolation of transactions. */
+final class IsolationReport {
+
+  private final Isolation found;
+  private final List<String> lines = new ArrayList<>();
+  private final ObjectNode json = JsonNodeFactory.instance.objectNode();
+
+  private IsolationReport(Isolation found) throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    this.found = found;
+  }
+
+  /** Checks one level. */
+  static HistoryReport of(
+      History history,
+      IsolationChecker checker,
+      IsolationLevel level,
+      List<String> allowed,
+      long started)
+      throws HistoryException, InterruptedException {
+    IsolationReport report = new IsolationReport(checker.check(history));
+    report.json.put("consistency", level.word());
+    allowed.forEach(report.json.putArray("allowed")::add);
+    report.anomalies(
+        anomaly ->
+            checker.forbids(anomaly) ? "" : level.excludes(anomaly) ? "--allow" : level.word());
+    String but = allowed.isEmpty() ? "" : " except for " + String.join(" and ", allowed);
+    return report.finish(history, level.word() + but, started);
+  }
+
+  /** Reports the verdicts of all levels. */
+  static HistoryReport of(History history, Levels levels, long started)
+      throws InterruptedException {
+    IsolationReport report = new IsolationReport(levels.isolation());
+    List<String> strongest = words(levels.strongest());
+    strongest.forEach(report.json.putArray("strongest")::add);
+    ObjectNode verdicts = report.json.putObject("levels");
+    levels
+        .verdicts()
+        .forEach(
+            (level, verdict) ->
+                verdicts.put(level.word(), Output.word(HistoryChecks.verdict(verdict))));
+    report.anomalies(anomaly -> "");
+    report.list("It may or may not be", levels.with(HistoryVerdict.INCONCLUSIVE));
+    String best =
+        levels.isolation().verdict() == HistoryVerdict.INCONCLUSIVE
+            ? "strongest so far: "
+            : "strongest: ";
+    return report.finish(
+        history, best + (strongest.isEmpty() ? "none" : String.join(" and ", strongest)), started);
+  }
+
+  private static List<String> words(List<IsolationLevel> levels) {
+    return levels.stream().map(IsolationLevel::word).toList();
+  }
+
+  private void list(String label, List<IsolationLevel> levels) {
+    if (!levels.isEmpty()) {
+      lines.add("  " + label + ": " + String.join(", ", words(levels)) + ".");
+    }
+  }
+
+  /**
+   * Adds the anomalies, and the levels that they exclude.
+   *
+   * @param allowedBy names what allows an anomaly; empty if nothing does
+   */
+  private void anomalies(Function<Anomaly, String> allowedBy) {
+    json.put("transactions", found.transactions()).put("committed", found.committed());
+    ArrayNode anomalies = json.putArray("anomalies");
+    Set<String> shown = new HashSet<>();
+    for (Anomaly anomaly : found.anomalies()) {
+      anomalies.add(json(anomaly, allowedBy.apply(anomaly).isEmpty()));
+      // The first of a name is the shortest; the others say the same about others.
+      if (shown.add(anomaly.name())) {
+        explain(anomaly, allowedBy.apply(anomaly));
+      }
+    }
+    list("This history is not", found.excludedLevels());
+    ArrayNode excluded = json.putArray("excluded");
+    found.excluded().forEach(level -> excluded.add(level.word()));
+    words(found.excludedLevels()).forEach(json.putArray("excludedLevels")::add);
+  }
+
+  private HistoryReport finish(History history, String question, long started) {
+    found
+        .exhausted()
+        .ifPresent(
+            reason -> {
+              if (found.verdict() == HistoryVerdict.INCONCLUSIVE) {
+                lines.add("  Not decided: " + reason + ".");
+                lines.add(
+                    "  What to do: give it more with --budget-seconds, --budget-states or"
+                        + " LOCKSTEP_JAVA_OPTS=-Xmx…, log events in the order in which they happen,"
+                        + " or let transactions read what they write.");
+              } else {
+                lines.add("  There may be other anomalies as well: " + reason + ".");
+              }
+              json.put("exhausted", reason);
+            });
+    return new HistoryReport(
+        history.name(),
+        HistoryChecks.verdict(found.verdict()),
+        question
+            + ", "
+            + Output.number(found.transactions())
+            + (found.transactions() == 1 ? " transaction, " : " transactions, ")
+            + Output.number(found.committed())
+            + " committed",
+        lines,
+        json,
+        Optional.empty(),
+        Duration.ofNanos(System.nanoTime() - started));
+  }
+
+  private void explain(Anomaly anomaly, String allowedBy) {
+    int count = found.counts().getOrDefault(anomaly.name(), 1);
+    lines.add(
+        "  "
+            + anomaly.name()
+            + " ("
+            + otherName(anomaly.kind())
+            + ")"
+            + (count > 1 ? ", the shortest of " + Output.number(count) : "")
+            + (allowedBy.isEmpty() ? "" : ", which " + allowedBy + " allows")
+            + ":");
+    lines.addAll(AnomalyLines.of(anomaly));
+  }
+
+  /** Of the two kinds that Elle calls alike, that is the other name; of the rest it explains. */
+  private static String otherName(AnomalyKind kind) {
+    return switch (kind) {
+      case WRITE_SKEW, G2 -> kind.elle();
+      default -> kind.meaning();
+    };
+  }
+
+  private static ObjectNode json(Anomaly anomaly, boolean excluded) {
+    ObjectNode node = JsonNodeFactory.instance.objectNode();
+    node.put("name", anomaly.name())
+        .put("meaning", anomaly.kind().meaning())
+        .put("excluded", excluded)
+        .put("edges", AnomalyLines.cycle(anomaly).size());
+    if (!anomaly.elle().isEmpty()) {
+      node.put("elle", anomaly.elle());
+    }
+    ArrayNode transactions = node.putArray("transactions");
+    for (Transaction transaction : anomaly.transactions()) {
+      ObjectNode one = transactions.addObject();
+      one.put("name", transaction.name())
+          .put("number", transaction.number())
+          .put("process", transaction.operation().process().plain())
+          .put("line", transaction.operation().invokedLine())
+          .put("returnedLine", transaction.operation().returnedLine());
+      HistoryChecks.putIndexes(one, transaction.operation());
+    }
+    ArrayNode sentences = node.putArray("sentences");
+    anomaly.sentences().forEach(sentences::add);
+    return node;
+  }
+}

@@ -1,0 +1,80 @@
+package dev.lockstep.cli.internal.history;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.history.History;
+import dev.lockstep.report.internal.Page;
+import dev.lockstep.report.internal.PageJson;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The option {@code --report}: collects the histories that were checked, and writes their page. */
+final class ReportOption {
+
+  private static final Page PAGE =
+      new Page(ReportOption.class, List.of("log.js", "drawing.js", "timeline.js", "page.js"));
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description =
+          "Write one HTML page with a timeline of each history, its faults and what is wrong.")
+  Optional<Path> file = Optional.empty();
+
+  /** One for each report, in the same order. Ctrl-C reads them from another thread. */
+  private final List<String> details = Collections.synchronizedList(new ArrayList<>());
+
+  /** Keeps what the page needs of a history, which is much less than its operations. */
+  void add(History history, HistoryReport report) {
+    if (file.isPresent()) {
+      details.add(PageJson.of(json -> TimelineJson.write(json, history, report)));
+    }
+  }
+
+  /** Writes the page if it was asked for, and says whether it was written. */
+  boolean write(
+      String model, List<HistoryReport> reports, List<InputException> errors, Output output) {
+    if (file.isEmpty()) {
+      return false;
+    }
+    List<String> drawn = List.copyOf(details);
+    String overview =
+        PageJson.of(
+            json -> {
+              json.writeStartObject();
+              json.writeStringField("model", model);
+              json.writeArrayFieldStart("files");
+              files(json, reports, drawn.size(), errors);
+              json.writeEndArray();
+              json.writeEndObject();
+            });
+    return output.save(file.get(), () -> PAGE.write(file.get(), overview, drawn));
+  }
+
+  private static void files(
+      JsonGenerator json, List<HistoryReport> reports, int drawn, List<InputException> errors)
+      throws IOException {
+    for (int i = 0; i < reports.size(); i++) {
+      json.writeStartObject();
+      json.writeStringField("name", reports.get(i).name());
+      json.writeStringField("verdict", Output.word(reports.get(i).verdict()));
+      json.writeStringField("summary", reports.get(i).figures());
+      if (i < drawn) {
+        json.writeNumberField("details", i);
+      }
+      json.writeEndObject();
+    }
+    for (InputException error : errors) {
+      json.writeStartObject();
+      json.writeStringField("name", error.file());
+      json.writeStringField("summary", error.text());
+      json.writeEndObject();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.lockstep.cli.internal.history;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.picture.Words;
+import dev.lockstep.history.session.Guarantee;
+import dev.lockstep.history.session.SessionChecker;
+import dev.lockstep.history.session.Sessions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Puts into words what is found about sessions. */
+final class SessionReport {
+
+  private static final int SHOWN = 10;
+
+  private SessionReport() {}
+
+  static HistoryReport of(History history, SessionChecker checker, long started)
+      throws HistoryException {
+    Sessions found = checker.check(history);
+    List<String> lines = new ArrayList<>();
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("operations", found.operations()).put("processes", found.processes());
+    ArrayNode failures = json.putArray("failures");
+    for (Sessions.Failure failure : found.failures()) {
+      ObjectNode node = failures.addObject();
+      if (!failure.key().isNil()) {
+        node.put("key", failure.key().plain());
+      }
+      ArrayNode fallen = node.putArray("guarantees");
+      failure.guarantees().stream().sorted().forEach(fell -> fallen.add(fell.option()));
+      ArrayNode sentences = node.putArray("sentences");
+      failure.sentences().forEach(sentences::add);
+      ArrayNode operations = node.putArray("operations");
+      failure.operations().forEach(operation -> operations.add(HistoryChecks.json(operation)));
+    }
+    found.failures().stream().limit(SHOWN).forEach(failure -> explain(failure, lines));
+    if (found.failures().size() > SHOWN) {
+      lines.add("  … and " + (found.failures().size() - SHOWN) + " more");
+    }
+    return new HistoryReport(
+        history.name(),
+        HistoryChecks.verdict(found.verdict()),
+        Output.number(found.operations())
+            + (found.operations() == 1 ? " operation, " : " operations, ")
+            + Output.number(found.processes())
+            + (found.processes() == 1 ? " process" : " processes"),
+        lines,
+        json,
+        Optional.empty(),
+        Duration.ofNanos(System.nanoTime() - started),
+        found.failures().stream().flatMap(failure -> failure.operations().stream()).toList());
+  }
+
+  private static void explain(Sessions.Failure failure, List<String> lines) {
+    String key = failure.key().isNil() ? "" : "Key " + failure.key() + ": ";
+    List<String> names = failure.guarantees().stream().sorted().map(Guarantee::words).toList();
+    lines.add(
+        "  "
+            + key
+            + switch (names.size()) {
+              case 0 -> "a value from nowhere:";
+              case 1 -> names.getFirst() + " fell:";
+              default -> "not all of these can hold: " + String.join(", ", names) + ":";
+            });
+    failure.sentences().forEach(sentence -> lines.add("    - " + sentence));
+    if (failure.sentences().size() > 1) {
+      lines.add("    No order of these values agrees with all of that. The operations:");
+    }
+    failure.operations().stream()
+        .limit(SHOWN)
+        .forEach(operation -> lines.add("      " + Words.line(operation)));
+  }
+}

@@ -1,0 +1,124 @@
+package dev.lockstep.cli.internal.history;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.history.Fault;
+import dev.lockstep.history.History;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.picture.Words;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The data of one history in the page of {@code --report}; {@code log.js} reads it. */
+final class TimelineJson {
+
+  /** Of a list, the last so many elements are shown. Whole reads would take quadratic space. */
+  private static final int ELEMENTS = 16;
+
+  /** The same for an operation that is part of a finding. */
+  private static final int ELEMENTS_OF_FINDING = 1000;
+
+  private TimelineJson() {}
+
+  static void write(JsonGenerator json, History history, HistoryReport report) throws IOException {
+    json.writeStartObject();
+    json.writeStringField("text", String.join("\n", report.lines()).stripIndent());
+    json.writeObjectField("warnings", history.warnings());
+    List<Integer> offending =
+        report.offending().stream().map(Operation::number).distinct().toList();
+    json.writeObjectField("offending", offending);
+    Set<Integer> found = new HashSet<>(offending);
+    if (report.json().has("transactions")) {
+      for (String member : List.of("anomalies", "levels", "strongest")) {
+        json.writeObjectField(member, report.json().get(member));
+      }
+      for (JsonNode anomaly : report.json().path("anomalies")) {
+        anomaly.path("transactions").forEach(one -> found.add(one.path("number").asInt()));
+      }
+    }
+    operations(json, history, found);
+    json.writeArrayFieldStart("faults");
+    for (Fault fault : history.faults()) {
+      json.writeStartObject();
+      json.writeStringField("name", fault.function());
+      json.writeStringField("value", fault.value().isNil() ? "" : fault.value().toString());
+      json.writeNumberField("position", fault.position());
+      json.writeNumberField("line", fault.line());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    json.writeEndObject();
+  }
+
+  private static void operations(JsonGenerator json, History history, Set<Integer> found)
+      throws IOException {
+    Map<Value, Integer> processes = new LinkedHashMap<>();
+    json.writeArrayFieldStart("operations");
+    for (Operation operation : history.operations()) {
+      json.writeStartArray();
+      json.writeNumber(processes.computeIfAbsent(operation.process(), one -> processes.size()));
+      json.writeNumber(operation.invoked());
+      json.writeNumber(operation.isPending() ? operation.invoked() : operation.returned());
+      json.writeString(operation.outcome().name().toLowerCase(Locale.ROOT));
+      json.writeString(
+          text(operation, found.contains(operation.number()) ? ELEMENTS_OF_FINDING : ELEMENTS));
+      json.writeString(operation.lines());
+      json.writeEndArray();
+    }
+    json.writeEndArray();
+    json.writeObjectField("processes", processes.keySet().stream().map(Value::plain).toList());
+  }
+
+  private static String text(Operation operation, int most) {
+    Value argument = operation.argument();
+    Value result = operation.result();
+    String key = operation.key().isNil() ? "" : Words.shorten(operation.key().plain()) + ": ";
+    if (operation.function().equals("txn")
+        && (operation.isOk() && !result.isNil() ? result : argument)
+            instanceof Value.Sequence steps) {
+      return key + last(steps, most, step -> step(step, most));
+    }
+    boolean answers =
+        operation.isOk() && (argument.isNil() || !(result.isNil() || result.equals(argument)));
+    return key
+        + operation.function()
+        + (argument.isNil() ? "" : "(" + text(argument, most) + ")")
+        + (answers ? " -> " + text(result, most) : "");
+  }
+
+  private static String text(Value value, int most) {
+    if (value instanceof Value.Sequence list) {
+      return "[" + last(list, most, element -> text(element, most)) + "]";
+    }
+    return most == ELEMENTS ? Words.shorten(value.toString()) : value.toString();
+  }
+
+  /** As in the explanations: {@code [r x [1 2]]}. */
+  private static String step(Value step, int most) {
+    if (step instanceof Value.Sequence(List<Value> parts) && parts.size() == 3) {
+      return "["
+          + parts.get(0).plain()
+          + " "
+          + parts.get(1).plain()
+          + " "
+          + text(parts.get(2), most)
+          + "]";
+    }
+    return text(step, most);
+  }
+
+  private static String last(Value.Sequence list, int most, Function<Value, String> text) {
+    int size = list.elements().size();
+    return list.elements().subList(Math.max(0, size - most), size).stream()
+        .map(text)
+        .collect(Collectors.joining(" ", size > most ? "… " : "", ""));
+  }
+}

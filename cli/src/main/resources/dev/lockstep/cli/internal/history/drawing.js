@@ -1,0 +1,177 @@
+// Paints what is in view of a timeline. Operations that share a pixel are painted once, so long histories cost little.
+
+const GUTTER = 76;
+const AXIS = 22;
+const LANE = 38;
+const BAR = 22;
+
+/** The colours of a bar: inside and border. */
+const BARS = { ok: ["selected", "accent"], failed: ["raised", "lifeline"], pending: ["ground", "muted"], marked: ["gone", "bad"] };
+
+class Drawing {
+  constructor(canvas, view) {
+    this.view = view;
+    this.log = view.log;
+    this.width = canvas.clientWidth;
+    this.height = canvas.clientHeight;
+    canvas.width = this.width * devicePixelRatio;
+    canvas.height = this.height * devicePixelRatio;
+    this.pen = canvas.getContext("2d");
+    this.pen.scale(devicePixelRatio, devicePixelRatio);
+    this.pen.font = "12px " + getComputedStyle(canvas).getPropertyValue("--mono");
+    this.pen.textBaseline = "middle";
+    this.letter = this.pen.measureText("0").width;
+    this.colours = new Map();
+  }
+
+  /** A canvas knows neither variables nor themes, so an element resolves them. */
+  colour(name) {
+    if (!this.colours.has(name)) {
+      this.pen.canvas.style.color = "var(--" + name + ")";
+      this.colours.set(name, getComputedStyle(this.pen.canvas).color);
+    }
+    return this.colours.get(name);
+  }
+
+  box(colour, x, y, width, height) {
+    this.pen.fillStyle = this.colour(colour);
+    this.pen.fillRect(x, y, width, height);
+  }
+
+  text(colour, text, x, y, room) {
+    const letters = Math.floor(room / this.letter);
+    if (letters >= Math.min(4, text.length)) {
+      this.pen.fillStyle = this.colour(colour);
+      this.pen.fillText(text.length > letters ? text.slice(0, letters - 1) + "…" : text, x, y, room);
+    }
+  }
+
+  /** The strip of the whole history, with a frame around what is in view. */
+  whole() {
+    const scale = this.width / this.log.events;
+    this.box("raised", 0, 0, this.width, this.height);
+    this.log.periods.forEach(({ from, to }) => this.box("unsure-ground", from * scale, 0, (to - from) * scale, this.height));
+    this.log.faults.forEach((fault) => this.box("unsure", fault.position * scale, 0, 1, 8));
+    this.view.marked.forEach((operation) => this.box("bad", operation.from * scale - 1, 12, 3, 14));
+    this.pen.strokeStyle = this.colour("accent");
+    this.pen.lineWidth = 2;
+    this.pen.strokeRect(this.view.from * scale - 4, 1, this.view.span * scale + 8, this.height - 2);
+  }
+
+  timeline() {
+    const view = this.view;
+    for (const { from, to } of this.log.periods) {
+      this.box("unsure-ground", view.x(from), 0, view.x(to) - view.x(from), this.height);
+    }
+    const faults = this.log.faults.filter(({ position }) => position >= view.from && position <= view.from + view.span);
+    faults.forEach((fault) => this.box("unsure", view.x(fault.position), 0, 0.5, this.height));
+    const lanes = this.log.lanes.slice(view.laneAt(view.top), view.laneAt(this.height) + 1);
+    lanes.forEach((lane) => this.lane(lane));
+    view.marked.forEach((operation) => this.bar(operation));
+    if (view.selected) {
+      this.bar(view.selected);
+    }
+    view.cycle.forEach((operation, index) => this.arrow(operation, view.cycle[(index + 1) % view.cycle.length], index + 1));
+    this.box("ground", 0, 0, GUTTER, this.height);
+    lanes.forEach((lane) => this.processes(lane));
+    this.axis(faults);
+  }
+
+  lane(lane) {
+    const view = this.view;
+    const painted = [-1, -1];
+    for (let i = firstUntil(lane, view.from); i < lane.length && lane[i].from <= view.from + view.span; i++) {
+      const faint = view.found && !view.found.has(lane[i]) ? 1 : 0;
+      const right = Math.floor(view.x(lane[i].to));
+      if (right > painted[faint]) {
+        painted[faint] = right;
+        this.pen.globalAlpha = faint ? 0.15 : 1;
+        this.bar(lane[i]);
+      }
+    }
+    this.pen.globalAlpha = 1;
+  }
+
+  bar(operation) {
+    const { view, pen } = this;
+    const marked = view.marked.has(operation);
+    const selected = operation === view.selected;
+    const [inside, border] = BARS[marked ? "marked" : operation.outcome];
+    const left = Math.max(GUTTER - 8, view.x(operation.from));
+    const width = Math.max(marked || selected ? 5 : 1, Math.min(this.width + 8, view.x(operation.to)) - left);
+    const y = view.y(operation.lane);
+    if (width < 4) {
+      this.box(border, left, y - BAR / 4, width, BAR / 2);
+      return;
+    }
+    this.box(inside, left, y - BAR / 2, width, BAR);
+    pen.strokeStyle = this.colour(selected ? "text" : border);
+    pen.lineWidth = selected || marked ? 2 : 1;
+    pen.setLineDash(operation.outcome === "pending" ? [4, 3] : []);
+    pen.strokeRect(left, y - BAR / 2, width, BAR);
+    pen.setLineDash([]);
+    const start = Math.max(GUTTER, left) + 4;
+    const label = (operation.name + " " + operation.text).trim();
+    this.text(operation.outcome === "ok" ? "text" : "muted", label, start, y + 1, left + width - start - 2);
+  }
+
+  /** An edge of the cycle, with its number in the list of reasons. Edges in opposite directions bend apart. */
+  arrow(from, to, number) {
+    const { view, pen } = this;
+    const down = Math.sign(to.lane - from.lane);
+    const side = down || (from.from < to.from ? -1 : 1);
+    const x = (one) => view.x(one.from + (one.outcome === "pending" ? 0.5 : (one.to - one.from) * (0.5 + side * 0.2)));
+    const [x1, y1] = [x(from), view.y(from.lane) + side * BAR / 2];
+    const [x2, y2] = [x(to), view.y(to.lane) + (down ? -side : side) * BAR / 2];
+    const [bendX, bendY] = [(x1 + x2) / 2 + down * 24, (y1 + y2) / 2 + (down ? 0 : side * 20)];
+    const angle = Math.atan2(y2 - bendY, x2 - bendX);
+    pen.strokeStyle = this.colour("bad");
+    pen.lineWidth = 1.5;
+    pen.beginPath();
+    pen.moveTo(x1, y1);
+    pen.quadraticCurveTo(bendX, bendY, x2, y2);
+    for (const turn of [-0.45, 0.45]) {
+      pen.moveTo(x2, y2);
+      pen.lineTo(x2 - 10 * Math.cos(angle + turn), y2 - 10 * Math.sin(angle + turn));
+    }
+    pen.stroke();
+    const width = String(number).length * this.letter + 6;
+    const [left, middle] = [(x1 + 2 * bendX + x2) / 4 - width / 2, (y1 + 2 * bendY + y2) / 4];
+    this.box("bad", left, middle - 7, width, 14);
+    this.text("ground", String(number), left + 3, middle + 1, width);
+  }
+
+  /** Names the first process that a lane has in view, and says if others follow. */
+  processes(lane) {
+    const { from, span } = this.view;
+    const first = lane[firstUntil(lane, from)] ?? lane.at(-1);
+    const last = lane[firstUntil(lane, from + span)] ?? lane.at(-1);
+    const name = this.log.processes[first.process] + (last.process === first.process ? "" : ", …");
+    this.text("muted", name, 16, this.view.y(first.lane), GUTTER - 18);
+  }
+
+  axis(faults) {
+    const view = this.view;
+    this.box("ground", 0, 0, this.width, view.top);
+    this.box("line", 0, view.top - 1, this.width, 1);
+    this.text("muted", "event", 16, AXIS / 2, GUTTER);
+    const least = Math.max(1, view.span * 90 / this.width);
+    const step = [1, 2, 5, 10].map((factor) => factor * 10 ** Math.floor(Math.log10(least))).find((one) => one >= least);
+    for (let position = Math.max(0, Math.ceil(view.from / step) * step); position < view.from + view.span; position += step) {
+      this.box("lifeline", view.x(position), 4, 1, AXIS - 6);
+      this.text("muted", figure(position), view.x(position) + 4, AXIS / 2, 90);
+    }
+    if (this.log.faults.length > 0) {
+      this.text("muted", "nemesis", 16, AXIS * 1.5, GUTTER);
+    }
+    const before = this.log.faults.findLast((fault) => fault.position < view.from);
+    const start = (index) => index < faults.length ? view.x(faults[index].position) : this.width;
+    if (before) {
+      this.text("unsure", "after " + before.name, GUTTER + 5, AXIS * 1.5, start(0) - GUTTER - 8);
+    }
+    faults.forEach((fault, index) => {
+      this.box("unsure", start(index) - 1, AXIS + 2, 2, AXIS - 2);
+      this.text("unsure", fault.name, start(index) + 5, AXIS * 1.5, start(index + 1) - start(index) - 8);
+    });
+  }
+}

@@ -1,0 +1,80 @@
+// A history as the timeline needs it. Time is the position of an event in the log, as it is for the verdict.
+
+/** With more processes than this, one that begins takes over the lane of one that has ended. */
+const OWN_LANES = 16;
+
+/** What ends a fault in Jepsen's tests, besides stop-X after start-X. */
+const FAULT_ENDS = new Map([["kill", "start"], ["pause", "resume"], ["partition", "heal"]]);
+
+function readLog(run) {
+  const operations = run.operations.map(([process, from, to, outcome, text, lines], number) => ({
+    number, process, from, to, outcome, text, lines, name: run.anomalies ? "T" + (number + 1) : "", lane: 0,
+  }));
+  const last = operations.reduce((most, one) => Math.max(most, one.to), run.faults.at(-1)?.position ?? 0);
+  const events = last + 1;
+  const lanes = intoLanes(operations, run.processes.length);
+  for (const lane of lanes) {
+    lane.forEach((operation, index) => {
+      if (operation.outcome === "pending") {
+        operation.to = (lane[index + 1]?.from ?? events) - 0.5;
+      }
+    });
+  }
+  return { operations, lanes, events, processes: run.processes, faults: run.faults, periods: periodsOf(run.faults) };
+}
+
+function intoLanes(operations, processes) {
+  const ends = new Array(processes);
+  for (const operation of operations) {
+    ends[operation.process] = operation.to;
+  }
+  const lanes = [];
+  const laneOf = new Map();
+  for (const operation of operations) {
+    if (!laneOf.has(operation.process)) {
+      const free = processes > OWN_LANES ? lanes.findIndex((lane) => ends[lane.at(-1).process] < operation.from) : -1;
+      laneOf.set(operation.process, free >= 0 ? free : lanes.push([]) - 1);
+    }
+    operation.lane = laneOf.get(operation.process);
+    lanes[operation.lane].push(operation);
+  }
+  return lanes;
+}
+
+/** Returns the times from a fault to the event that ends it. Jepsen logs each of the two twice. */
+function periodsOf(faults) {
+  const periods = [];
+  const open = new Map();
+  let ended = null;
+  for (const { name, position } of faults) {
+    const end = name.startsWith("start") ? name.replace("start", "stop") : FAULT_ENDS.get(name);
+    if (open.has(name)) {
+      periods.push({ from: open.get(name), to: position });
+      open.delete(name);
+      ended = name;
+    } else {
+      if (name === ended) {
+        periods.at(-1).to = position;
+      } else if (end && !open.has(end)) {
+        open.set(end, position);
+      }
+      ended = null;
+    }
+  }
+  return periods;
+}
+
+/** Returns the index of the first operation of a lane that ends at or after a position. */
+function firstUntil(lane, position) {
+  let low = 0;
+  let high = lane.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (lane[middle].to < position) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
+  }
+  return low;
+}
