@@ -69,6 +69,19 @@ class ResumedComparisonTest {
   }
 
   @Test
+  void a_checkpoint_names_the_model_as_the_last_release_did() throws Exception {
+    Path file = folder.resolve("released");
+    ComparisonOptions options =
+        ComparisonOptions.DEFAULT
+            .withCheckpoint(file)
+            .withBudget(new Budget(1, Duration.ofHours(1)));
+
+    compare(model.cluster(), options);
+
+    assertThat(Checkpoint.read(file).model()).contains("no-loss, spec a2b499842273f332,");
+  }
+
+  @Test
   void it_can_be_interrupted_again_and_again_and_finds_the_same_divergence() throws Exception {
     Cluster<Message> wrong = mutant("restart-without-log");
     ComparisonReport whole = compare(wrong, ComparisonOptions.DEFAULT);

@@ -39,10 +39,10 @@ import picocli.CommandLine.Parameters;
     name = "verify",
     header = "Run all checks of a protocol, and show the results in one table.",
     description = {
-      "This checks the spec, together with its weak twins and its probes. It compares the"
-          + " code with the spec in both directions. It simulates runs with faults, and validates"
-          + " their logs against the spec. Then it uses all of these checks to find the mistakes in"
-          + " wrong versions of the code.",
+      "This checks the spec, together with its weak twins and its probes. It compares the code with"
+          + " the spec in both directions, and along random behaviours of a large model. It"
+          + " simulates runs with faults, and validates their logs against the spec. Then it uses"
+          + " all of these checks to find the mistakes in wrong versions of the code.",
       "All figures are computed anew. A figure that differs from the recorded one is a violation."
           + " The properties with a proof are named, but only `lockstep prove` checks a proof."
     },
@@ -72,7 +72,7 @@ public final class VerifyCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       paramLabel = "S",
-      description = "The seed of the simulated runs (default: ${DEFAULT-VALUE}).")
+      description = "The seed of simulated runs and random search (default: ${DEFAULT-VALUE}).")
   long seed = 1;
 
   @Option(

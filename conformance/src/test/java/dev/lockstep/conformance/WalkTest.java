@@ -1,0 +1,79 @@
+package dev.lockstep.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.WalkModel;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.mutants.MutantSet;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Execution(ExecutionMode.CONCURRENT)
+class WalkTest {
+
+  private static final long SEED = Long.getLong("seed", 1);
+
+  @ProtocolTest
+  void the_code_follows_random_behaviours_that_keep_the_properties(String name) throws Exception {
+    Catalog catalog = Catalog.load();
+    try (SpecFiles files = catalog.extract(catalog.protocol(name))) {
+      assertThat(files.walks()).anyMatch(walk -> walk.model().conform());
+      for (WalkModel whole : files.walks()) {
+        WalkModel walk =
+            Level.current() == Level.LONG ? whole : new WalkModel(whole.model(), whole.depth(), 3);
+        String title = walk.model().name() + " with seed " + SEED;
+
+        WalkReport report = WalkReport.of(files, walk, SEED, Bindings.of(name));
+
+        assertThat(report.result().violation()).as(title).isEmpty();
+        assertThat(report.difference()).as(title).isEmpty();
+        assertThat(report.behaviours()).as(title).isEqualTo(walk.behaviours());
+        assertThat(report.comparedSteps() > 0).as(title).isEqualTo(walk.model().conform());
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"never-asks, the code does not take it", "restart-without-log, in the code and"})
+  void wrong_code_is_found(String mutant, String words) throws Exception {
+    Catalog catalog = Catalog.load();
+    try (SpecFiles files = catalog.extract(catalog.protocol("two-phase-commit"))) {
+      Binding<?> wrong = with(Bindings.of("two-phase-commit").orElseThrow(), mutant);
+
+      WalkReport report = WalkReport.of(files, files.walks().getFirst(), SEED, Optional.of(wrong));
+
+      assertThat(report.difference().orElse("")).as("seed %d", SEED).contains(", step ", words);
+    }
+  }
+
+  @SuppressWarnings("unchecked") // the messages of a protocol are those of its mutants
+  private static <M> Binding<M> with(Binding<M> right, String id) {
+    Mutant<M> mutant =
+        (Mutant<M>) MutantSet.of(right.protocol()).orElseThrow().mutant(id).orElseThrow();
+    return new Binding<>() {
+      @Override
+      public String protocol() {
+        return right.protocol();
+      }
+
+      @Override
+      public Cluster<M> cluster(Constants constants) {
+        return mutant.cluster().apply(constants);
+      }
+
+      @Override
+      public SequencedMap<String, Function<World<M>, Object>> variables() {
+        return right.variables();
+      }
+    };
+  }
+}

@@ -1,0 +1,30 @@
+package dev.lockstep.verification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
+import dev.lockstep.testing.ProtocolTest.Having;
+import dev.lockstep.tlc.Configuration;
+
+class FreeModelsTest {
+
+  @ProtocolTest(having = Having.SPEC, from = Level.QUICK)
+  void a_protocol_has_a_model_with_all_actions_and_its_invariants(String name) throws Exception {
+    Catalog catalog = Catalog.load();
+    try (SpecFiles files = catalog.extract(catalog.protocol(name))) {
+      Model free = files.protocol().model("free");
+      Configuration own = Configuration.of(files.model(free));
+
+      assertThat(free.kind()).isEqualTo(Model.Kind.HOLDS);
+      assertThat(free.time()).isEqualTo(Model.Time.CI);
+      assertThat(own.replacements()).doesNotContainKeys("Init", "Next");
+      assertThat(own.replacements().values()).noneMatch(other -> other.startsWith("Never"));
+      assertThat(Configuration.of(files.withInvariants(free)).names(Configuration.INVARIANT))
+          .hasSizeGreaterThan(own.names(Configuration.INVARIANT).size());
+    }
+  }
+}
