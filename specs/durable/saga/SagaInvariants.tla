@@ -1,0 +1,59 @@
+--------------------------- MODULE SagaInvariants ---------------------------
+(***************************************************************************)
+(* How the log, the records, the effects and the messages agree.  A wrong  *)
+(* step breaks one of these invariants at once, without the crash or the   *)
+(* late request that would turn it into a wrong effect.                    *)
+(***************************************************************************)
+EXTENDS Saga
+
+Logged == Len(log.done)
+
+IsUndoing == log.phase \in {"compensating", "compensated"}
+
+\* The orchestrator writes before it acts, so a crash loses nothing.
+MemoryIsLog == position \in {log, Down}
+
+\* Steps are added to the log in order, and taken from its end.
+LogIsPrefix ==
+  /\ \A i \in 1 .. Logged : log.done[i] = i
+  /\ IF IsUndoing THEN log.phase = "compensated" <=> Logged = 0
+                  ELSE log.phase = "completed" <=> Logged = LastStep
+
+\* A service writes an effect and its record in one step.
+RecordsTellEffects ==
+  \A s \in Step :
+    /\ executed[s] = IF record[s] \in {"done", "compensated"} THEN 1 ELSE 0
+    /\ compensated[s] = IF record[s] = "compensated" THEN 1 ELSE 0
+
+\* It answers from the record, which only a compensation changes.
+AnswersAreRecorded ==
+  \A m \in msgs :
+    /\ m.type = "Done" => record[m.step] \in {"done", "compensated"}
+    /\ m.type = "Failed" => record[m.step] \in {"failed", "cancelled"}
+    /\ m.type = "Compensated" => record[m.step] = "compensated"
+
+\* The orchestrator waits for each answer, so only one step is in doubt.
+OneStepInDoubt ==
+  \A s \in Step :
+    s # (IF IsUndoing THEN Logged ELSE Logged + 1) =>
+      (record[s] = "done" <=> s <= Logged)
+
+\* A request that can still have an effect is the one that the log calls for.
+RequestsAreLogged ==
+  \A m \in msgs :
+    /\ m.type \in {"Execute", "Cancel"} /\ record[m.step] = "none" =>
+         ~ IsUndoing /\ m.step = Logged + 1
+    /\ m.type = "Cancel" => log.phase \notin {"running", "completed"}
+    /\ m.type = "Compensate" => IsUndoing /\ m.step >= Logged
+
+LogAgreesWithRecords ==
+  /\ MemoryIsLog /\ LogIsPrefix /\ RecordsTellEffects /\ AnswersAreRecorded
+  /\ OneStepInDoubt /\ RequestsAreLogged
+
+\* A copy of a request may arrive at any time, and has to find the record.
+RecordsAreKept ==
+  [][\A s \in Step :
+       \/ record[s] \in {"none", record'[s]}
+       \/ record[s] = "done" /\ record'[s] = "compensated"]_vars
+
+=============================================================================
