@@ -4,6 +4,7 @@ const GUTTER = 76;
 const AXIS = 22;
 const LANE = 38;
 const BAR = 22;
+const THIN = 5;
 
 /** The colours of a bar: inside and border. */
 const BARS = { ok: ["selected", "accent"], failed: ["raised", "lifeline"], pending: ["ground", "muted"], marked: ["gone", "bad"] };
@@ -67,9 +68,10 @@ class Drawing {
     faults.forEach((fault) => this.box("unsure", view.x(fault.position), 0, 0.5, this.height));
     const lanes = this.log.lanes.slice(view.laneAt(view.top), view.laneAt(this.height) + 1);
     lanes.forEach((lane) => this.lane(lane));
-    view.marked.forEach((operation) => this.bar(operation));
-    if (view.selected) {
-      this.bar(view.selected);
+    for (const operation of [...view.marked, view.selected]) {
+      if (operation && view.x(operation.to) - view.x(operation.from) < THIN) {
+        this.bar(operation); // Its neighbours may have hidden it.
+      }
     }
     view.cycle.forEach((operation, index) => this.arrow(operation, view.cycle[(index + 1) % view.cycle.length], index + 1));
     this.box("ground", 0, 0, GUTTER, this.height);
@@ -87,6 +89,7 @@ class Drawing {
         painted[faint] = right;
         this.pen.globalAlpha = faint ? 0.15 : 1;
         this.bar(lane[i]);
+        this.label(lane[i]);
       }
     }
     this.pen.globalAlpha = 1;
@@ -98,9 +101,9 @@ class Drawing {
     const selected = operation === view.selected;
     const [inside, border] = BARS[marked ? "marked" : operation.outcome];
     const left = Math.max(GUTTER - 8, view.x(operation.from));
-    const width = Math.max(marked || selected ? 5 : 1, Math.min(this.width + 8, view.x(operation.to)) - left);
+    const width = Math.max(marked || selected ? THIN : 1, Math.min(this.width + 8, view.x(operation.to)) - left);
     const y = view.y(operation.lane);
-    if (width < 4) {
+    if (width < THIN) {
       this.box(border, left, y - BAR / 4, width, BAR / 2);
       return;
     }
@@ -110,9 +113,16 @@ class Drawing {
     pen.setLineDash(operation.outcome === "pending" ? [4, 3] : []);
     pen.strokeRect(left, y - BAR / 2, width, BAR);
     pen.setLineDash([]);
-    const start = Math.max(GUTTER, left) + 4;
-    const label = (operation.name + " " + operation.text).trim();
-    this.text(operation.outcome === "ok" ? "text" : "muted", label, start, y + 1, left + width - start - 2);
+  }
+
+  /** Writes into the bar, or behind it if the text does not fit and there is more room. */
+  label(operation) {
+    const view = this.view;
+    const [left, right] = [Math.max(GUTTER, view.x(operation.from)), Math.min(this.width, view.x(operation.to))];
+    const next = Math.min(this.width, view.x(operation.nextFrom));
+    const label = operation.name ? operation.name + " " + operation.text : operation.text;
+    const [start, end] = label.length * this.letter + 8 > right - left && next - right > right - left ? [right, next] : [left, right];
+    this.text(operation.outcome === "ok" ? "text" : "muted", label, start + 5, view.y(operation.lane) + 1, end - start - 8);
   }
 
   /** An edge of the cycle, with its number in the list of reasons. Edges in opposite directions bend apart. */
@@ -136,7 +146,7 @@ class Drawing {
     }
     pen.stroke();
     const width = String(number).length * this.letter + 6;
-    const [left, middle] = [(x1 + 2 * bendX + x2) / 4 - width / 2, (y1 + 2 * bendY + y2) / 4];
+    const [left, middle] = [x1 - width / 2, y1 + side * 7];
     this.box("bad", left, middle - 7, width, 14);
     this.text("ground", String(number), left + 3, middle + 1, width);
   }

@@ -8,18 +8,20 @@ const FAULT_ENDS = new Map([["kill", "start"], ["pause", "resume"], ["partition"
 
 function readLog(run) {
   const operations = run.operations.map(([process, from, to, outcome, text, lines], number) => ({
-    number, process, from, to, outcome, text, lines, name: run.anomalies ? "T" + (number + 1) : "", lane: 0,
+    number, process, from, to, outcome, text, lines, name: run.anomalies ? "T" + (number + 1) : "", lane: 0, nextFrom: 0,
   }));
   const last = operations.reduce((most, one) => Math.max(most, one.to), run.faults.at(-1)?.position ?? 0);
   const events = last + 1;
   const lanes = intoLanes(operations, run.processes.length);
-  for (const lane of lanes) {
-    lane.forEach((operation, index) => {
-      if (operation.outcome === "pending") {
-        operation.to = (lane[index + 1]?.from ?? events) - 0.5;
-      }
-    });
-  }
+  const byName = new Intl.Collator("en", { numeric: true });
+  lanes.sort(([one], [other]) => byName.compare(run.processes[one.process], run.processes[other.process]));
+  lanes.forEach((lane, number) => lane.forEach((operation, index) => {
+    operation.lane = number;
+    operation.nextFrom = lane[index + 1]?.from ?? events;
+    if (operation.outcome === "pending") {
+      operation.to = operation.nextFrom - 0.5;
+    }
+  }));
   return { operations, lanes, events, processes: run.processes, faults: run.faults, periods: periodsOf(run.faults) };
 }
 
@@ -35,8 +37,7 @@ function intoLanes(operations, processes) {
       const free = processes > OWN_LANES ? lanes.findIndex((lane) => ends[lane.at(-1).process] < operation.from) : -1;
       laneOf.set(operation.process, free >= 0 ? free : lanes.push([]) - 1);
     }
-    operation.lane = laneOf.get(operation.process);
-    lanes[operation.lane].push(operation);
+    lanes[laneOf.get(operation.process)].push(operation);
   }
   return lanes;
 }
