@@ -58,6 +58,19 @@ class LevelsTest {
   }
 
   @Test
+  void a_stale_read_after_many_concurrent_writes_violates_only_real_time() throws Exception {
+    StringBuilder events = new StringBuilder();
+    for (int i = 0; i < 80; i++) {
+      events.append("%1$s%2$s txn [[w %1$s 1]];".formatted(i % 40, i < 40 ? "i" : "o"));
+    }
+    History history = Histories.of(events + transaction(40, "[r 0 nil]"));
+
+    assertThat(IsolationChecker.levels(Items.REGISTERS, history).with(HistoryVerdict.VIOLATED))
+        .containsExactly(
+            IsolationLevel.STRONG_SNAPSHOT_ISOLATION, IsolationLevel.STRICT_SERIALIZABLE);
+  }
+
+  @Test
   void a_level_that_was_not_decided_is_not_among_the_strongest() throws Exception {
     History history = Histories.of(transaction(0, "[w x 1]"));
 

@@ -109,6 +109,13 @@ class OrderOfWritesTest {
               List.of(Consistency.SNAPSHOT_ISOLATION, Consistency.SERIALIZABLE)) {
             assertThat(check(level, transactions).verdict()).isEqualTo(HistoryVerdict.HOLDS);
           }
+          transactions.addAll(
+              List.of("[:w a 1]", "[:w b 1]", "[:r a 1] [:r b nil]", "[:r a nil] [:r b 1]"));
+          IsolationChecker withLongForks =
+              new IsolationChecker(Items.REGISTERS, IsolationLevel.SNAPSHOT_ISOLATION)
+                  .allowing(AnomalyKind.G_NONADJACENT);
+          assertThat(withLongForks.check(history(transactions)).verdict())
+              .isEqualTo(HistoryVerdict.HOLDS);
         });
   }
 
