@@ -57,6 +57,10 @@ final class HistoryBuilder {
     this.mostEvents = mostEvents;
   }
 
+  List<Fault> faults() {
+    return faults;
+  }
+
   /** Takes something that a reader should know, as a sentence. */
   void warn(String warning) {
     warnings.add(warning);
@@ -149,7 +153,7 @@ final class HistoryBuilder {
     } else {
       warnings.addAll(Doubts.of(all));
     }
-    return new History(file, all, faults.size(), warnings, faults);
+    return new History(file, all, faults.size(), warnings);
   }
 
   private void invoke(Value process, Event event) throws HistoryException {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
 
@@ -58,6 +59,12 @@ public final class HistoryReader {
    * @throws IOException if the file cannot be read
    */
   public static History read(Path file, Keys keys) throws HistoryException, IOException {
+    return read(file, keys, fault -> {});
+  }
+
+  /** Reads a log, and gives the events of its nemesis to {@code faults}, in their order. */
+  public static History read(Path file, Keys keys, Consumer<Fault> faults)
+      throws HistoryException, IOException {
     if (Files.isDirectory(file)) {
       throw new HistoryException(
           file.toString(),
@@ -67,12 +74,18 @@ public final class HistoryReader {
               + " this directory.");
     }
     try (InputStream input = Files.newInputStream(file)) {
-      return read(file.toString(), input, keys);
+      return read(file.toString(), input, keys, faults);
     }
   }
 
   /** Reads a log that messages call {@code name}. */
   public static History read(String name, InputStream input, Keys keys)
+      throws HistoryException, IOException {
+    return read(name, input, keys, fault -> {});
+  }
+
+  /** Reads a log that messages call {@code name}, and gives its faults to {@code faults}. */
+  public static History read(String name, InputStream input, Keys keys, Consumer<Fault> faults)
       throws HistoryException, IOException {
     HistoryBuilder builder = new HistoryBuilder(name, keys);
     try {
@@ -104,6 +117,7 @@ public final class HistoryReader {
       throw new HistoryException(
           name, 0, "this is not text in UTF-8", "Logs are UTF-8 or UTF-16, or that in gzip.");
     }
+    builder.faults().forEach(faults);
     return builder.build();
   }
 

@@ -11,6 +11,7 @@ import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Phases;
 import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.history.Fault;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryReader;
@@ -274,7 +275,8 @@ public final class HistoryCommand implements Callable<Integer> {
                 .formatted(file, reports.size() + errors.size() + 1, files.size()));
         long started = System.nanoTime();
         Activity phase = output.phases().follow(file + " was read");
-        History history = read(file, keys);
+        List<Fault> faults = new ArrayList<>();
+        History history = read(file, keys, faults);
         phase.prepared();
         Activity.enter(file + " was checked");
         HistoryReport report = check.of(history, started);
@@ -285,7 +287,7 @@ public final class HistoryCommand implements Callable<Integer> {
         reports.add(report);
         output.phases().found(report.verdict());
         output.phases().begin(Phases.REPORTING);
-        page.add(history, report);
+        page.add(history, faults, report);
         if (!output.isJson()) {
           print(report);
           history
@@ -311,10 +313,11 @@ public final class HistoryCommand implements Callable<Integer> {
     return file.toString().equals(STANDARD_INPUT);
   }
 
-  private static History read(Path file, Keys keys) throws HistoryException, IOException {
+  private static History read(Path file, Keys keys, List<Fault> faults)
+      throws HistoryException, IOException {
     return isStandardInput(file)
-        ? HistoryReader.read("standard input", System.in, keys)
-        : HistoryReader.read(file, keys);
+        ? HistoryReader.read("standard input", System.in, keys, faults::add)
+        : HistoryReader.read(file, keys, faults::add);
   }
 
   private Check check(Optional<Model> object) throws InputException, SpecException {

@@ -3,6 +3,7 @@ package dev.lockstep.cli.internal.history;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.history.Fault;
 import dev.lockstep.history.History;
 import dev.lockstep.report.internal.Page;
 import dev.lockstep.report.internal.PageJson;
@@ -31,9 +32,9 @@ final class ReportOption {
   private final List<String> details = Collections.synchronizedList(new ArrayList<>());
 
   /** Keeps what the page needs of a history, which is much less than its operations. */
-  void add(History history, HistoryReport report) {
+  void add(History history, List<Fault> faults, HistoryReport report) {
     if (file.isPresent()) {
-      details.add(PageJson.of(json -> TimelineJson.write(json, history, report)));
+      details.add(PageJson.of(json -> TimelineJson.write(json, history, faults, report)));
     }
   }
 

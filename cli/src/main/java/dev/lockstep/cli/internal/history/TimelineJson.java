@@ -28,7 +28,8 @@ final class TimelineJson {
 
   private TimelineJson() {}
 
-  static void write(JsonGenerator json, History history, HistoryReport report) throws IOException {
+  static void write(JsonGenerator json, History history, List<Fault> faults, HistoryReport report)
+      throws IOException {
     json.writeStartObject();
     json.writeStringField("text", String.join("\n", report.lines()).stripIndent());
     json.writeObjectField("warnings", history.warnings());
@@ -46,7 +47,7 @@ final class TimelineJson {
     }
     operations(json, history, found);
     json.writeArrayFieldStart("faults");
-    for (Fault fault : history.faults()) {
+    for (Fault fault : faults) {
       json.writeStartObject();
       json.writeStringField("name", fault.function());
       json.writeStringField("value", fault.value().isNil() ? "" : fault.value().toString());
