@@ -49,7 +49,7 @@ const themeButton = document.getElementById("theme");
 function remembered() {
   try {
     return localStorage.getItem("lockstep-theme");
-  } catch (ignored) {
+  } catch {
     return null; // A page from a file may have no storage.
   }
 }
@@ -69,7 +69,7 @@ themeButton.addEventListener("click", () => {
   setTheme(next);
   try {
     localStorage.setItem("lockstep-theme", next);
-  } catch (ignored) {
+  } catch {
     // It is forgotten when the page closes.
   }
 });

@@ -1,0 +1,25 @@
+import { readFileSync, readdirSync } from "node:fs";
+import js from "@eslint/js";
+import globals from "globals";
+
+const HISTORY = "cli/src/main/resources/dev/lockstep/cli/internal/history";
+const COMMON = "trace-validation/src/main/resources/dev/lockstep/report/internal/common.js";
+
+const scripts = [COMMON, ...readdirSync(HISTORY).map((name) => `${HISTORY}/${name}`)].filter((file) => file.endsWith(".js"));
+
+// A page joins its scripts, so each sees what the others declare.
+const shared = scripts
+  .flatMap((file) => [...readFileSync(file, "utf8").matchAll(/^(const|let|function|class) ([\w$]+)/gm)])
+  .map(([, keyword, name]) => [name, keyword === "let" ? "writable" : "readonly"]);
+
+export default [
+  js.configs.recommended,
+  {
+    files: scripts,
+    languageOptions: { sourceType: "script", globals: { ...globals.browser, ...Object.fromEntries(shared) } },
+    rules: {
+      "no-redeclare": ["error", { builtinGlobals: false }],
+      "no-unused-vars": ["error", { vars: "local" }],
+    },
+  },
+];
