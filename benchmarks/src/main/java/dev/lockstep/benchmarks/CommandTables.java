@@ -4,6 +4,7 @@ import dev.lockstep.benchmarks.Command.Time;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -86,6 +87,39 @@ final class CommandTables {
     Time time = decide(file, "list-append --consistency strict-serializable");
     table.row("100,000 transactions on lists: strictly serializable", 100, time);
     return table;
+  }
+
+  static Table directHistories(Path folder) throws IOException {
+    Table table = new Table("model | history | verdict | time | memory in MB");
+    Path file = folder.resolve("history.ndjson");
+    WriteHistory.main(file.toString(), "queue", "100000", "20", "1", "20");
+    directRow(table, file, "queue", "distinct values", "holds");
+    append(file, "dequeue", "0");
+    directRow(table, file, "queue", "the first value comes out again at the end", "violated");
+    WriteHistory.main(file.toString(), "set", "100000", "20", "1", "20");
+    directRow(table, file, "set", "adds, and one read of all in 1,000", "holds");
+    append(file, "read", "[]");
+    directRow(table, file, "set", "the last read is empty", "violated");
+    WriteHistory.main(file.toString(), "cas-register", "100000", "20", "1", "20");
+    append(file, "read", "99");
+    directRow(table, file, "cas-register", "the last read has what nobody wrote", "violated");
+    return table;
+  }
+
+  private static void directRow(
+      Table table, Path file, String model, String history, String verdict) throws IOException {
+    Time time = Command.lockstep("history --model " + model, file, verdict).withHeap(800).run();
+    table.row(model, history, verdict, time, Math.round(time.megabytes()));
+  }
+
+  private static void append(Path history, String function, String answer) throws IOException {
+    String events =
+        """
+        {"process":"last","type":"invoke","f":"%s"}
+        {"process":"last","type":"ok","value":%s}
+        """
+            .formatted(function, answer);
+    Files.writeString(history, events, StandardOpenOption.APPEND);
   }
 
   static Table transactions(Path folder, String url) throws Exception {

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * WriteHistory FILE key-value   OPERATIONS CLIENTS KEYS
  * WriteHistory FILE list-append TRANSACTIONS CLIENTS KEYS
+ * WriteHistory FILE queue|set|cas-register OPERATIONS CLIENTS 1 [LOST]
  * </pre>
+ *
+ * <p>One in LOST operations is never answered.
  */
 public final class WriteHistory {
 
   private static final int SEED = 1;
 
-  /** One in a thousand is never answered. */
+  /** By default, one in a thousand is never answered. */
   private static final int LOST = 1_000;
 
   /** Lists are not longer than this: then another item takes the place of theirs. */
@@ -42,10 +47,14 @@ public final class WriteHistory {
   private final Map<String, String> store = new HashMap<>();
   private final Map<String, List<Integer>> lists = new HashMap<>();
   private final Map<Integer, Integer> generations = new HashMap<>();
+  private final Queue<String> elements = new ArrayDeque<>();
+  private final String model;
   private final int keys;
+  private String register = "null";
   private int written;
 
-  private WriteHistory(int keys) {
+  private WriteHistory(String model, int keys) {
+    this.model = model;
     this.keys = keys;
   }
 
@@ -55,12 +64,13 @@ public final class WriteHistory {
     int count = Integer.parseInt(arguments[2]);
     int clients = Integer.parseInt(arguments[3]);
     try (Writer out = Files.newBufferedWriter(file)) {
-      new WriteHistory(Integer.parseInt(arguments[4]))
-          .write(out, arguments[1].equals("list-append"), count, clients);
+      int lostOneIn = arguments.length > 5 ? Integer.parseInt(arguments[5]) : LOST;
+      new WriteHistory(arguments[1], Integer.parseInt(arguments[4]))
+          .write(out, count, clients, lostOneIn);
     }
   }
 
-  private void write(Writer out, boolean transactions, int count, int clients) throws IOException {
+  private void write(Writer out, int count, int clients, int lostOneIn) throws IOException {
     List<Client> all = new ArrayList<>();
     for (int i = 0; i < clients; i++) {
       Client client = new Client();
@@ -76,13 +86,13 @@ public final class WriteHistory {
         if (begun < count) {
           begun++;
           open++;
-          begin(client, transactions);
+          begin(client);
           event(out, client, "invoke", client.value);
         }
       } else if (client.answer == null) {
-        client.answer = transactions ? transaction(client.value) : operation(client);
+        client.answer = apply(client);
       } else {
-        boolean lost = random.nextInt(LOST) == 0;
+        boolean lost = random.nextInt(lostOneIn) == 0;
         event(out, client, lost ? "info" : "ok", lost ? "null" : client.answer);
         client.call = null;
         client.answer = null;
@@ -108,12 +118,31 @@ public final class WriteHistory {
             + "}\n");
   }
 
-  private void begin(Client client, boolean transactions) {
-    if (transactions) {
-      client.call = "txn";
-      client.value = steps();
+  private void begin(Client client) {
+    if (model.equals("key-value")) {
+      beginOnKey(client);
       return;
     }
+    String call =
+        switch (model) {
+          case "list-append" -> "txn";
+          case "queue" -> random.nextBoolean() ? "enqueue" : "dequeue";
+          case "set" -> random.nextInt(1_000) == 0 ? "read" : "add";
+          case "cas-register" -> List.of("read", "write", "cas").get(random.nextInt(3));
+          default -> throw new IllegalArgumentException("there is no model " + model);
+        };
+    client.call = call;
+    client.value =
+        switch (call) {
+          case "txn" -> steps();
+          case "enqueue", "add" -> String.valueOf(written++);
+          case "write" -> String.valueOf(random.nextInt(5));
+          case "cas" -> "[" + random.nextInt(5) + "," + random.nextInt(5) + "]";
+          default -> "null";
+        };
+  }
+
+  private void beginOnKey(Client client) {
     int choice = random.nextInt(100);
     client.call = choice < 50 ? "get" : choice < 80 ? "put" : "append";
     client.key = "k" + random.nextInt(keys);
@@ -121,7 +150,29 @@ public final class WriteHistory {
   }
 
   /** Applies an operation and returns its answer. */
-  private String operation(Client client) {
+  private String apply(Client client) {
+    return switch (String.valueOf(client.call)) {
+      case "txn" -> transaction(client.value);
+      case "enqueue", "add" -> {
+        elements.add(client.value);
+        yield client.value;
+      }
+      case "dequeue" -> String.valueOf(elements.poll());
+      case "read" -> model.equals("set") ? elements.toString() : register;
+      case "write" -> {
+        register = client.value;
+        yield client.value;
+      }
+      case "cas" -> {
+        boolean same = client.value.startsWith("[" + register + ",");
+        register = same ? client.value.substring(3, 4) : register;
+        yield String.valueOf(same);
+      }
+      default -> applyOnKey(client);
+    };
+  }
+
+  private String applyOnKey(Client client) {
     String before = store.getOrDefault(client.key, "\"\"");
     switch (String.valueOf(client.call)) {
       case "get" -> {

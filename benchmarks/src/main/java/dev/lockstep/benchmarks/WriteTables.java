@@ -48,6 +48,7 @@ public final class WriteTables {
     all.put("long-runs", () -> CommandTables.longRuns(folder));
     all.put("conform", BesideTlc::conform);
     all.put("histories", () -> CommandTables.histories(folder));
+    all.put("histories-direct", () -> CommandTables.directHistories(folder));
     all.put(
         "transactions",
         () -> Postgres.with(folder, url -> CommandTables.transactions(folder, url)));

@@ -19,24 +19,64 @@ final class Doubts {
   private static final Set<String> WRITES =
       Set.of("write", "put", "append", "delete", "enqueue", "push", "add", "remove", "transfer");
 
-  private Doubts() {}
+  /** Notes whether there are both texts and values that a text can be mistaken for. */
+  private static final class Kinds implements Consumer<Value> {
+    private boolean texts;
+    private boolean others;
 
-  static List<String> of(List<Operation> operations) {
-    List<String> doubts = new ArrayList<>();
-    if (operations.stream().noneMatch(Operation::isOk)) {
-      doubts.add(
-          "no operation was answered with ok, so whatever the system does, no violation can show");
-    } else if (operations.stream().noneMatch(Doubts::tells)) {
-      doubts.add("no read was answered, so whatever the system does, no violation can show");
+    @Override
+    public void accept(Value value) {
+      if (value instanceof Value.Text) {
+        texts = true;
+      } else if (!(value instanceof Value.Nil)) {
+        others = true;
+      }
     }
-    if (operations.stream().anyMatch(operation -> operation.key().isNil())
-        && operations.stream().anyMatch(operation -> !operation.key().isNil())) {
+
+    boolean areMixed() {
+      return texts && others;
+    }
+  }
+
+  private final Kinds ofKeys = new Kinds();
+  private final Kinds ofValues = new Kinds();
+  private boolean answered;
+  private boolean told;
+  private boolean withKey;
+  private boolean withoutKey;
+
+  /** Takes an operation while it is at hand, so that most histories need no second pass. */
+  void add(Operation operation) {
+    answered |= operation.isOk();
+    told = told || tells(operation);
+    if (operation.key().isNil()) {
+      withoutKey = true;
+    } else {
+      withKey = true;
+    }
+    keys(operation, ofKeys);
+    values(operation, ofValues);
+  }
+
+  /** Returns the doubts about the operations, all of which were added. */
+  List<String> about(List<Operation> operations) {
+    List<String> doubts = new ArrayList<>();
+    if (!told) {
+      doubts.add(
+          (answered ? "no read was answered" : "no operation was answered with ok")
+              + ", so whatever the system does, no violation can show");
+    }
+    if (withKey && withoutKey) {
       doubts.add("some operations have a key and some have none: those are about one more object");
     }
-    alike(seen -> operations.forEach(operation -> keys(operation, seen)))
-        .ifPresent(twins -> doubts.add(sentence("keys", twins)));
-    alike(seen -> operations.forEach(operation -> values(operation, seen)))
-        .ifPresent(twins -> doubts.add(sentence("values", twins)));
+    if (ofKeys.areMixed()) {
+      alike(seen -> operations.forEach(operation -> keys(operation, seen)))
+          .ifPresent(twins -> doubts.add(sentence("keys", twins)));
+    }
+    if (ofValues.areMixed()) {
+      alike(seen -> operations.forEach(operation -> values(operation, seen)))
+          .ifPresent(twins -> doubts.add(sentence("values", twins)));
+    }
     return doubts;
   }
 

@@ -39,6 +39,7 @@ final class HistoryBuilder {
   private final SortedSet<String> unused = new TreeSet<>();
   private final List<String> warnings = new ArrayList<>();
   private final List<Fault> faults = new ArrayList<>();
+  private final Doubts doubts = new Doubts();
   private final StatedOrder byTime = new StatedOrder("time");
   private final StatedOrder byIndex = new StatedOrder("index");
 
@@ -59,6 +60,11 @@ final class HistoryBuilder {
 
   List<Fault> faults() {
     return faults;
+  }
+
+  /** Says whether no event was added yet. */
+  boolean isEmpty() {
+    return events == 0;
   }
 
   /** Takes something that a reader should know, as a sentence. */
@@ -86,7 +92,7 @@ final class HistoryBuilder {
           "Record shorter histories: clients of one run that use different keys can be logged"
               + " apart.");
     }
-    if (process.plain().equals(NEMESIS)) {
+    if (!(process instanceof Value.Int) && process.plain().equals(NEMESIS)) {
       Value value = event.value() == null ? Value.Nil.NIL : event.value();
       faults.add(new Fault(function(event), value, place.index(), place.line()));
       return;
@@ -111,12 +117,9 @@ final class HistoryBuilder {
 
   /** An array is no name, nor is an object, which is kept as a word in braces. */
   private static boolean isName(Value process) {
-    return switch (process) {
-      case Value.Sequence array -> false;
-      case Value.Bool bool -> false;
-      case Value.Word word -> !word.name().startsWith("{");
-      default -> true;
-    };
+    return process instanceof Value.Word word
+        ? !word.name().startsWith("{")
+        : !(process instanceof Value.Sequence || process instanceof Value.Bool);
   }
 
   /**
@@ -151,7 +154,7 @@ final class HistoryBuilder {
     if (all.isEmpty()) {
       warnings.add("the log has no operations");
     } else {
-      warnings.addAll(Doubts.of(all));
+      warnings.addAll(doubts.about(all));
     }
     return new History(file, all, faults.size(), warnings);
   }
@@ -256,18 +259,21 @@ final class HistoryBuilder {
 
   private Operation operation(
       Open begun, Value process, Value result, Outcome outcome, int returnedLine) {
-    return new Operation(
-        begun.number(),
-        process,
-        names.computeIfAbsent(function(begun.event()), name -> name),
-        begun.key(),
-        begun.argument(),
-        result,
-        outcome,
-        begun.place().index(),
-        outcome == Outcome.PENDING ? Operation.NEVER : place.index(),
-        begun.event().line(),
-        returnedLine);
+    Operation operation =
+        new Operation(
+            begun.number(),
+            process,
+            names.computeIfAbsent(function(begun.event()), String::intern),
+            begun.key(),
+            begun.argument(),
+            result,
+            outcome,
+            begun.place().index(),
+            outcome == Outcome.PENDING ? Operation.NEVER : place.index(),
+            begun.event().line(),
+            returnedLine);
+    doubts.add(operation);
+    return operation;
   }
 
   /** A list of steps is a transaction whether it is called one or not. */

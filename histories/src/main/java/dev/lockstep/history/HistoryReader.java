@@ -139,7 +139,7 @@ public final class HistoryReader {
     boolean utf8 = charset.equals(StandardCharsets.UTF_8);
     if (isJson(start) && utf8) {
       input.skipNBytes(marked ? 3 : 0);
-      JsonEvents.read(name, input, builder);
+      JsonEvents.read(name, new PlainJsonLines(input, builder).read(), builder);
       return;
     }
     try (BufferedReader text =

@@ -130,7 +130,7 @@ final class JsonEvents {
 
   private void events() throws IOException, HistoryException {
     JsonToken token = parser.nextToken();
-    boolean array = token == JsonToken.START_ARRAY;
+    boolean array = token == JsonToken.START_ARRAY && builder.isEmpty();
     if (array) {
       token = next();
     }

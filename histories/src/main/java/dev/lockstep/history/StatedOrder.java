@@ -32,7 +32,7 @@ final class StatedOrder {
 
   /** Takes the next invocation, with the value of the field if it has one. */
   void invocation(@Nullable Value stated, Place place) {
-    BigDecimal when = when(stated);
+    BigDecimal when = stated == null ? null : when(stated);
     if (when != null) {
       Stated now = new Stated(when, place);
       compare(now, "invocation", latestAnswer, "answer");
@@ -42,7 +42,7 @@ final class StatedOrder {
 
   /** Takes the next answer that says ok, with the value of the field if it has one. */
   void answer(@Nullable Value stated, Place place) {
-    BigDecimal when = when(stated);
+    BigDecimal when = stated == null ? null : when(stated);
     if (when != null) {
       Stated now = new Stated(when, place);
       compare(now, "answer", latestInvocation, "invocation");
@@ -76,12 +76,12 @@ final class StatedOrder {
     return known == null || now.when().compareTo(known.when()) > 0 ? now : known;
   }
 
-  private static @Nullable BigDecimal when(@Nullable Value stated) {
+  private static @Nullable BigDecimal when(Value stated) {
     return switch (stated) {
       case Value.Int number -> BigDecimal.valueOf(number.value());
       case Value.Decimal number -> number.value();
       case Value.Text text -> when(text.value());
-      case null, default -> null;
+      default -> null;
     };
   }
 

@@ -142,11 +142,12 @@ public sealed interface Value {
 
   /** Returns the text of a text, the name of a keyword without its colon, else what is written. */
   default String plain() {
-    return switch (this) {
-      case Text text -> text.value();
-      case Word word -> word.name().startsWith(":") ? word.name().substring(1) : word.name();
-      default -> toString();
-    };
+    if (this instanceof Text text) {
+      return text.value();
+    }
+    return this instanceof Word word && word.name().startsWith(":")
+        ? word.name().substring(1)
+        : toString();
   }
 
   /** Returns the members of a JSON object or a map of EDN, or nothing for any other value. */

@@ -29,6 +29,7 @@ final class Explanation<S> {
   /** The same, if a reason is known without it. */
   private static final long OPTIONAL_STEPS = 20_000;
 
+  private static final int GUESSES = 4;
   private static final int SHOWN_STATES = 5;
   private static final int MOST_AROUND = 40;
 
@@ -51,24 +52,39 @@ final class Explanation<S> {
     this.operations = operations;
   }
 
-  /** Explains a conflict. A search shows all possible states, so it is preferred if it is short. */
-  Failure ofConflict(DirectCheck.Conflict conflict, DirectCheck check) {
+  /** Explains by a search, which shows all possible states, if that is short. */
+  Optional<Failure> ofShortSearch() {
+    if (operations.size() > OPTIONAL_STEPS) {
+      return Optional.empty();
+    }
     OrderSearch<S> plain = plainSearch();
-    if (plain.run(OPTIONAL_STEPS / plain.costOfStep()) == OrderSearch.Answer.NONE) {
-      return failure(plain);
-    }
+    return plain.run(OPTIONAL_STEPS / plain.costOfStep()) == OrderSearch.Answer.NONE
+        ? Optional.of(failure(plain))
+        : Optional.empty();
+  }
+
+  /** Explains a conflict that one answer has by itself. */
+  Failure ofAnswer(DirectCheck.Conflict conflict) {
+    Operation read = conflict.operations().getFirst();
+    return failure(
+        read, List.of(), List.of(), conflict, Prefixes.answered(operations).indexOf(read));
+  }
+
+  /**
+   * Finds the first answer with which there is a conflict, by a check that decides all prefixes.
+   */
+  Failure ofPrefixes(DirectCheck.Conflict conflict, DirectCheck check) {
     List<Operation> answered = Prefixes.answered(operations);
-    if (check.check(operations) instanceof DirectCheck.Undecided) {
-      Operation read = conflict.operations().getFirst();
-      return failure(read, List.of(), List.of(), conflict, answered.indexOf(read));
-    }
     DirectCheck.Conflict first = conflict;
     List<Operation> before = List.of();
     List<Operation> order = List.of();
     int possible = 0;
     int impossible = answered.size();
-    while (impossible - possible > 1) {
-      int middle = (possible + impossible) >>> 1;
+    for (int probe = 0; impossible - possible > 1; probe++) {
+      // Mostly it is the last answer of the conflict, which two probes confirm.
+      int guess = probe < GUESSES ? answersUpTo(first, answered) : 0;
+      int middle =
+          guess > possible ? Math.min(guess, impossible - 1) : (possible + impossible) >>> 1;
       List<Operation> prefix = Prefixes.until(operations, answered.get(middle - 1).returned());
       DirectCheck.Result result = check.check(prefix);
       if (result instanceof DirectCheck.Order found) {
@@ -82,6 +98,14 @@ final class Explanation<S> {
     }
     String state = object.show(Replay.of(object, before, order));
     return failure(answered.get(possible), order, List.of(state), first, possible);
+  }
+
+  private static int answersUpTo(DirectCheck.Conflict conflict, List<Operation> answered) {
+    return conflict.operations().stream()
+        .filter(Operation::isOk)
+        .max(Comparator.comparingInt(Operation::returned))
+        .map(last -> answered.indexOf(last) + 1)
+        .orElse(0);
   }
 
   private OrderSearch<S> plainSearch() {

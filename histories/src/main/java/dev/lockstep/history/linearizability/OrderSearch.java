@@ -47,6 +47,13 @@ final class OrderSearch<S> {
   /** How many operations are replayed to find the longest order. */
   private static final int MOST_REPLAYED = 1_000_000;
 
+  /**
+   * What an easy search costs for each operation at most, and after how many steps that is checked.
+   */
+  private static final long EASY_COST = 8;
+
+  private static final long EASY_SLICE = 200;
+
   /** Stages of a configuration: which of its candidates are tried. */
   private static final byte DUE = 0;
 
@@ -82,13 +89,36 @@ final class OrderSearch<S> {
       Predicate<Operation> mustReturn,
       Collection<S> roots,
       boolean foresight) {
-    this.object = object;
-    this.timeline = new Timeline(operations, mustReturn, object);
-    this.visited = new Visited<>(timeline.returningWords);
-    this.roots = List.copyOf(roots);
+    this(object, new Timeline(operations, mustReturn, object), roots);
+    if (object.ignoresProcess()) {
+      timeline.assignKinds();
+    }
     if (foresight) {
       findNeeded();
     }
+  }
+
+  private OrderSearch(SequentialObject<S> object, Timeline timeline, Collection<S> roots) {
+    this.object = object;
+    this.timeline = timeline;
+    this.visited = new Visited<>(timeline.returningWords);
+    this.roots = List.copyOf(roots);
+  }
+
+  /**
+   * Returns a search that has found an order with hardly a step back, or else null. It does without
+   * the tables that cut a search short, which cost more than such a search.
+   */
+  static <S> @Nullable OrderSearch<S> easy(SequentialObject<S> object, List<Operation> operations) {
+    OrderSearch<S> search =
+        new OrderSearch<>(
+            object, new Timeline(operations, Operation::isOk, object), object.initialStates());
+    Answer answer = Answer.OPEN;
+    while (answer == Answer.OPEN
+        && search.steps * search.costOfStep() <= EASY_COST * search.furthest()) {
+      answer = search.run(EASY_SLICE);
+    }
+    return answer == Answer.FOUND ? search : null;
   }
 
   /** Returns how many configurations are kept. */
@@ -246,7 +276,7 @@ final class OrderSearch<S> {
    * has begun took effect when it was entered.)
    */
   private boolean isDeadEnd(Configuration<S> at) {
-    Needed needed = this.needed.get(at.state);
+    Needed needed = hasForesight() ? this.needed.get(at.state) : null;
     int opened = timeline.invoked[at.position];
     if (needed == null || needed.lastRead < opened) {
       return false;

@@ -16,7 +16,8 @@ final class Partition<S> {
   private final SequentialObject<S> object;
   private final List<Operation> operations;
   private final DirectCheck first;
-  private DirectCheck later;
+  private final DirectCheck later;
+  private boolean hard;
   private @Nullable OrderSearch<S> search;
   private OrderSearch.Answer answer = OrderSearch.Answer.OPEN;
   private int size;
@@ -71,9 +72,10 @@ final class Partition<S> {
     answer = running.run(steps);
     size = running.size();
     if (answer == OrderSearch.Answer.OPEN
+        && !hard
         && running.steps() * running.costOfStep() > HARD * length()) {
       ask(later);
-      later = DirectCheck.NONE;
+      hard = true;
     }
     if (answer == OrderSearch.Answer.FOUND || conflict != null) {
       search = null;
@@ -93,6 +95,10 @@ final class Partition<S> {
 
   private OrderSearch<S> search() {
     OrderSearch<S> running = search;
+    if (running == null && !(object instanceof OwnObject)) {
+      // The steps of an own model may be slow, so they are only taken where the clock is watched.
+      running = OrderSearch.easy(object, operations);
+    }
     if (running == null) {
       running =
           new OrderSearch<>(
@@ -109,8 +115,12 @@ final class Partition<S> {
   /** Returns why there is no order, once that is the answer. */
   Failure failure() {
     Explanation<S> explanation = new Explanation<>(key, object, operations);
-    return conflict == null
-        ? explanation.ofSearch(search())
-        : explanation.ofConflict(conflict, first);
+    DirectCheck.Conflict found = conflict;
+    if (found == null) {
+      return explanation.ofSearch(search());
+    }
+    return explanation
+        .ofShortSearch()
+        .orElseGet(() -> hard ? explanation.ofAnswer(found) : explanation.ofPrefixes(found, first));
   }
 }

@@ -44,6 +44,9 @@ final class Timeline {
   /** Operations of the same kind have the same number; 0 if there is one only. */
   private final int[] kinds;
 
+  /** For an operation of a kind, the one of that kind that was invoked before it, or -1. */
+  private final int[] previousOfKind;
+
   private final int[] next;
   private final int[] previous;
   private final boolean[] mustReturn;
@@ -105,9 +108,7 @@ final class Timeline {
     returningWords = assignSlots();
     words = returningWords + assignPending();
     kinds = new int[count];
-    if (object.ignoresProcess()) {
-      assignKinds();
-    }
+    previousOfKind = new int[count];
   }
 
   private int assignSlots() {
@@ -138,8 +139,9 @@ final class Timeline {
     return (pending + 63) >> 6;
   }
 
-  private void assignKinds() {
-    Map<Kind, Integer> first = new HashMap<>();
+  /** Finds the operations that do the same; until then, each is the only one of its kind. */
+  void assignKinds() {
+    Map<Kind, Integer> last = new HashMap<>();
     int numbers = 0;
     for (int i = 0; i < kinds.length; i++) {
       if (reads[i]) {
@@ -152,7 +154,8 @@ final class Timeline {
               operation.argument(),
               operation.result(),
               operation.isPending());
-      Integer alike = first.putIfAbsent(kind, i);
+      Integer alike = last.put(kind, i);
+      previousOfKind[i] = alike == null ? -1 : alike;
       if (alike != null) {
         if (kinds[alike] == 0) {
           kinds[alike] = ++numbers;
@@ -213,6 +216,10 @@ final class Timeline {
   boolean isSecondOfItsKind(long[] done, int operation) {
     if (kinds[operation] == 0) {
       return false;
+    }
+    if (operations.get(operation).isPending()) {
+      // These take effect in the order of their invocations, and there may be thousands.
+      return previousOfKind[operation] >= 0 && !isDone(done, previousOfKind[operation]);
     }
     long own = end(operation);
     for (int other = first(); other >= 0; other = after(other)) {

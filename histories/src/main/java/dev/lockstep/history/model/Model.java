@@ -6,6 +6,7 @@ import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -16,28 +17,28 @@ import java.util.function.Supplier;
  */
 public enum Model {
   /** One value: read, write. */
-  REGISTER("register", "read write"),
+  REGISTER("register", "read", "write"),
   /** One value: read, write, cas (compare and set). */
-  CAS_REGISTER("cas-register", "read write cas"),
+  CAS_REGISTER("cas-register", "read", "write", "cas"),
   /** For each key a value, at first none: get, put, append, delete, cas. */
-  KEY_VALUE("key-value", "get read put write append delete cas"),
+  KEY_VALUE("key-value", "get", "read", "put", "write", "append", "delete", "cas"),
   /** First in, first out: enqueue, dequeue. */
-  QUEUE("queue", "enqueue dequeue"),
+  QUEUE("queue", "enqueue", "dequeue"),
   /** Last in, first out: push, pop. */
-  STACK("stack", "push pop"),
+  STACK("stack", "push", "pop"),
   /** A lock with an owner: acquire, release. */
-  MUTEX("mutex", "acquire release"),
+  MUTEX("mutex", "acquire", "release"),
   /** A set: add, remove, contains, read (all elements). */
-  SET("set", "add remove contains read");
+  SET("set", "add", "remove", "contains", "read");
 
   private final String word;
 
-  /** Names of operations, with blanks between them. */
-  private final String functions;
+  @SuppressWarnings("ImmutableEnumChecker") // Made by List.of.
+  private final List<String> functions;
 
-  Model(String word, String functions) {
+  Model(String word, String... functions) {
     this.word = word;
-    this.functions = functions;
+    this.functions = List.of(functions);
   }
 
   /** Returns the name of the model in options and messages. */
@@ -84,30 +85,37 @@ public enum Model {
   public Optional<String> problemOfInvocation(Operation operation) {
     String function = operation.function();
     Value argument = operation.argument();
-    if (!(" " + functions + " ").contains(" " + function + " ")) {
+    if (!functions.contains(function)) {
       return Optional.of(
           "a "
               + word
               + " has no operation '"
               + function
               + "'; it has "
-              + functions.replace(" ", ", "));
+              + String.join(", ", functions));
     }
     return switch (function) {
       case "cas" ->
-          unless(isPair(argument), "the value of a cas is a pair [old new], not " + argument);
+          isPair(argument)
+              ? Optional.empty()
+              : Optional.of("the value of a cas is a pair [old new], not " + argument);
       case "enqueue", "push" ->
-          unless(
-              !argument.isNil(),
-              "nil cannot be put in, for it is what an empty " + word + " gives");
+          !argument.isNil()
+              ? Optional.empty()
+              : Optional.of("nil cannot be put in, for it is what an empty " + word + " gives");
       case "dequeue", "pop" ->
-          unless(
-              argument.isNil(),
-              function + " takes no value, and is invoked with " + argument + "; write null");
+          argument.isNil()
+              ? Optional.empty()
+              : Optional.of(
+                  function + " takes no value, and is invoked with " + argument + "; write null");
       case "add", "remove", "contains" ->
-          unless(!argument.isNil(), "nil is no element; " + function + " needs a value");
+          !argument.isNil()
+              ? Optional.empty()
+              : Optional.of("nil is no element; " + function + " needs a value");
       case "append" ->
-          unless(argument instanceof Value.Text, "append takes a text, not " + argument);
+          argument instanceof Value.Text
+              ? Optional.empty()
+              : Optional.of("append takes a text, not " + argument);
       default -> Optional.empty();
     };
   }
@@ -121,26 +129,29 @@ public enum Model {
     Value answer = operation.result();
     return switch (function) {
       case "write", "put", "append", "enqueue", "push" ->
-          unless(answer.isNil() || answer.equals(operation.argument()), repeats(operation));
+          answer.isNil() || answer.equals(operation.argument())
+              ? Optional.empty()
+              : Optional.of(repeats(operation));
       case "cas" ->
-          unless(
-              answer.isNil() || answer instanceof Value.Bool || answer.equals(operation.argument()),
-              repeats(operation) + "; or with false");
+          answer.isNil() || answer instanceof Value.Bool || answer.equals(operation.argument())
+              ? Optional.empty()
+              : Optional.of(repeats(operation) + "; or with false");
       case "acquire", "release", "add", "remove", "delete" ->
-          unless(
-              !resemblesFalse(answer) || answer.equals(operation.argument()),
-              function
-                  + " is answered with "
-                  + answer
-                  + ", which may mean success or refusal; write true or false, without quotes");
+          !resemblesFalse(answer) || answer.equals(operation.argument())
+              ? Optional.empty()
+              : Optional.of(
+                  function
+                      + " is answered with "
+                      + answer
+                      + ", which may mean success or refusal; write true or false, without quotes");
       case "read" ->
-          unless(
-              this != SET || answer instanceof Value.Sequence,
-              "a read of a set is answered with its elements: [1 2 3]");
+          this != SET || answer instanceof Value.Sequence
+              ? Optional.empty()
+              : Optional.of("a read of a set is answered with its elements: [1 2 3]");
       case "contains" ->
-          unless(
-              answer instanceof Value.Bool,
-              "contains is answered with true or false, not " + answer);
+          answer instanceof Value.Bool
+              ? Optional.empty()
+              : Optional.of("contains is answered with true or false, not " + answer);
       default -> Optional.empty();
     };
   }
@@ -164,9 +175,5 @@ public enum Model {
 
   private static boolean isPair(Value value) {
     return value instanceof Value.Sequence sequence && sequence.elements().size() == 2;
-  }
-
-  private static Optional<String> unless(boolean right, String problem) {
-    return right ? Optional.empty() : Optional.of(problem);
   }
 }
