@@ -292,8 +292,8 @@ class HistoryFormatsTest {
       value = {
         "0i write 1; 0f write 1 | no operation was answered with ok, so whatever the system does,"
             + " no violation can show",
-        "0i read; 0? read | no operation was answered with ok, so whatever the system does, this"
-            + " holds",
+        "0i read; 0? read | no operation was answered with ok, so whatever the system does, no"
+            + " violation can show",
         "0i write 1; 0o write 1 | no read was answered, so whatever the system does, no violation"
             + " can show",
         "0i txn [[:w x 1]]; 0o txn [[:w x 1]] | no read was answered, so whatever the system does,"

@@ -2,10 +2,8 @@ package dev.lockstep.history.linearizability;
 
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.model.SequentialObject;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for an order of the operations of one object that is true to time and that the object
- * allows: the algorithm of Wing and Gong (1993) with the memory of Lowe (2017), depth first. It can
- * stop at any time and go on later.
+ * allows: the algorithm of Wing and Gong (1993) with the memory of Lowe (2017), depth first, or for
+ * a model of the user's {@linkplain Frontier best first}. It can stop at any time and go on later.
  *
  * <p>What keeps it fast, and why no order is lost:
  *
@@ -66,8 +64,8 @@ final class OrderSearch<S> {
   private final Visited<S> visited;
   private final List<S> roots;
 
-  /** Further results of the steps on the way to {@link #current}, those of the last step on top. */
-  private final Deque<Configuration<S>> alternatives = new ArrayDeque<>();
+  /** Null if the search goes depth first. */
+  private final @Nullable Frontier<S> frontier;
 
   private int nextRoot;
   private @Nullable Configuration<S> current;
@@ -103,6 +101,7 @@ final class OrderSearch<S> {
     this.timeline = timeline;
     this.visited = new Visited<>(timeline.returningWords);
     this.roots = List.copyOf(roots);
+    frontier = object instanceof OwnObject ? new Frontier<>() : null;
   }
 
   /**
@@ -166,10 +165,10 @@ final class OrderSearch<S> {
       if (at.position == timeline.returns.length) {
         return Answer.FOUND;
       }
-      if (!alternatives.isEmpty() && at.equals(alternatives.element().parent)) {
-        descend(alternatives.pop());
-      } else {
+      if (frontier == null) {
         advance(at);
+      } else {
+        advance(at, frontier);
       }
     }
     return Answer.OPEN;
@@ -182,19 +181,42 @@ final class OrderSearch<S> {
       current = at.parent;
       return;
     }
-    List<S> states = object.steps(at.state, timeline.operations.get(candidate));
-    for (int i = states.size() - 1; i > 0; i--) {
-      alternatives.push(after(at, candidate, states.get(i)));
-    }
-    if (!states.isEmpty()) {
-      descend(after(at, candidate, states.get(0)));
+    S state = object.step(at.state, timeline.operations.get(candidate));
+    if (state != null) {
+      Configuration<S> child = after(at, candidate, state);
+      if (visit(child)) {
+        current = child;
+      }
     }
   }
 
-  private void descend(Configuration<S> child) {
-    if (visit(child)) {
-      current = child;
+  /** Tries the operation that is due, then those that have to take effect, then those that may. */
+  private void advance(Configuration<S> at, Frontier<S> open) {
+    timeline.moveTo(at.position);
+    int due = timeline.returns[at.position];
+    int candidate = at.stage == DUE ? due : nextInList(at, due);
+    if (candidate == due || candidate < 0) {
+      at.stage++;
+      at.tried = Configuration.UNTRIED;
     }
+    if (at.stage <= REST) {
+      open.add(at, timeline.optional(at.done) + (at.stage == REST ? 1 : 0));
+    }
+    List<S> states =
+        candidate < 0 ? List.of() : object.steps(at.state, timeline.operations.get(candidate));
+    for (S state : states.reversed()) {
+      Configuration<S> child = after(at, candidate, state);
+      if (visit(child)) {
+        open.add(child, timeline.optional(child.done));
+      }
+    }
+    while (nextRoot < roots.size()) {
+      Configuration<S> root = root(roots.get(nextRoot++));
+      if (root != null) {
+        open.add(root, 0);
+      }
+    }
+    current = open.poll();
   }
 
   private boolean visit(Configuration<S> configuration) {
@@ -261,6 +283,9 @@ final class OrderSearch<S> {
         || timeline.isDone(at.done, candidate)
         || timeline.isSecondOfItsKind(at.done, candidate)) {
       return false;
+    }
+    if (frontier != null) {
+      return timeline.mustReturn[candidate] == (at.stage == LEADING);
     }
     if (!timeline.reads[due]) {
       return true;

@@ -49,7 +49,7 @@ final class Timeline {
 
   private final int[] next;
   private final int[] previous;
-  private final boolean[] mustReturn;
+  final boolean[] mustReturn;
   private int place;
 
   /**
@@ -196,6 +196,15 @@ final class Timeline {
   boolean isDone(long[] done, int operation) {
     int slot = slots[operation];
     return (done[slot >> 6] & (1L << (slot & 63))) != 0;
+  }
+
+  /** Returns how many operations have taken effect that need not. */
+  int optional(long[] done) {
+    int count = 0;
+    for (int i = returningWords; i < words; i++) {
+      count += Long.bitCount(done[i]);
+    }
+    return count;
   }
 
   void set(long[] done, int operation) {

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,15 +115,20 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
   public List<State> step(State state, Operation operation) {
     TlaValue call = call(operation);
     TlaValue answer = operation.isPending() ? null : values.of(operation.result());
-    Set<State> after = new LinkedHashSet<>();
-    for (State before : reachedInternally(state, operation)) {
+    List<State> reached = reachedInternally(state, operation);
+    // The next operation begins with internal steps, too, so what they reach is not needed now.
+    Set<State> covered = new HashSet<>(operation.isPending() ? reached : List.of());
+    List<State> after = new ArrayList<>();
+    for (State before : reached) {
       for (Effect effect : effects(new Question(before, call), operation)) {
-        if (answer == null || LoggedValues.shows(answer, effect.result())) {
+        if (!covered.contains(effect.state())
+            && (answer == null || LoggedValues.shows(answer, effect.result()))) {
           after.add(effect.state());
+          covered.addAll(reachedInternally(effect.state(), operation));
         }
       }
     }
-    return List.copyOf(after);
+    return after;
   }
 
   private List<State> reachedInternally(State state, Operation next) {
@@ -139,8 +143,7 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
       if (reached.size() > MOST_INTERNAL_STATES) {
         throw new Unevaluable(
             next,
-            "before it, steps of Internal alone reach more than %,d states"
-                .formatted(MOST_INTERNAL_STATES));
+            "steps of Internal alone reach more than %,d states".formatted(MOST_INTERNAL_STATES));
       }
     }
     return reached;
