@@ -31,6 +31,7 @@ final class PlainJsonLines {
   private static final Value FALSE = new Value.Bool(false);
 
   /** The name of a field as it is written up to its colon, and its index in FIELDS or -1. */
+  @SuppressWarnings("ArrayRecordComponent") // Names are never compared or handed out.
   private record Name(byte[] written, String text, int field) {}
 
   private final InputStream input;

@@ -36,6 +36,9 @@ final class Explanation<S> {
   /** A few operations before the window show where its state came from. */
   private static final int BEFORE = 3;
 
+  /** A failure, and the broken rule if no search found it. */
+  record Found(Failure failure, Optional<String> reason) {}
+
   private final Value key;
   private final SequentialObject<S> object;
   private final List<Operation> operations;
@@ -53,7 +56,7 @@ final class Explanation<S> {
   }
 
   /** Explains by a search, which shows all possible states, if that is short. */
-  Optional<Failure> ofShortSearch() {
+  Optional<Found> ofShortSearch() {
     if (operations.size() > OPTIONAL_STEPS) {
       return Optional.empty();
     }
@@ -64,7 +67,7 @@ final class Explanation<S> {
   }
 
   /** Explains a conflict that one answer has by itself. */
-  Failure ofAnswer(DirectCheck.Conflict conflict) {
+  Found ofAnswer(DirectCheck.Conflict conflict) {
     Operation read = conflict.operations().getFirst();
     return failure(
         read, List.of(), List.of(), conflict, Prefixes.answered(operations).indexOf(read));
@@ -73,7 +76,7 @@ final class Explanation<S> {
   /**
    * Finds the first answer with which there is a conflict, by a check that decides all prefixes.
    */
-  Failure ofPrefixes(DirectCheck.Conflict conflict, DirectCheck check) {
+  Found ofPrefixes(DirectCheck.Conflict conflict, DirectCheck check) {
     List<Operation> answered = Prefixes.answered(operations);
     DirectCheck.Conflict first = conflict;
     List<Operation> before = List.of();
@@ -118,7 +121,7 @@ final class Explanation<S> {
    * later, it does not tell how far one gets: another one does, and if that takes too long, the
    * length of the longest prefix that has an order is sought by halves.
    */
-  Failure ofSearch(OrderSearch<S> finished) {
+  Found ofSearch(OrderSearch<S> finished) {
     OrderSearch<S> plain = finished.hasForesight() ? plainSearch() : finished;
     if (plain.run(EXPLANATION_STEPS) == OrderSearch.Answer.NONE) {
       return failure(plain);
@@ -154,7 +157,7 @@ final class Explanation<S> {
         object, begun, operation -> operation.returned() <= end, object.initialStates(), true);
   }
 
-  private Failure failure(OrderSearch<S> plain) {
+  private Found failure(OrderSearch<S> plain) {
     return failure(
         plain.stuck(),
         plain.longestOrder(),
@@ -164,7 +167,7 @@ final class Explanation<S> {
         plain.furthest());
   }
 
-  private Failure failure(
+  private Found failure(
       Operation stuck,
       List<Operation> order,
       List<String> states,
@@ -177,20 +180,13 @@ final class Explanation<S> {
         operations.stream()
             .filter(operation -> involved.contains(operation.number()) || operation.equals(stuck))
             .toList();
-    return new Failure(
-        key,
-        stuck,
-        order,
-        states,
-        states.size(),
-        false,
-        window,
-        around(window),
-        prefix,
+    return new Found(
+        new Failure(
+            key, stuck, order, states, states.size(), false, window, around(window), prefix),
         Optional.of(conflict.reason()));
   }
 
-  private Failure failure(
+  private Found failure(
       Operation stuck,
       List<Operation> order,
       Set<S> states,
@@ -198,16 +194,18 @@ final class Explanation<S> {
       Set<S> met,
       int prefix) {
     List<Operation> window = window(stuck, states, met);
-    return new Failure(
-        key,
-        stuck,
-        order,
-        states.stream().limit(SHOWN_STATES).map(object::show).toList(),
-        states.size(),
-        allStates,
-        window,
-        around(window),
-        prefix);
+    return new Found(
+        new Failure(
+            key,
+            stuck,
+            order,
+            states.stream().limit(SHOWN_STATES).map(object::show).toList(),
+            states.size(),
+            allStates,
+            window,
+            around(window),
+            prefix),
+        Optional.empty());
   }
 
   /**

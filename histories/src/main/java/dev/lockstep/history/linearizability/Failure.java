@@ -3,11 +3,11 @@ package dev.lockstep.history.linearizability;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The place where a history stops being linearizable: all operations that returned before {@link
- * #stuck} did can be ordered, and in no order can that one follow.
+ * #stuck} did can be ordered, and in no order can that one follow. {@link Explained} says what
+ * differs if no search found it.
  *
  * @param key the object, {@link Value.Nil} if there is only one
  * @param stuck the first operation that returned and cannot be explained
@@ -21,9 +21,6 @@ import java.util.Optional;
  *     invocations
  * @param around the window, the operations that overlap with it, and the last ones before it
  * @param prefix how many operations of this object returned before {@link #stuck} did
- * @param reason the rule that is broken, if that showed the violation without a search. The window
- *     then has the operations that break it. For a read of what nobody wrote, no order and no
- *     states are sought, and an earlier answer may be wrong, too
  */
 public record Failure(
     Value key,
@@ -34,8 +31,7 @@ public record Failure(
     boolean allStates,
     List<Operation> window,
     List<Operation> around,
-    int prefix,
-    Optional<String> reason) {
+    int prefix) {
 
   /** Copies the lists. */
   public Failure {
@@ -43,20 +39,5 @@ public record Failure(
     states = List.copyOf(states);
     window = List.copyOf(window);
     around = List.copyOf(around);
-  }
-
-  /** Creates one that a search has found. */
-  public Failure(
-      Value key,
-      Operation stuck,
-      List<Operation> order,
-      List<String> states,
-      int stateCount,
-      boolean allStates,
-      List<Operation> window,
-      List<Operation> around,
-      int prefix) {
-    this(
-        key, stuck, order, states, stateCount, allStates, window, around, prefix, Optional.empty());
   }
 }

@@ -68,6 +68,15 @@ public final class LinearizabilityChecker {
    * @throws HistoryException if the model has no such operations
    */
   public Linearizability check(History history) throws HistoryException, InterruptedException {
+    return explain(history).result();
+  }
+
+  /**
+   * Checks a history, and also names the broken rule where there is one.
+   *
+   * @throws HistoryException if the model has no such operations
+   */
+  public Explained explain(History history) throws HistoryException, InterruptedException {
     List<Partition<?>> partitions = partitions(history);
     int operations = partitions.stream().mapToInt(Partition::length).sum();
     long deadline = System.nanoTime() + budget.time().toNanos();
@@ -81,27 +90,32 @@ public final class LinearizabilityChecker {
       Optional<Partition<?>> failed =
           open.stream().filter(tried -> tried.answer() == OrderSearch.Answer.NONE).findFirst();
       if (failed.isPresent()) {
-        return new Linearizability(
-            HistoryVerdict.VIOLATED,
-            operations,
-            partitions.size(),
-            Optional.of(failed.get().failure()),
-            Optional.empty(),
-            List.of(),
-            kept(partitions));
+        Explanation.Found found = failed.get().failure();
+        return new Explained(
+            new Linearizability(
+                HistoryVerdict.VIOLATED,
+                operations,
+                partitions.size(),
+                Optional.of(found.failure()),
+                Optional.empty(),
+                List.of(),
+                kept(partitions)),
+            found.reason());
       }
       open = open.stream().filter(tried -> tried.answer() == OrderSearch.Answer.OPEN).toList();
       exhausted = open.isEmpty() ? Optional.empty() : exhausted(partitions, operations, deadline);
       steps = Math.min(LAST_ROUND, steps * 4);
     }
-    return new Linearizability(
-        open.isEmpty() ? HistoryVerdict.HOLDS : HistoryVerdict.INCONCLUSIVE,
-        operations,
-        partitions.size(),
-        Optional.empty(),
-        exhausted,
-        open.stream().map(Partition::key).toList(),
-        kept(partitions));
+    return new Explained(
+        new Linearizability(
+            open.isEmpty() ? HistoryVerdict.HOLDS : HistoryVerdict.INCONCLUSIVE,
+            operations,
+            partitions.size(),
+            Optional.empty(),
+            exhausted,
+            open.stream().map(Partition::key).toList(),
+            kept(partitions)),
+        Optional.empty());
   }
 
   private Optional<String> exhausted(List<Partition<?>> partitions, int operations, long deadline) {

@@ -113,7 +113,7 @@ final class Partition<S> {
   }
 
   /** Returns why there is no order, once that is the answer. */
-  Failure failure() {
+  Explanation.Found failure() {
     Explanation<S> explanation = new Explanation<>(key, object, operations);
     DirectCheck.Conflict found = conflict;
     if (found == null) {

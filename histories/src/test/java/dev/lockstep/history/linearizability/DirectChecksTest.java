@@ -57,7 +57,7 @@ class DirectChecksTest {
           "dequeue",
           "nil",
           () ->
-              errs() && errs()
+              errs() && random.nextInt(3) == 0
                   ? random.nextInt(3)
                   : contents.isEmpty() || errs() ? "nil" : contents.removeFirst());
     }
@@ -71,7 +71,7 @@ class DirectChecksTest {
                 "read",
                 "nil",
                 () ->
-                    errs() && errs()
+                    errs() && random.nextInt(3) == 0
                         ? List.of(value, 0)
                         : contents.stream().filter(element -> !errs()).toList());
         default ->
@@ -135,7 +135,7 @@ class DirectChecksTest {
         "unwritten",
         3000,
         seed -> {
-          Model model = Model.values()[Math.floorMod(seed, Model.values().length)];
+          Model model = List.of(Model.values()).get(Math.floorMod(seed, Model.values().length));
           List<Operation> operations = RandomHistory.of(model, seed, 6, 3, 3, 20, 20).operations();
           if (UnwrittenRead.check(model, Value.Nil.NIL, operations)
               instanceof DirectCheck.Conflict) {
@@ -167,9 +167,11 @@ class DirectChecksTest {
     }
     History history = Histories.of(events + wrong + "; 0i " + write + " \"z\"; 0o " + write);
 
-    Failure failure = check(model, history).failure().orElseThrow();
+    Explained found =
+        new LinearizabilityChecker(model, Value.Nil.NIL, Budget.DEFAULT, 1).explain(history);
+    Failure failure = found.result().failure().orElseThrow();
 
-    assertThat(failure.reason().orElseThrow()).contains(reason);
+    assertThat(found.reason().orElseThrow()).contains(reason);
     assertThat(failure.stuck().number()).isEqualTo(history.operations().size() - 2);
     assertThat(failure.window()).contains(failure.stuck());
   }

@@ -5,7 +5,7 @@ import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.linearizability.Budget;
-import dev.lockstep.history.linearizability.Linearizability;
+import dev.lockstep.history.linearizability.Explained;
 import dev.lockstep.history.linearizability.LinearizabilityChecker;
 import dev.lockstep.history.model.ObjectModel;
 import dev.lockstep.history.picture.Words;
@@ -83,8 +83,7 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
    * @throws SpecException if the module does not load, or describes no object
    * @throws HistoryException if it has no action for an operation, or cannot evaluate one
    */
-  public static Linearizability check(
-      SpecSource source, History history, Budget budget, int threads)
+  public static Explained check(SpecSource source, History history, Budget budget, int threads)
       throws SpecException, HistoryException, IOException, InterruptedException {
     try (TemporaryDirectory folder = TemporaryDirectory.create("lockstep-history");
         Spec spec = CallingModule.load(source, history, folder.path())) {
@@ -95,7 +94,7 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
       if (model.initial.isEmpty()) {
         throw CallingModule.unfit(source, "there is no initial state");
       }
-      return new LinearizabilityChecker(model, budget, threads).check(history);
+      return new LinearizabilityChecker(model, budget, threads).explain(history);
     } catch (Unevaluable e) {
       throw Place.ofInvocation(e.operation)
           .problem(

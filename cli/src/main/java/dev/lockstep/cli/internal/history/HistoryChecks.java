@@ -8,6 +8,7 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
+import dev.lockstep.history.linearizability.Explained;
 import dev.lockstep.history.linearizability.Failure;
 import dev.lockstep.history.linearizability.Linearizability;
 import dev.lockstep.history.picture.Picture;
@@ -37,13 +38,14 @@ final class HistoryChecks {
   }
 
   static HistoryReport linearizability(
-      History history, Linearizability found, boolean draw, long started) {
+      History history, Explained explained, boolean draw, long started) {
+    Linearizability found = explained.result();
     List<String> lines = new ArrayList<>();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("operations", found.operations())
         .put("objects", found.objects())
         .put("configurations", found.configurations());
-    found.failure().ifPresent(failure -> explain(failure, lines, json));
+    found.failure().ifPresent(failure -> explain(failure, explained.reason(), lines, json));
     found.exhausted().ifPresent(budget -> giveUp(budget, found, lines, json));
     return new HistoryReport(
         history.name(),
@@ -90,15 +92,16 @@ final class HistoryChecks {
     keys.forEach(undecided::add);
   }
 
-  private static void explain(Failure failure, List<String> lines, ObjectNode json) {
+  private static void explain(
+      Failure failure, Optional<String> broken, List<String> lines, ObjectNode json) {
     Operation stuck = failure.stuck();
     String key = stuck.key().isNil() ? "" : "Key " + stuck.key() + ": ";
     lines.add("  " + key + Words.sentence(stuck) + ", and no order explains that.");
     if (failure.stateCount() > 0) {
       explainOrder(failure, lines);
     }
-    if (failure.reason().isPresent()) {
-      lines.add("    " + failure.reason().get() + ":");
+    if (broken.isPresent()) {
+      lines.add("    " + broken.get() + ":");
     } else if (failure.window().size() > 1) {
       lines.add(
           "    From any state that it can have had, these "
@@ -126,7 +129,7 @@ final class HistoryChecks {
     reason.put("stateCount", failure.stateCount()).put("returnedBefore", failure.prefix());
     ArrayNode window = reason.putArray("window");
     failure.window().forEach(operation -> window.add(json(operation)));
-    failure.reason().ifPresent(rule -> reason.put("reason", rule));
+    broken.ifPresent(rule -> reason.put("reason", rule));
     int shown = Math.min(SHOWN_ORDER, failure.order().size());
     ArrayNode order = reason.putArray("longestOrder");
     failure

@@ -348,7 +348,8 @@ public final class HistoryCommand implements Callable<Integer> {
           new LinearizabilityChecker(
               object.get(), initial.map(HistoryCommand::value).orElse(Value.Nil.NIL), budget, jobs);
       return (history, started) ->
-          HistoryChecks.linearizability(history, checker.check(history), svg.isPresent(), started);
+          HistoryChecks.linearizability(
+              history, checker.explain(history), svg.isPresent(), started);
     }
     return switch (model) {
       case LIST_APPEND -> isolation.check(IsolationChecker.Items.LISTS, budget);

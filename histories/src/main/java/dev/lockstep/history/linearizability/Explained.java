@@ -1,0 +1,13 @@
+package dev.lockstep.history.linearizability;
+
+import java.util.Optional;
+
+/**
+ * A result, and the rule that the history breaks if its failure was explained without a search.
+ * Immutable.
+ *
+ * @param reason a sentence without its full stop. The {@linkplain Failure#window window} then has
+ *     the operations that break the rule. For a read of what nobody wrote, the failure has no order
+ *     and no states, and an earlier answer may be wrong, too
+ */
+public record Explained(Linearizability result, Optional<String> reason) {}
