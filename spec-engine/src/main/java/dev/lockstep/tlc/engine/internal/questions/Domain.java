@@ -129,7 +129,15 @@ final class Domain {
     return found.toArray(new Value[0]);
   }
 
-  /** Binds the names to an element. */
+  void bind(Session session, Value element) {
+    if (isTuple) {
+      bind(session, element, null);
+    } else {
+      session.bind(slots[0], element);
+    }
+  }
+
+  /** Binds the names to an element, and adds them to those further out. */
   @Nullable Binding bind(Session session, Value element, @Nullable Binding outer) {
     if (isTuple) {
       requireTuple(element);

@@ -62,7 +62,7 @@ public final class LeafPath {
   }
 
   public void bind(Session session, int quantifier, Value element) {
-    domains.get(quantifier).bind(session, element, null);
+    domains.get(quantifier).bind(session, element);
   }
 
   /** Returns the applications on the way, outermost first, given each quantifier's element. */

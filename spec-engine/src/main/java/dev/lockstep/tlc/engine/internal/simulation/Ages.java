@@ -1,37 +1,65 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import dev.lockstep.evaluator.internal.value.Value;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
-
+import java.util.HashMap;
+import dev.lockstep.evaluator.internal.value.Value;
 /** When a behaviour first met the elements of the sets that it chooses from. For one thread. */
 final class Ages {
 
   /** Beyond, it starts anew. */
-  private static final int MAX_ELEMENTS = 1 << 16;
+  private static final int MAX_ELEMENTS = 1 << 14;
 
-  private final Map<Long, Integer> firstMet = new HashMap<>();
+  private final Map<Long, Integer> byHash = new HashMap<>();
   private Value[] lastSet = {};
   private int[] lastSteps = {};
+  private int now;
 
-  /** Returns for each element the step in which it was first met, which may be {@code now}. */
-  int[] firstMet(Value[] elements, int now) {
-    if (!areSame(elements, lastSet)) {
-      if (firstMet.size() > MAX_ELEMENTS) {
-        firstMet.clear();
-      }
-      lastSet = elements;
-      lastSteps = new int[elements.length];
-      for (int i = 0; i < elements.length; i++) {
-        Integer known = firstMet.putIfAbsent(elements[i].hash(), now);
-        lastSteps[i] = known == null ? now : known;
-      }
-    }
-    return lastSteps;
+  /** Says whether the elements of a quantifier come and go, as messages do. */
+  static boolean applyTo(Disjunct.Quantifier quantifier, Value[] elements) {
+    return !quantifier.isConstant() && elements.length > 0 && !elements[0].isAtom();
   }
 
-  private static boolean areSame(Value[] these, Value[] those) {
-    return these == those || Arrays.equals(these, those, (a, b) -> a.is(b) ? 0 : 1);
+  void nextStep() {
+    now++;
+    if (byHash.size() > MAX_ELEMENTS) {
+      byHash.clear();
+      lastSet = new Value[0];
+    }
+  }
+
+  int now() {
+    return now;
+  }
+
+  /** Lists the indices of the elements that were first met in a step or later, and counts them. */
+  int metSince(int step, Value[] elements, int[] indices) {
+    meet(elements);
+    int count = 0;
+    for (int i = 0; i < elements.length; i++) {
+      if (lastSteps[i] >= step) {
+        indices[count++] = i;
+      }
+    }
+    return count;
+  }
+
+  /** Notes the elements of a set. */
+  @SuppressWarnings("ReferenceEquality") // only saves time
+  void meet(Value[] elements) {
+    if (elements == lastSet) {
+      return;
+    }
+    int[] steps = new int[elements.length];
+    // Mostly it is the last set with a few more, or with one fewer.
+    int old = 0;
+    for (int i = 0; i < elements.length; i++) {
+      if (old + 1 < lastSet.length && elements[i].is(lastSet[old + 1])) {
+        old++;
+      }
+      boolean isOld = old < lastSet.length && elements[i].is(lastSet[old]);
+      steps[i] = isOld ? lastSteps[old++] : byHash.computeIfAbsent(elements[i].hash(), hash -> now);
+    }
+    lastSet = elements;
+    lastSteps = steps;
   }
 }

@@ -17,7 +17,7 @@ final class CompiledCursor implements Cursor {
   private final List<LeafPath> paths;
   private final Session session;
   private final Value[][] elements;
-  private final Value[] bound;
+  private final int[] bound;
   private Value[] state;
   private List<Value[]> targets = List.of();
 
@@ -26,7 +26,7 @@ final class CompiledCursor implements Cursor {
     this.paths = model.paths();
     this.session = session;
     this.elements = new Value[nesting][];
-    this.bound = new Value[nesting];
+    this.bound = new int[nesting];
     this.state = model.state(initial).vector();
     session.setState(state);
   }
@@ -50,8 +50,8 @@ final class CompiledCursor implements Cursor {
 
   @Override
   public void bind(Disjunct disjunct, int quantifier, int index) {
-    bound[quantifier] = elements[quantifier][index];
-    paths.get(disjunct.number()).bind(session, quantifier, bound[quantifier]);
+    bound[quantifier] = index;
+    paths.get(disjunct.number()).bind(session, quantifier, elements[quantifier][index]);
   }
 
   @Override
@@ -72,7 +72,9 @@ final class CompiledCursor implements Cursor {
 
   @Override
   public List<ActionCall> calls(Disjunct disjunct) {
-    return paths.get(disjunct.number()).calls(session, specState(), bound);
+    Value[] chosen = new Value[disjunct.quantifiers().size()];
+    Arrays.setAll(chosen, quantifier -> elements[quantifier][bound[quantifier]]);
+    return paths.get(disjunct.number()).calls(session, specState(), chosen);
   }
 
   @Override

@@ -1,23 +1,41 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
+import java.util.ArrayList;
 import java.util.Map;
+import java.util.HashMap;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-
-/** For each feature that was met, how often, and a short way to it. For one thread at a time. */
+/**
+ * For a bounded number of {@link Features} of one kind: how often each was met, and the shortest
+ * known way to it. For one thread at a time.
+ */
 final class Corpus {
 
-  private static final int MAX_FEATURES = 1 << 13;
+  private static final int MAX_FEATURES = 1 << 11;
+
+  /** Of so many random entries, the best one is drawn. */
+  private static final int TOURNAMENT = 128;
+
+  private static final int BROAD_TOURNAMENT = 16;
+
+  /** To be drawn counts as so much of a visit, so that a dead end is given up. */
+  private static final double DRAWN = 0.1;
 
   private static final class Entry {
+    final long feature;
     Prefix prefix;
-    long uses;
+    int length;
+    double visits = 1;
 
-    Entry(Prefix prefix) {
+    Entry(long feature, Prefix prefix, int length) {
+      this.feature = feature;
       this.prefix = prefix;
+      this.length = length;
+    }
+
+    double cost(boolean isBroad) {
+      return isBroad ? visits * length * length * length * length : visits;
     }
   }
 
@@ -29,33 +47,49 @@ final class Corpus {
     this.random = random;
   }
 
-  void add(SwarmBehaviour behaviour) {
-    for (SwarmBehaviour.Visit visit : behaviour.visits()) {
-      Entry entry = byFeature.get(visit.feature());
-      if (entry != null) {
-        entry.uses++;
-        if (visit.moves() <= entry.prefix.moves().size()) {
-          entry.prefix = behaviour.prefix(visit);
-        }
-      } else if (entries.size() < MAX_FEATURES) {
-        entry = new Entry(behaviour.prefix(visit));
-        entries.add(entry);
-        byFeature.put(visit.feature(), entry);
+  /** Notes that a feature was met after the first {@code length} moves of a prefix. */
+  void add(long feature, Prefix prefix, int length) {
+    Entry known = byFeature.get(feature);
+    if (known != null) {
+      known.visits++;
+      if (length <= known.length) {
+        known.prefix = prefix;
+        known.length = length;
       }
+      return;
     }
+    Entry entry = new Entry(feature, prefix, length);
+    if (entries.size() < MAX_FEATURES) {
+      entries.add(entry);
+    } else {
+      int place = random.nextInt(MAX_FEATURES);
+      if (entries.get(place).length < length) {
+        return;
+      }
+      byFeature.remove(entries.set(place, entry).feature);
+    }
+    byFeature.put(feature, entry);
   }
 
-  /** Returns from where another behaviour goes on; nothing for an initial state. */
-  Optional<Prefix> draw() {
-    if (entries.isEmpty() || random.nextInt(8) == 0) {
+  /**
+   * Returns the way to a rare feature, unless there is none.
+   *
+   * @param isBroad whether a short way matters more than rarity
+   */
+  Optional<Prefix> draw(boolean isBroad) {
+    if (entries.isEmpty()) {
       return Optional.empty();
     }
-    Entry rarest = entries.get(random.nextInt(entries.size()));
-    for (int i = 0; i < 8; i++) {
+    // Among few entries, the same one would win each time.
+    int rivals = Math.min(isBroad ? BROAD_TOURNAMENT : TOURNAMENT, entries.size() / 2);
+    Entry best = entries.get(random.nextInt(entries.size()));
+    for (int i = 1; i < rivals; i++) {
       Entry other = entries.get(random.nextInt(entries.size()));
-      rarest = other.uses < rarest.uses ? other : rarest;
+      best = other.cost(isBroad) < best.cost(isBroad) ? other : best;
     }
-    rarest.uses++;
-    return Optional.of(rarest.prefix);
+    best.visits += DRAWN;
+    Prefix whole = best.prefix;
+    return Optional.of(
+        new Prefix(whole.behaviour(), whole.initial(), whole.moves().subList(0, best.length)));
   }
 }

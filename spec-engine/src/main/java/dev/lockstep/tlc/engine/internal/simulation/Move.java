@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import org.jspecify.annotations.Nullable;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -30,15 +31,17 @@ final class Move {
     return disjunct;
   }
 
-  /** Identifies the outermost element, which is often the process that acts; 0 without one. */
-  long actor() {
-    return elements.length == 0 ? 0 : elements[0];
-  }
-
-  /** Makes the choices again, and returns the index of the target; -1 if they cannot be made. */
-  int repeat(Cursor cursor) {
+  /**
+   * Makes the choices again, and returns the index of the target; -1 if they cannot be made.
+   *
+   * @param ages told the elements that are met
+   */
+  int repeat(Cursor cursor, @Nullable Ages ages) {
     for (int quantifier = 0; quantifier < elements.length; quantifier++) {
       Value[] all = cursor.elements(disjunct, quantifier);
+      if (ages != null && Ages.applyTo(disjunct.quantifiers().get(quantifier), all)) {
+        ages.meet(all);
+      }
       int index = 0;
       while (index < all.length && all[index].hash() != elements[quantifier]) {
         index++;

@@ -199,6 +199,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       return StepChecker.nothing(progress())
           .inconclusive("there is no initial state within the constraints");
     }
+    walk.prepare();
     long initialStates = generated.sum();
     List<Future<Boolean>> others = new ArrayList<>();
     for (int number = 1; number < workers; number++) {
@@ -359,9 +360,8 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       run.fail(e);
     }
     // An error of TLC is the answer, as it is without Lockstep's evaluator.
-    boolean isError = run.finding().map(Finding::getCause).isPresent();
     if (ours != null
-        && !isError
+        && !run.hasError()
         && !isNeedless(number)
         && !ours.outcome().equals(behaviour.outcome())) {
       throw EngineErrors.disagreement(

@@ -21,14 +21,30 @@ final class StepChooser {
   /** One step in so many pays no heed to what is slow or old. */
   private static final int UNBIASED = 16;
 
+  /** The preference changes after so many steps, on average. */
+  private static final int STRETCH = 16;
+
+  /** A set of up to so many elements is tried again in each step. */
+  private static final int SMALL_SET = 8;
+
   private final Actions actions;
   private final Cursor cursor;
   private final RandomGenerator random;
   private final boolean mayStutter;
-  private final Ages ages = new Ages();
+  private final Ages ages;
+  private final Weights.Sample weights;
   private final long[] elements;
+  private final int[][] orders;
   private final double[] untried;
-  private int step;
+
+  /**
+   * For a quantifier with the elements further out, the last step of this stretch in which none of
+   * its preferred elements led anywhere. Most messages are for another action or process, and to
+   * try them again in each step would take most of the time.
+   */
+  private final Map<Long, Integer> exhausted = new HashMap<>();
+
+  private Preference preference;
   private long generated;
   private long checked;
   private boolean hasPassedOver;
@@ -39,12 +55,16 @@ final class StepChooser {
    *
    * @param mayStutter whether a step that changes nothing is as good as any other
    */
-  StepChooser(Actions actions, Cursor cursor, RandomGenerator random, boolean mayStutter) {
+  StepChooser(Actions actions, Weights.Sample weights, Ages ages, Cursor cursor, RandomGenerator random, boolean mayStutter) {
     this.actions = actions;
+    this.weights = weights;
+    this.ages = ages;
+    this.preference = Preference.random(random);
     this.cursor = cursor;
     this.random = random;
     this.mayStutter = mayStutter;
     this.elements = new long[actions.nesting()];
+    this.orders = new int[actions.nesting()][0];
     this.untried = new double[actions.size()];
   }
 
@@ -59,12 +79,15 @@ final class StepChooser {
   }
 
   /** Returns a step within the constraints, or one that is a violation; null if there is none. */
-  @Nullable Choice choose(Bias bias) {
-    step++;
+  @Nullable Choice choose() {
+    if (random.nextInt(STRETCH) == 0) {
+ preference = Preference.random(random);
+exhausted.clear();
+}
     hasPassedOver = false;
     isEnabled = false;
-    Choice choice = anyAction(bias, random.nextInt(UNBIASED) == 0 ? null : bias);
-    return choice == null && hasPassedOver ? anyAction(bias, null) : choice;
+    Choice choice = anyAction(random.nextInt(UNBIASED) == 0 ? null : preference);
+    return choice == null && hasPassedOver ? anyAction(null) : choice;
   }
 
   /** Says whether there is no step at all, after {@link #choose} has found none to take. */
@@ -75,9 +98,9 @@ final class StepChooser {
     return !isEnabled;
   }
 
-  private @Nullable Choice anyAction(Bias bias, @Nullable Bias filter) {
+  private @Nullable Choice anyAction(@Nullable Preference filter) {
     for (int action = 0; action < untried.length; action++) {
-      untried[action] = bias.weight(action) * actions.weight(action);
+      untried[action] = weights.of(action);
     }
     for (int action = drawAction(); action >= 0; action = drawAction()) {
       untried[action] = 0;
@@ -110,16 +133,25 @@ final class StepChooser {
     return drawn;
   }
 
-  private @Nullable Choice anyElement(Disjunct disjunct, int quantifier, @Nullable Bias filter) {
+  private @Nullable Choice anyElement(Disjunct disjunct, int quantifier, @Nullable Preference filter) {
     if (quantifier == disjunct.quantifiers().size()) {
       return anyTarget(disjunct);
     }
     Value[] all = cursor.elements(disjunct, quantifier);
-    int[] order = indices(all.length);
-    int left =
-        filter == null || all.length < 2
-            ? all.length
-            : prefer(disjunct.quantifiers().get(quantifier), all, filter, order);
+    Disjunct.Quantifier binder = disjunct.quantifiers().get(quantifier);
+    boolean hasAges = Ages.applyTo(binder, all);
+    int[] order = orders[quantifier];
+    if (order.length < all.length) {
+      order = new int[2 * all.length];
+      orders[quantifier] = order;
+    }
+    int left;
+    if (filter != null && hasAges) {
+      int tried = all.length > SMALL_SET ? exhausted.getOrDefault(place(disjunct, quantifier), -1) : -1;
+      left = ages.metSince(Math.max(ages.now() - filter.horizon(), tried + 1), all, order);
+    } else {
+      left = notSlow(binder.isConstant() ? filter : null, all.length, order);
+    }
     hasPassedOver |= left < all.length;
     for (; left > 0; left--) {
       int index = draw(order, left);
@@ -130,30 +162,30 @@ final class StepChooser {
         return choice;
       }
     }
+    if (hasAges) {
+      exhausted.put(place(disjunct, quantifier), ages.now());
+    }
     return null;
   }
 
-  /** Puts the indices of the elements that are neither slow nor old first, and counts them. */
-  private int prefer(Disjunct.Quantifier quantifier, Value[] all, Bias bias, int[] order) {
+  /** Identifies a quantifier together with the elements of those further out. */
+  private long place(Disjunct disjunct, int quantifier) {
+    long hash = disjunct.number();
+    for (int outer = 0; outer < quantifier; outer++) {
+      hash = Value.mix(hash + elements[outer]);
+    }
+    return hash;
+  }
+
+  /** Lists the indices that are not slow, or all if each is, and counts them. */
+  private static int notSlow(@Nullable Preference filter, int size, int[] indices) {
     int count = 0;
-    if (quantifier.isConstant()) {
-      for (int i = 0; i < all.length; i++) {
-        if (!bias.isSlow(i)) {
-          order[count++] = i;
-        }
-      }
-      return count == 0 ? all.length : count;
-    }
-    if (all[0].isAtom()) {
-      return all.length;
-    }
-    int[] firstMet = ages.firstMet(all, step);
-    for (int i = 0; i < all.length; i++) {
-      if (step - firstMet[i] <= bias.horizon()) {
-        order[count++] = i;
+    for (int i = 0; i < size; i++) {
+      if (filter == null || !filter.isSlow(i)) {
+        indices[count++] = i;
       }
     }
-    return count;
+    return count == 0 && filter != null ? notSlow(null, size, indices) : count;
   }
 
   private @Nullable Choice anyTarget(Disjunct disjunct) {

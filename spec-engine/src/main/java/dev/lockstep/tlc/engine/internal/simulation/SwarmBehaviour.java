@@ -16,23 +16,20 @@ import org.jspecify.annotations.Nullable;
 final class SwarmBehaviour implements Behaviour {
 
   /** That it had a feature after so many moves. */
-  record Visit(long feature, int moves, Bias bias) {}
-
-  /** The bias changes after so many steps, on average. */
-  private static final int STRETCH = 16;
+  record Visit(Features.Kind kind, long feature, int moves) {}
 
   private final SwarmWalk.Settings settings;
   private final long number;
+  private final Planner.Plan plan;
   private final Prefix start;
   private final Cursor cursor;
-  private final RandomGenerator random;
+  private final Ages ages = new Ages();
   private final StepChooser chooser;
   private final Features features = new Features();
   private final List<Move> moves = new ArrayList<>();
   private final List<Visit> visits = new ArrayList<>();
   private final SpecState initial;
   private final List<SpecStep> steps = new ArrayList<>();
-  private Bias bias;
   private int repeated;
   private boolean isViolated;
   private @Nullable Move violation;
@@ -40,24 +37,23 @@ final class SwarmBehaviour implements Behaviour {
   SwarmBehaviour(
       SwarmWalk.Settings settings,
       long number,
-      Prefix start,
+      Planner.Plan plan,
       Cursor cursor,
       RandomGenerator random) {
     this.settings = settings;
     this.number = number;
-    this.start = start;
+    this.plan = plan;
+this.start = plan.prefix();
     this.cursor = cursor;
-    this.random = random;
-    this.chooser = new StepChooser(settings.actions(), cursor, random, settings.hasSideEffects());
+    this.chooser = new StepChooser(settings.actions(), plan.weights(), ages, cursor, random, settings.hasSideEffects());
     this.initial = cursor.specState();
-    this.bias = start.bias().varied(random);
   }
 
   @Override
   public boolean grow(LongConsumer generated) {
     if (repeated == moves.size() && repeated < start.moves().size()) {
       Move move = start.moves().get(repeated);
-      int target = move.repeat(cursor);
+      int target = move.repeat(cursor, ages);
       // With an operator in Java that is no function, the prefix may end early.
       StepStatus status = target < 0 ? StepStatus.OUTSIDE : cursor.recheck(move.disjunct(), target);
       if (status == StepStatus.VIOLATED) {
@@ -69,15 +65,12 @@ final class SwarmBehaviour implements Behaviour {
         return true;
       }
     }
-    return explore(generated);
+    return moves.size() - repeated < plan.steps() && explore(generated);
   }
 
   private boolean explore(LongConsumer generated) {
-    if (random.nextInt(STRETCH) == 0) {
-      bias = bias.varied(random);
-    }
     long before = chooser.generated();
-    StepChooser.Choice choice = chooser.choose(bias);
+    StepChooser.Choice choice = chooser.choose();
     generated.accept(chooser.generated() - before);
     if (choice == null) {
       isViolated = chooser.isStuck() && cursor.deadlock();
@@ -101,19 +94,18 @@ final class SwarmBehaviour implements Behaviour {
     List<ActionCall> calls = settings.hasListener() ? cursor.calls(move.disjunct()) : List.of();
     cursor.take(move.disjunct(), target);
     moves.add(move);
+    ages.nextStep();
     if (settings.hasListener()) {
       steps.add(new SpecStep(calls, cursor.specState()));
     }
     if (moves.size() <= settings.maxPrefix()) {
-      features.add(from, move, cursor.state(), this::visit);
+      features.add(from, move.disjunct(), cursor.state(), moves.size() > repeated ? this::visit : null);
     }
   }
 
-  private void visit(long feature) {
-    if (moves.size() > repeated) {
-      visits.add(new Visit(feature, moves.size(), bias));
-    }
-  }
+  private void visit(Features.Kind kind, long feature) {
+ visits.add(new Visit(kind, feature, moves.size()));
+}
 
   @Override
   public int length() {
@@ -134,10 +126,9 @@ final class SwarmBehaviour implements Behaviour {
     return chooser.generated();
   }
 
-  /** Returns the index of its initial state. */
-  int initial() {
-    return start.initial();
-  }
+  Planner.Plan plan() {
+ return plan;
+}
 
   /** Returns all its moves, with the one that is a violation. */
   List<Move> moves() {
@@ -158,9 +149,10 @@ final class SwarmBehaviour implements Behaviour {
     return visits;
   }
 
-  Prefix prefix(Visit visit) {
-    return new Prefix(
-        number, initial(), List.copyOf(moves.subList(0, visit.moves())), visit.bias());
+  /** Returns as much of it as another may repeat. */
+  Prefix asPrefix() {
+    int length = Math.min(moves.size(), settings.maxPrefix());
+    return new Prefix(number, start.initial(), List.copyOf(moves.subList(0, length)));
   }
 
   Search.Behaviour forListener() {

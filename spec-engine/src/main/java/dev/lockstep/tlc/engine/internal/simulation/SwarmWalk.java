@@ -1,5 +1,9 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
@@ -18,11 +22,11 @@ import java.util.random.RandomGenerator;
 import tlc2.tool.TLCState;
 
 /**
- * The walk that varies its {@link Bias}, and goes on from the rare states of its {@link Corpus}.
+ * The walk whose behaviours follow the plans of a {@link Planner}.
  *
- * <p>Behaviours are added to the corpus in the order of their numbers. Each time, the start of the
- * behaviour that comes {@link #LAG} later is drawn. So that many can be under way at once, and none
- * depends on which worker is faster.
+ * <p>The planner learns from behaviours in the order of their numbers. After each, it plans the one
+ * that comes {@link #LAG} later. So that many can be under way at once, and none depends on which
+ * worker is faster.
  */
 final class SwarmWalk implements Walk<SwarmBehaviour> {
 
@@ -38,7 +42,7 @@ final class SwarmWalk implements Walk<SwarmBehaviour> {
   private record Ended(SwarmBehaviour behaviour, boolean hasFinding) {}
 
   private static final int LAG = 64;
-  private static final int MAX_PREFIX = 500;
+  private static final int MAX_PREFIX = 250;
   private static final long POLL_MILLIS = 20;
 
   private final TlcModel model;
@@ -46,11 +50,10 @@ final class SwarmWalk implements Walk<SwarmBehaviour> {
   private final Actions actions;
   private final Settings settings;
   private final Optional<Predicate<Search.Behaviour>> listener;
-  private final Map<Long, Prefix> starts = new ConcurrentHashMap<>();
-  private final AtomicLongArray taken;
+  private final Map<Long, Planner.Plan> plans = new ConcurrentHashMap<>();
 
   // Changed only with the monitor.
-  private final Corpus corpus;
+  private final Planner planner;
   private final Map<Long, Ended> waiting = new HashMap<>();
   private volatile long added;
   private volatile boolean isOver;
@@ -71,10 +74,17 @@ final class SwarmWalk implements Walk<SwarmBehaviour> {
     SideEffects uses = new SideEffects(model.spec());
     boolean hasSideEffects = uses.needsChecker();
     int maxPrefix =
-        hasSideEffects ? 0 : (int) Math.min(MAX_PREFIX, (plan.simulation().depth() - 1L) * 3 / 4);
+        hasSideEffects ? 0 : (int) Math.min(MAX_PREFIX, (plan.simulation().depth() - 1L) * 9 / 10);
     this.settings = new Settings(actions, hasSideEffects, maxPrefix, listener.isPresent());
-    this.corpus = new Corpus(new SplittableRandom(plan.simulation().seed()).split());
-    this.taken = new AtomicLongArray(actions.size());
+    RandomGenerator random = new SplittableRandom(plan.simulation().seed()).split();
+    this.planner = new Planner(actions, plan.simulation().depth(), random);
+  }
+
+  @Override
+  public synchronized void prepare() {
+    for (long number = 1; number <= LAG; number++) {
+      plans.put(number, planner.next(initial.size()));
+    }
   }
 
   @Override
@@ -92,36 +102,28 @@ final class SwarmWalk implements Walk<SwarmBehaviour> {
   @Override
   public SwarmBehaviour begin(
       long number, RandomGenerator random, CompiledModel compiled, Session session) {
-    Prefix start = start(number, random);
-    Cursor cursor = cursor(start.initial(), compiled, session);
-    return new SwarmBehaviour(settings, number, start, cursor, random);
+    Planner.Plan plan = Objects.requireNonNull(plans.get(number));
+    return new SwarmBehaviour(settings, number, plan, cursor(plan, compiled, session), random);
   }
 
   @Override
   public SwarmBehaviour begin(long number, RandomGenerator random) {
-    Prefix start = start(number, random);
-    return new SwarmBehaviour(settings, number, start, cursor(start.initial()), random);
+    Planner.Plan plan = Objects.requireNonNull(plans.get(number));
+    return new SwarmBehaviour(settings, number, plan, cursor(plan), random);
   }
 
-  private Prefix start(long number, RandomGenerator random) {
-    Prefix drawn = starts.get(number);
-    return drawn != null
-        ? drawn
-        : new Prefix(
-            0, random.nextInt(initial.size()), List.of(), Bias.random(actions.size(), random));
+  private Cursor cursor(Planner.Plan plan, CompiledModel compiled, Session session) {
+    TLCState first = initial.get(plan.prefix().initial());
+    return new CompiledCursor(compiled, session, actions.nesting(), first);
   }
 
-  private Cursor cursor(int first, CompiledModel compiled, Session session) {
-    return new CompiledCursor(compiled, session, actions.nesting(), initial.get(first));
-  }
-
-  private Cursor cursor(int first) {
-    return new TlcCursor(model, actions.nesting(), initial.get(first));
+  private Cursor cursor(Planner.Plan plan) {
+    return new TlcCursor(model, actions.nesting(), initial.get(plan.prefix().initial()));
   }
 
   @Override
   public synchronized void ended(long number, SwarmBehaviour behaviour, boolean hasFinding) {
-    starts.remove(number);
+    plans.remove(number);
     waiting.put(number, new Ended(behaviour, hasFinding));
     while (!isOver) {
       long next = added + 1;
@@ -129,10 +131,11 @@ final class SwarmWalk implements Walk<SwarmBehaviour> {
       if (ended == null) {
         break;
       }
-      count(ended.behaviour());
+      generated += ended.behaviour().generated();
+      depth = Math.max(depth, ended.behaviour().moves().size() + 1);
+      planner.learn(ended.behaviour());
+      plans.put(next + LAG, planner.next(initial.size()));
       isOver = ended.hasFinding() || !tell(ended.behaviour());
-      corpus.add(ended.behaviour());
-      corpus.draw().ifPresent(prefix -> starts.put(next + LAG, prefix));
       added = next;
     }
     notifyAll();
@@ -142,12 +145,30 @@ final class SwarmWalk implements Walk<SwarmBehaviour> {
     return listener.isEmpty() || listener.get().test(behaviour.forListener());
   }
 
-  private void count(SwarmBehaviour behaviour) {
-    generated += behaviour.generated();
-    List<Move> moves = behaviour.moves();
-    depth = Math.max(depth, moves.size() + 1);
-    for (Move move : moves.subList(behaviour.repeated(), moves.size())) {
-      taken.incrementAndGet(move.disjunct().action());
+  @Override
+  public Optional<TlcRun> shorten(
+      SwarmBehaviour behaviour, @Nullable CompiledModel compiled, BooleanSupplier isCancelled) {
+    if (settings.hasSideEffects() || behaviour.run().orElseThrow().hasError()) {
+      return Optional.empty();
+    }
+    Planner.Plan plan = behaviour.plan();
+    Shortener byTlc = new Shortener(actions, () -> cursor(plan), isCancelled);
+    List<Move> moves =
+        Optional.ofNullable(compiled)
+            .flatMap(ours -> shortenCompiled(behaviour, ours, isCancelled))
+            .orElseGet(() -> byTlc.shorten(behaviour.moves()));
+    Cursor replay = cursor(plan);
+    return byTlc.violating(moves, replay).flatMap(confirmed -> replay.run());
+  }
+
+  /** Returns nothing if TLC has to. */
+  private Optional<List<Move>> shortenCompiled(
+      SwarmBehaviour behaviour, CompiledModel compiled, BooleanSupplier isCancelled) {
+    try (Session session = compiled.program().open()) {
+      Supplier<Cursor> start = () -> cursor(behaviour.plan(), compiled, session);
+      return Optional.of(new Shortener(actions, start, isCancelled).shorten(behaviour.moves()));
+    } catch (EvaluationException | StackOverflowError e) {
+      return Optional.empty();
     }
   }
 
@@ -158,10 +179,6 @@ final class SwarmWalk implements Walk<SwarmBehaviour> {
 
   @Override
   public Map<String, Long> steps() {
-    Map<String, Long> steps = new LinkedHashMap<>();
-    for (int action = 0; action < actions.size(); action++) {
-      steps.put(actions.name(action), taken.get(action));
-    }
-    return steps;
+    return planner.steps();
   }
 }

@@ -49,6 +49,11 @@ final class TlcRun {
     return Optional.ofNullable(finding);
   }
 
+  /** Says whether something could not be evaluated, or an {@code Assert} is false. */
+  boolean hasError() {
+    return finding != null && finding.getCause() != null;
+  }
+
   /** Checks a step from the last state. An error counts as a violation: both end the search. */
   StepStatus check(Supplier<ActionCall> action, TLCState target) {
     TlcInternals.call(follow, target, last());

@@ -18,6 +18,9 @@ interface Walk<B extends Behaviour> {
   /** What was done, without the initial states. */
   record Counts(long behaviours, long generated, int depth) {}
 
+  /** Is called once, when the initial states are known. */
+  default void prepare() {}
+
   /** Begins a behaviour with Lockstep's evaluator. */
   B begin(long number, RandomGenerator random, CompiledModel compiled, Session session);
 

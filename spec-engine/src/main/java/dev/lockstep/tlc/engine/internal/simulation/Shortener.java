@@ -1,0 +1,95 @@
+package dev.lockstep.tlc.engine.internal.simulation;
+
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+/**
+ * Shortens a counterexample: it leaves out some moves, and with them those that can no longer be
+ * made, for as long as the rest still ends in a violation. Its effort is counted in steps, so the
+ * result does not depend on the evaluator or the machine. For one thread.
+ */
+final class Shortener {
+
+  private static final int MAX_STEPS = 30_000;
+
+  private final Actions actions;
+  private final Supplier<Cursor> start;
+  private final BooleanSupplier isOver;
+  private long steps;
+
+  /**
+   * Creates one.
+   *
+   * @param start gives a new cursor in the initial state
+   */
+  Shortener(Actions actions, Supplier<Cursor> start, BooleanSupplier isOver) {
+    this.actions = actions;
+    this.start = start;
+    this.isOver = isOver;
+  }
+
+  List<Move> shorten(List<Move> moves) {
+    List<Move> best = moves;
+    for (int width = moves.size() / 4; width > 2; width /= 3) {
+      best = leaveOut(best, width);
+    }
+    int before;
+    do {
+      before = best.size();
+      best = leaveOut(leaveOut(best, 1), 2);
+    } while (best.size() < before);
+    return best;
+  }
+
+  /** Goes through the moves from the end, and tries to do without so many at a time. */
+  private List<Move> leaveOut(List<Move> moves, int width) {
+    List<Move> best = moves;
+    int end = best.size();
+    while (end >= width && steps < MAX_STEPS && !isOver.getAsBoolean()) {
+      List<Move> fewer = new ArrayList<>(best);
+      fewer.subList(end - width, end).clear();
+      steps += fewer.size();
+      best = violating(fewer, start.get()).orElse(best);
+      end = Math.min(end - (width + 1) / 2, best.size());
+    }
+    return best;
+  }
+
+  /** Makes those of the moves that can be made, and returns them if that ends in a violation. */
+  Optional<List<Move>> violating(List<Move> moves, Cursor cursor) {
+    try {
+      Optional<List<Move>> made = follow(moves, cursor);
+      boolean isError = cursor.run().filter(TlcRun::hasError).isPresent();
+      return isError ? Optional.empty() : made;
+    } catch (RuntimeException | StackOverflowError e) {
+      if (cursor.run().isEmpty()) {
+        throw e;
+      }
+      // An error of the spec on another way does not take the place of the violation.
+      return Optional.empty();
+    }
+  }
+
+  private Optional<List<Move>> follow(List<Move> moves, Cursor cursor) {
+    List<Move> made = new ArrayList<>();
+    for (Move move : moves) {
+      int target = move.repeat(cursor, null);
+      StepStatus status = target < 0 ? StepStatus.OUTSIDE : cursor.check(move.disjunct(), target);
+      if (status != StepStatus.OUTSIDE) {
+        made.add(move);
+        if (status == StepStatus.VIOLATED) {
+          return Optional.of(made);
+        }
+        cursor.take(move.disjunct(), target);
+      }
+    }
+    for (int action = 0; action < actions.size(); action++) {
+      if (actions.isEnabled(action, cursor)) {
+        return Optional.empty();
+      }
+    }
+    return cursor.deadlock() ? Optional.of(made) : Optional.empty();
+  }
+}
