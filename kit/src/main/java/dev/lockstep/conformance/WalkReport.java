@@ -2,6 +2,8 @@ package dev.lockstep.conformance;
 
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.catalog.WalkModel;
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
@@ -54,16 +56,18 @@ public record WalkReport(
     Search.Simulation simulation =
         new Search.Simulation(
             seed, walk.depth(), OptionalLong.of(walk.behaviours()), /* coverage= */ false);
-    SearchResult found =
+    EngineResult found =
         ModelChecker.search(
             files.withInvariants(walk.model()),
             ModelChecker.Options.deterministic(),
-            new Search.Swarm(simulation, Map.of(), comparison.map(code -> code::follow)));
-    Optional<SearchResult.Simulated> tally = found.tally().map(SearchResult.Simulated.class::cast);
+            new Search.Swarm(simulation, Map.of(), comparison.map(code -> code::follow)),
+            Engine.byDefault());
+    Optional<SearchResult.Simulated> tally =
+        found.search().tally().map(SearchResult.Simulated.class::cast);
     return new WalkReport(
         found.result(),
         tally.map(SearchResult.Simulated::behaviours).orElse(0L),
-        tally.stream().flatMap(its -> its.steps().values().stream()).mapToLong(n -> n).sum(),
+        found.steps().values().stream().mapToLong(n -> n).sum(),
         comparison.map(WalkComparison::steps).orElse(0L),
         comparison.flatMap(WalkComparison::difference));
   }

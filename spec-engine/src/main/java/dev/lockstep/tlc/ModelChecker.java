@@ -370,6 +370,11 @@ public final class ModelChecker {
       return Optional.empty();
     }
 
+    /** Returns {@link EngineResult#steps} so far; may be called by any thread. */
+    default Map<String, Long> steps() {
+      return Map.of();
+    }
+
     /** Returns the result with what else it has counted; called once, at the end. */
     default SearchResult with(Result result) {
       return new SearchResult(result, List.of(), Optional.empty());
@@ -621,7 +626,7 @@ public final class ModelChecker {
 
     EngineResult attributed(SearchResult found) {
       return new EngineResult(
-          found, run.engine(), needsTlc.isPresent() ? needsTlc : run.fallback());
+          found, run.engine(), needsTlc.isPresent() ? needsTlc : run.fallback(), run.steps());
     }
 
     private EngineResult preliminary(Result found) {

@@ -4,10 +4,7 @@ import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.ModelChecker.Result;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -52,21 +49,8 @@ public record SearchResult(Result result, List<ActionCount> actions, Optional<Ta
    * Of a simulation.
    *
    * @param behaviours how many were gone through; if one violates something, its number
-   * @param steps after a {@link Search.Swarm}, how many steps of each action were taken, in the
-   *     order of the spec. Those that a behaviour repeats of an earlier one are not counted
    */
-  public record Simulated(long seed, long behaviours, Map<String, Long> steps) implements Tally {
-
-    /** Copies the steps. */
-    public Simulated {
-      steps = Collections.unmodifiableMap(new LinkedHashMap<>(steps));
-    }
-
-    /** Creates one without steps. */
-    public Simulated(long seed, long behaviours) {
-      this(seed, behaviours, Map.of());
-    }
-  }
+  public record Simulated(long seed, long behaviours) implements Tally {}
 
   /**
    * Of a search with checkpoints.

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Needs TLC 1.8 and the CommunityModules, which are not part of the project: run with {@code
@@ -164,15 +166,17 @@ class NewerTlcTest {
         .withMessageContaining("names Nowhere as a post condition");
   }
 
-  @Test
-  void a_smoke_test_asks_about_its_simulation_and_ends_it() throws Exception {
-    Search hundred = new Search.Simulation(1, 20, OptionalLong.of(100), /* coverage= */ false);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_smoke_test_asks_about_its_simulation_and_ends_it(boolean isSwarm) throws Exception {
+    Search.Simulation hundred =
+        new Search.Simulation(1, 20, OptionalLong.of(100), /* coverage= */ false);
 
     SearchResult found =
         ModelChecker.search(
                 source("INVARIANT Smoke"),
                 Options.deterministic(),
-                hundred,
+                isSwarm ? new Search.Swarm(hundred) : hundred,
                 Engine.TLC,
                 WORLD,
                 used -> {})

@@ -320,10 +320,10 @@ public final class CheckCommand implements Callable<Integer> {
   private void finish(SpecSource source, EngineResult found, ObjectNode document) {
     if (output.isJson()) {
       CheckJson.addEngine(document, found);
-      new SearchReport(found.search()).addTo(document);
+      new SearchReport(found).addTo(document);
       output.print(document);
     } else {
-      new SearchReport(found.search()).show(output);
+      new SearchReport(found).show(output);
     }
     output.phases().begin(Phases.REPORTING);
     written.write(source, found.result(), output, document);
@@ -343,7 +343,8 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private static EngineResult with(EngineResult found, Result result) {
-    return new EngineResult(found.search().with(result), found.engine(), found.fallback());
+    return new EngineResult(
+        found.search().with(result), found.engine(), found.fallback(), found.steps());
   }
 
   private Result strictly(Result result) {

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
 /** The options of {@code check} that say how the states of one model are gone through. */
 final class SearchOptions {
 
-  private static final int DEPTH = 100;
+  private static final int DEPTH = 200;
+  private static final int UNIFORM_DEPTH = 100;
   private static final int CHECKPOINT_SECONDS = 600;
   private static final long BEHAVIOURS = 10_000;
   private static final Pattern WEIGHT = Pattern.compile("(.+)=(-?\\d*\\.?\\d+(?:[eE]-?\\d+)?)");
@@ -52,7 +53,9 @@ final class SearchOptions {
   @Option(
       names = "--depth",
       paramLabel = "N",
-      description = "With --simulate, the most states of a behaviour (default: 100).")
+      description =
+          "With --simulate, the most states of a behaviour (default: 200; 100 with --walk"
+              + " uniform).")
   Optional<Integer> depth = Optional.empty();
 
   @Option(
@@ -259,7 +262,8 @@ final class SearchOptions {
         hasBudget && behaviours.isEmpty()
             ? OptionalLong.empty()
             : OptionalLong.of(behaviours.orElse(BEHAVIOURS));
-    return withWalk(new Search.Simulation(used, depth.orElse(DEPTH), number, coverage));
+    int states = depth.orElse(isUniform() ? UNIFORM_DEPTH : DEPTH);
+    return withWalk(new Search.Simulation(used, states, number, coverage));
   }
 
   private void invite(InetSocketAddress address, Output output) {

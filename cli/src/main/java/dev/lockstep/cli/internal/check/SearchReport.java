@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Table;
+import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SearchResult.ActionCount;
 import dev.lockstep.tlc.SearchResult.Kept;
@@ -24,9 +25,11 @@ final class SearchReport {
   private static final int RARE = 20;
 
   private final SearchResult found;
+  private final Map<String, Long> steps;
 
-  SearchReport(SearchResult found) {
-    this.found = found;
+  SearchReport(EngineResult found) {
+    this.found = found.search();
+    this.steps = found.steps();
   }
 
   void addTo(ObjectNode document) {
@@ -50,17 +53,17 @@ final class SearchReport {
     never().forEach(document.putArray("neverHappened")::add);
   }
 
-  private static void add(ObjectNode document, Tally tally) {
+  private void add(ObjectNode document, Tally tally) {
     switch (tally) {
       case Simulated simulated -> {
         // A simulation does not know which states it has seen.
         document.remove("distinct");
         ObjectNode node = document.putObject("simulation");
         node.put("seed", simulated.seed()).put("behaviours", simulated.behaviours());
-        if (!simulated.steps().isEmpty()) {
-          simulated.steps().forEach(node.putObject("steps")::put);
-          rare(simulated).forEach(node.putArray("rare")::add);
-          taken(simulated, 0, 0).forEach(node.putArray("neverTaken")::add);
+        if (!steps.isEmpty()) {
+          steps.forEach(node.putObject("steps")::put);
+          rare().forEach(node.putArray("rare")::add);
+          taken(0, 0).forEach(node.putArray("neverTaken")::add);
         }
       }
       case Shared shared -> {
@@ -83,9 +86,8 @@ final class SearchReport {
     if (!found.actions().isEmpty()) {
       actions(output);
     }
-    if (found.tally().orElse(null) instanceof Simulated simulated
-        && found.result().verdict() != Verdict.VIOLATED) {
-      rareActions(simulated, output);
+    if (found.result().verdict() != Verdict.VIOLATED) {
+      rareActions(output);
     }
     if (found.tally().orElse(null) instanceof Kept kept && kept.saved().isPresent()) {
       output.line(
@@ -94,36 +96,32 @@ final class SearchReport {
     }
   }
 
-  private static void rareActions(Simulated simulated, Output output) {
+  private void rareActions(Output output) {
     List<String> rare =
-        rare(simulated).stream()
-            .map(
-                name ->
-                    "%s (%s)"
-                        .formatted(name, Output.number(simulated.steps().getOrDefault(name, 0L))))
+        rare().stream()
+            .map(name -> "%s (%s)".formatted(name, Output.number(steps.getOrDefault(name, 0L))))
             .toList();
     if (!rare.isEmpty()) {
       output.line(
-          "rare among %s steps: %s"
-              .formatted(Output.number(total(simulated)), String.join(", ", rare)));
+          "rare among %s steps: %s".formatted(Output.number(total()), String.join(", ", rare)));
     }
-    List<String> never = taken(simulated, 0, 0);
+    List<String> never = taken(0, 0);
     if (!never.isEmpty()) {
       output.line(output.style().unsure("never taken") + ": " + String.join(", ", never));
     }
   }
 
-  private static long total(Simulated simulated) {
-    return simulated.steps().values().stream().mapToLong(Long::longValue).sum();
+  private long total() {
+    return steps.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  private static List<String> rare(Simulated simulated) {
-    return taken(simulated, 1, total(simulated) / Math.max(1, simulated.steps().size()) / RARE);
+  private List<String> rare() {
+    return taken(1, total() / Math.max(1, steps.size()) / RARE);
   }
 
   /** Returns the actions with a number of steps in a range. */
-  private static List<String> taken(Simulated simulated, long least, long most) {
-    return simulated.steps().entrySet().stream()
+  private List<String> taken(long least, long most) {
+    return steps.entrySet().stream()
         .filter(action -> action.getValue() >= least && action.getValue() <= most)
         .map(Map.Entry::getKey)
         .toList();

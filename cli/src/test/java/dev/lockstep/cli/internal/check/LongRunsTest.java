@@ -158,6 +158,21 @@ class LongRunsTest {
   }
 
   @Test
+  void a_simulation_names_the_actions_that_were_rare_or_never_taken() throws IOException {
+    String options = "--simulate --seed 1 --behaviours 100 --depth 3 --weight Take=0.001";
+
+    CommandRun text = check("", options.split(" ", -1));
+    JsonNode document = json.readTree(check("", (options + " --format json").split(" ", -1)).out());
+
+    assertThat(text.out())
+        .containsPattern("rare among \\d+ steps: Take \\(\\d\\)")
+        .contains("never taken: Lose");
+    assertThat(document.at("/simulation/rare")).hasToString("[\"Take\"]");
+    assertThat(document.at("/simulation/neverTaken")).hasToString("[\"Lose\"]");
+    assertThat(document.at("/simulation/steps/Send").asInt()).isGreaterThan(100);
+  }
+
+  @Test
   void a_simulation_that_refutes_a_probe_does_not_hold() {
     CommandRun run =
         CommandRun.of(
@@ -193,6 +208,13 @@ class LongRunsTest {
         "--seed 1 | --seed is for --simulate",
         "--simulate --depth 1 | --depth must be at least 2",
         "--simulate --behaviours 0 | --behaviours must be at least 1",
+        "--weight A=1 | --weight is for --simulate",
+        "--simulate --walk far | --walk must be swarm or uniform",
+        "--simulate --walk uniform --weight A=1 | --walk uniform and --weight exclude each other",
+        "--model small --simulate --weight A | --weight must be an action and a number",
+        "--model small --simulate --weight A=-1 | the weight of A must be from 0 to",
+        "--model small --simulate --weight A=1 --weight A=2 | --weight is given twice for A",
+        "--model small --simulate --weight A=1 | a weight for A, which is no action",
         "--simulate --recover x | --simulate and --recover exclude each other",
         "--checkpoint-seconds 5 | --checkpoint-seconds is for --checkpoint",
         "--distributed --checkpoint x | --distributed and --checkpoint exclude each other",

@@ -1,6 +1,8 @@
 package dev.lockstep.tlc.engine.internal.questions;
 
+import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.ModelValue;
 
 /**
@@ -16,6 +18,10 @@ public final class LenientConverter extends CachingConverter {
       return Value.modelValue(model.val.toString(), model.val.getTok());
     }
     try {
+      if (value instanceof IntervalValue) {
+        // Fails at once, where listing would fail after a million.
+        Sets.checkedSize(value.size());
+      }
       return super.convert(value);
     } catch (RuntimeException e) {
       String text = value.toString();

@@ -1,8 +1,9 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import java.util.Map;
-import java.util.HashMap;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.HashMap;
+import java.util.Map;
+
 /** When a behaviour first met the elements of the sets that it chooses from. For one thread. */
 final class Ages {
 

@@ -6,6 +6,7 @@ import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.engine.internal.questions.DualState;
 import dev.lockstep.tlc.engine.internal.questions.LeafPath;
 import dev.lockstep.tlc.internal.evaluation.Session;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import tlc2.tool.TLCState;

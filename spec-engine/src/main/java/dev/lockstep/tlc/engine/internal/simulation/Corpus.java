@@ -1,11 +1,12 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import java.util.List;
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+
 /**
  * For a bounded number of {@link Features} of one kind: how often each was met, and the shortest
  * known way to it. For one thread at a time.

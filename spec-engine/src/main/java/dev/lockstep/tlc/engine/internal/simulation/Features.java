@@ -1,9 +1,10 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import java.util.Map;
-import java.util.HashMap;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Describes the steps of one behaviour coarsely, so that rare ones can be told. Nearly every state
  * of a large model is new; so numbers and sizes count only as 0, 1 or more, and processes have no
@@ -59,7 +60,8 @@ final class Features {
   }
 
   /** Describes a state as the process with an index in the domain of {@code table} sees it. */
-  private static void describe(Disjunct disjunct, Value[] state, Value table, int process, Sink sink) {
+  private static void describe(
+      Disjunct disjunct, Value[] state, Value table, int process, Sink sink) {
     long local = 0;
     for (int i = 0; i < state.length; i++) {
       Value own = state[i];
@@ -117,7 +119,9 @@ final class Features {
     int size = one.items().length;
     int otherSize = other.items().length;
     boolean diverge =
-        one.isSequence() && other.isSequence() && commonItems(one, other) < Math.min(size, otherSize);
+        one.isSequence()
+            && other.isSequence()
+            && commonItems(one, other) < Math.min(size, otherSize);
     return (diverge ? 5 : 2) + Integer.signum(size - otherSize);
   }
 

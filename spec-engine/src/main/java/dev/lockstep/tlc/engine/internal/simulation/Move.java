@@ -1,11 +1,11 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The choices that make a step, from which either evaluator repeats it. It holds no values, so its

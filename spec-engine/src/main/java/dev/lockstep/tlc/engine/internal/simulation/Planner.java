@@ -1,12 +1,13 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
 import java.util.Optional;
-import java.util.EnumMap;
-import java.util.random.RandomGenerator;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.random.RandomGenerator;
+
 /**
  * Decides where behaviours start and with which weights, from what earlier ones have done. Half of
  * them go deep: they have the learned weights, and start at the rarest features. The others are

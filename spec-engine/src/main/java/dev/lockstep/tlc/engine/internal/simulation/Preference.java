@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
 import java.util.random.RandomGenerator;
+
 /**
  * Which arguments a stretch of a behaviour tries first: not the slow processes, and not the old
  * messages.

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
 import java.util.List;
+
 /**
  * The beginning of an earlier behaviour, from which another goes on.
  *

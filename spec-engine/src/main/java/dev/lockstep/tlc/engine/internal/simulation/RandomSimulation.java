@@ -28,6 +28,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -46,8 +47,8 @@ import tlc2.value.RandomEnumerableValues;
 
 /**
  * Random behaviours of a model. TLC's own simulator gives each worker a generator, so that what a
- * seed finds depends on which worker is faster. Here behaviours have numbers, each has a generator
- * of its own, and the finding is that of the lowest number.
+ * seed finds depends on which worker is faster. Here the behaviours of a {@link Walk} have numbers,
+ * each has a generator of its own, and the finding is that of the lowest number.
  *
  * <p>A behaviour is the same with both evaluators. TLC repeats those in which Lockstep's finds
  * something, fails or is slow, and a sample of the others.
@@ -400,6 +401,11 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     return attempts.isGivenUp() ? attempts.fallback() : Optional.empty();
   }
 
+  @Override
+  public Map<String, Long> steps() {
+    return walk.steps();
+  }
+
   private boolean isNeedless(long number) {
     Found known = found;
     return cancelled || (known != null && known.number() < number);
@@ -450,6 +456,6 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     return new SearchResult(
         result,
         plan.coverage() ? coverage.counts() : List.of(),
-        Optional.of(new SearchResult.Simulated(plan.seed(), behaviours, walk.steps())));
+        Optional.of(new SearchResult.Simulated(plan.seed(), behaviours)));
   }
 }

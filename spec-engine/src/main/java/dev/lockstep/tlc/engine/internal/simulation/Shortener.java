@@ -1,10 +1,11 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+
 /**
  * Shortens a counterexample: it leaves out some moves, and with them those that can no longer be
  * made, for as long as the rest still ends in a violation. Its effort is counted in steps, so the

@@ -1,7 +1,9 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +57,13 @@ final class StepChooser {
    *
    * @param mayStutter whether a step that changes nothing is as good as any other
    */
-  StepChooser(Actions actions, Weights.Sample weights, Ages ages, Cursor cursor, RandomGenerator random, boolean mayStutter) {
+  StepChooser(
+      Actions actions,
+      Weights.Sample weights,
+      Ages ages,
+      Cursor cursor,
+      RandomGenerator random,
+      boolean mayStutter) {
     this.actions = actions;
     this.weights = weights;
     this.ages = ages;
@@ -81,9 +89,9 @@ final class StepChooser {
   /** Returns a step within the constraints, or one that is a violation; null if there is none. */
   @Nullable Choice choose() {
     if (random.nextInt(STRETCH) == 0) {
- preference = Preference.random(random);
-exhausted.clear();
-}
+      preference = Preference.random(random);
+      exhausted.clear();
+    }
     hasPassedOver = false;
     isEnabled = false;
     Choice choice = anyAction(random.nextInt(UNBIASED) == 0 ? null : preference);
@@ -103,6 +111,11 @@ exhausted.clear();
       untried[action] = weights.of(action);
     }
     for (int action = drawAction(); action >= 0; action = drawAction()) {
+      double given = actions.weight(action);
+      if (filter != null && hasPassedOver && given < 1 && random.nextDouble() >= given) {
+        // Rather a slow process or an old message than what the user wants to be rare.
+        return null;
+      }
       untried[action] = 0;
       List<Disjunct> disjuncts = actions.disjuncts(action);
       int[] order = indices(disjuncts.size());
@@ -133,7 +146,8 @@ exhausted.clear();
     return drawn;
   }
 
-  private @Nullable Choice anyElement(Disjunct disjunct, int quantifier, @Nullable Preference filter) {
+  private @Nullable Choice anyElement(
+      Disjunct disjunct, int quantifier, @Nullable Preference filter) {
     if (quantifier == disjunct.quantifiers().size()) {
       return anyTarget(disjunct);
     }
@@ -147,7 +161,8 @@ exhausted.clear();
     }
     int left;
     if (filter != null && hasAges) {
-      int tried = all.length > SMALL_SET ? exhausted.getOrDefault(place(disjunct, quantifier), -1) : -1;
+      int tried =
+          all.length > SMALL_SET ? exhausted.getOrDefault(place(disjunct, quantifier), -1) : -1;
       left = ages.metSince(Math.max(ages.now() - filter.horizon(), tried + 1), all, order);
     } else {
       left = notSlow(binder.isConstant() ? filter : null, all.length, order);

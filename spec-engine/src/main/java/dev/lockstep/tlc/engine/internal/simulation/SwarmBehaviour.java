@@ -43,9 +43,11 @@ final class SwarmBehaviour implements Behaviour {
     this.settings = settings;
     this.number = number;
     this.plan = plan;
-this.start = plan.prefix();
+    this.start = plan.prefix();
     this.cursor = cursor;
-    this.chooser = new StepChooser(settings.actions(), plan.weights(), ages, cursor, random, settings.hasSideEffects());
+    this.chooser =
+        new StepChooser(
+            settings.actions(), plan.weights(), ages, cursor, random, settings.hasSideEffects());
     this.initial = cursor.specState();
   }
 
@@ -99,13 +101,14 @@ this.start = plan.prefix();
       steps.add(new SpecStep(calls, cursor.specState()));
     }
     if (moves.size() <= settings.maxPrefix()) {
-      features.add(from, move.disjunct(), cursor.state(), moves.size() > repeated ? this::visit : null);
+      features.add(
+          from, move.disjunct(), cursor.state(), moves.size() > repeated ? this::visit : null);
     }
   }
 
   private void visit(Features.Kind kind, long feature) {
- visits.add(new Visit(kind, feature, moves.size()));
-}
+    visits.add(new Visit(kind, feature, moves.size()));
+  }
 
   @Override
   public int length() {
@@ -127,8 +130,8 @@ this.start = plan.prefix();
   }
 
   Planner.Plan plan() {
- return plan;
-}
+    return plan;
+  }
 
   /** Returns all its moves, with the one that is a violation. */
   List<Move> moves() {

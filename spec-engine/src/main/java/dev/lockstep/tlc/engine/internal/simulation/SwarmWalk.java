@@ -1,24 +1,22 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import java.util.Objects;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import dev.lockstep.tlc.internal.evaluation.Session;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
 
 /**

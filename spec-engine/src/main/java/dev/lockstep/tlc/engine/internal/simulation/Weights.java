@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
 import java.util.random.RandomGenerator;
+
 /**
  * Learns under which weights the rare actions happen, by an evolution strategy: each behaviour gets
  * the current weights with noise, and these move towards the noise of behaviours that did better
@@ -84,7 +85,9 @@ final class Weights {
     return sample;
   }
 
-  /** Returns the worth of an action's nth step. Without the user's weight, learning would undo it. */
+  /**
+   * Returns the worth of an action's nth step. Without the user's weight, learning would undo it.
+   */
   double reward(int action, long nth) {
     return actions.weight(action) / (PRIOR_STEPS + nth);
   }

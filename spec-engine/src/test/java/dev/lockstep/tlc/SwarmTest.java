@@ -1,0 +1,220 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SwarmTest {
+
+  private static final String RELAY =
+      """
+      ---- MODULE Relay ----
+      EXTENDS Naturals
+      CONSTANT Node
+      VARIABLES at, msgs
+      Init == at = [n \\in Node |-> 0] /\\ msgs = {}
+      Send(n, k) == msgs' = msgs \\cup {<<n, k>>} /\\ UNCHANGED at
+      Receive(n, k) == k = at[n] + 1 /\\ at' = [at EXCEPT ![n] = k] /\\ UNCHANGED msgs
+      Reset(why) == at' = [n \\in Node |-> 0] /\\ msgs' = {}
+      Idle == UNCHANGED <<at, msgs>>
+      Next == \\/ \\E n \\in Node : Send(n, at[n] + 1)
+              \\/ \\E <<n, k>> \\in msgs : Receive(n, k)
+              \\/ \\E why \\in 1 .. 20 : Reset(why)
+              \\/ Idle
+      Near == \\A n \\in Node : at[n] < 8
+
+      Zero == at = 0 /\\ msgs = {}
+      Endless == at = 0 /\\ msgs = Nat
+      Count == at' = at + 1 /\\ UNCHANGED msgs
+      Small == at < 400
+      Both == Count \\/ Idle
+      Still == at = 0
+      Unlisted == \\E n \\in Nat : at' = n /\\ UNCHANGED msgs
+      Half == at' = 1
+
+      Stages == <<"a", "b", "c", "d", "e", "f", "g", "h", "open">>
+      Closed == at = "a" /\\ msgs = {}
+      Guess == \\E i \\in 1 .. 8, digit \\in 0 .. 5 :
+                 at = Stages[i] /\\ at' = Stages[IF digit = i % 6 THEN i + 1 ELSE 1] /\\ UNCHANGED msgs
+      Locked == at # "open"
+      ====
+      """;
+
+  @TempDir private Path directory;
+
+  private SpecSource relay(String config) throws Exception {
+    Files.writeString(directory.resolve("Relay.tla"), RELAY);
+    String nodes = config.contains("Node") ? "" : " CONSTANT Node = {p, q}";
+    return new SpecSource("Relay", List.of(directory), "Relay.cfg", config + nodes);
+  }
+
+  private static Search.Simulation limits(int depth, int behaviours) {
+    return new Search.Simulation(1, depth, OptionalLong.of(behaviours), /* coverage= */ false);
+  }
+
+  private static Search swarm(int depth, int behaviours) {
+    return new Search.Swarm(limits(depth, behaviours));
+  }
+
+  private static Search weighted(String action, double weight) {
+    return new Search.Swarm(limits(30, 1000), Map.of(action, weight), Optional.empty());
+  }
+
+  private static EngineResult search(SpecSource source, Search search) throws Exception {
+    return search(source, search, 1, Engine.AUTO);
+  }
+
+  private static EngineResult search(SpecSource source, Search search, int workers, Engine engine)
+      throws Exception {
+    return ModelChecker.search(
+        source, Options.deterministic().withWorkers(workers), search, engine);
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.lockstep.tlc.SearchFixture#violated")
+  void it_finds_what_the_full_search_finds_with_a_run_of_the_spec(String config) throws Exception {
+    SpecSource source = SearchFixture.grid(directory, 4, config);
+
+    Result found = search(source, swarm(20, 100)).result();
+
+    assertThat(found.violation())
+        .isPresent()
+        .isEqualTo(ModelChecker.check(source, Options.deterministic()).violation());
+    assertThat(SearchFixture.isRun(source, found.trace())).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{p, q}", "{n_1, n_2}"})
+  void it_gets_past_an_action_with_many_arguments_and_shortens_the_run(String nodes)
+      throws Exception {
+    SpecSource source = relay("INIT Init NEXT Next INVARIANT Near CONSTANT Node = " + nodes);
+
+    Result found = search(source, swarm(60, 50)).result();
+
+    assertThat(found.trace()).hasSize(1 + 2 * 8);
+    assertThat(SearchFixture.isRun(source, found.trace())).isTrue();
+    assertThat(search(source, limits(60, 50)).result().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void it_opens_a_lock_from_rare_states_alike_with_all_engines_and_workers() throws Exception {
+    SpecSource source = relay("INIT Closed NEXT Guess INVARIANT Locked");
+
+    EngineResult alone = search(source, swarm(14, 2000), 1, Engine.LOCKSTEP);
+
+    assertThat(alone.result().trace()).hasSize(9);
+    for (Engine engine : List.of(Engine.LOCKSTEP, Engine.TLC)) {
+      EngineResult together = search(source, swarm(14, 2000), 4, engine);
+      assertThat(together.result().trace()).isEqualTo(alone.result().trace());
+      assertThat(together.result().generated()).isEqualTo(alone.result().generated());
+      assertThat(together.search().tally()).isEqualTo(alone.search().tally());
+      assertThat(together.steps()).isEqualTo(alone.steps());
+    }
+    assertThat(search(source, limits(14, 2000)).result().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void a_listener_gets_the_same_whole_runs_from_each_engine_until_it_has_enough() throws Exception {
+    assertThat(heard(Engine.LOCKSTEP, 3)).hasSize(120).isEqualTo(heard(Engine.TLC, 1));
+  }
+
+  private List<List<String>> heard(Engine engine, int workers) throws Exception {
+    List<List<String>> runs = new ArrayList<>();
+    Predicate<Search.Behaviour> listener =
+        behaviour -> {
+          List<String> run =
+              behaviour.steps().stream()
+                  .map(step -> step.calls() + " " + step.target().values())
+                  .toList();
+          runs.add(run);
+          assertThat(behaviour.number()).isEqualTo(runs.size());
+          if (behaviour.parent() > 0) {
+            assertThat(run.subList(0, behaviour.shared()))
+                .isNotEmpty()
+                .isEqualTo(runs.get((int) behaviour.parent() - 1).subList(0, behaviour.shared()));
+          }
+          return runs.size() < 120;
+        };
+    Search search = new Search.Swarm(limits(40, 500), Map.of(), Optional.of(listener));
+    search(relay("INIT Init NEXT Next"), search, workers, engine);
+    return runs;
+  }
+
+  @Test
+  void learning_does_not_undo_a_given_weight() throws Exception {
+    SpecSource source = relay("INIT Init NEXT Next");
+
+    Map<String, Long> usual = search(source, weighted("Reset", 1)).steps();
+    Map<String, Long> fewer = search(source, weighted("Reset", 0.05)).steps();
+
+    assertThat(usual).containsEntry("Idle", 0L);
+    assertThat(fewer.get("Reset")).isBetween(1L, usual.getOrDefault("Reset", 0L) / 2);
+  }
+
+  @Test
+  void steps_that_are_not_taken_still_rule_out_a_deadlock() throws Exception {
+    List<EngineResult> results =
+        List.of(
+            search(relay("INIT Zero NEXT Idle"), swarm(5, 3)),
+            search(relay("INIT Zero NEXT Count CONSTRAINT Still"), swarm(5, 3)),
+            search(relay("INIT Zero NEXT Count INVARIANT Still"), weighted("Count", 0)));
+
+    for (EngineResult found : results) {
+      assertThat(found.result().reason()).startsWith("no violation");
+      assertThat(found.result().depth()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void it_goes_to_the_full_depth_and_no_further() throws Exception {
+    SpecSource source = relay("INIT Zero NEXT Both INVARIANT Small");
+
+    assertThat(search(source, swarm(401, 1)).result().trace()).hasSize(401);
+    assertThat(search(source, swarm(400, 200)).result().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void a_variable_may_be_an_infinite_set() throws Exception {
+    assertThat(search(relay("INIT Endless NEXT Count"), swarm(5, 3)).steps())
+        .containsEntry("Count", 12L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Unlisted", "Half", "Next"})
+  void an_error_is_that_of_the_uniform_walk(String next) throws Exception {
+    SpecSource source = relay("INIT Zero NEXT " + next);
+    CheckException expected =
+        assertThatExceptionOfType(CheckException.class)
+            .isThrownBy(() -> search(source, limits(5, 100)))
+            .actual();
+
+    assertThatExceptionOfType(CheckException.class)
+        .isThrownBy(() -> search(source, swarm(5, 100), 2, Engine.AUTO))
+        .withMessage(expected.getMessage())
+        .satisfies(error -> assertThat(error.line()).isEqualTo(expected.line()));
+  }
+
+  @Test
+  void a_spec_with_registers_knows_the_level_of_a_state() throws Exception {
+    SpecSource source =
+        SearchFixture.grid(directory, 4, "INIT Init NEXT Counts CONSTRAINT Shallow");
+
+    assertThat(search(source, swarm(20, 100)).result().depth())
+        .isEqualTo(ModelChecker.check(source, Options.deterministic()).depth());
+  }
+}
