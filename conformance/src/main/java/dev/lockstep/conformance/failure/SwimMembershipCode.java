@@ -93,6 +93,10 @@ public final class SwimMembershipCode implements ProtocolCode<Message> {
         new Environment(
             constants.truth("Synchronous"), constants.nodes("Cut"), constants.number("Leap"));
     cluster.node(SUBJECT, subject.get());
+    if (constants.values().containsKey("MaxInFlight")) {
+      // The free models have their bounds in a constraint.
+      return cluster.build().bounded(environment);
+    }
     return constants.values().containsKey("MaxIncarnation")
         ? cluster.build().bounded(within(environment, constants))
         : cluster.build().bounded(new Watched(environment));
