@@ -1,0 +1,68 @@
+package dev.lockstep.transactions.writeaheadlogcheckpoint;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The records that are kept. Each keeps its number, the LSN, when older ones go. Immutable.
+ *
+ * @param records those on disk and those in memory
+ * @param truncated how many came before them
+ * @param synced the number of the last one on disk
+ */
+public record Log(List<LogRecord> records, int truncated, int synced) {
+
+  /** Copies the records. */
+  public Log {
+    records = List.copyOf(records);
+  }
+
+  /** Returns the number of the last record, or 0. */
+  public int lastLsn() {
+    return Math.addExact(truncated, records.size());
+  }
+
+  /**
+   * Returns the record with this number.
+   *
+   * @throws IllegalArgumentException if it is truncated, or not yet written
+   */
+  public LogRecord at(int lsn) {
+    if (lsn <= truncated || lsn > lastLsn()) {
+      throw new IllegalArgumentException(
+          "record %s is needed, but the log has only %s to %s"
+              .formatted(lsn, truncated + 1, lastLsn()));
+    }
+    return records.get(lsn - truncated - 1);
+  }
+
+  /** Returns the number of the first end of a checkpoint on disk after this record, if any. */
+  public Optional<Integer> endAfter(int begin) {
+    return IntStream.rangeClosed(begin + 1, synced)
+        .filter(lsn -> at(lsn) instanceof LogRecord.EndCheckpoint)
+        .boxed()
+        .findFirst();
+  }
+
+  List<LogRecord> unsynced() {
+    return records.subList(synced - truncated, records.size());
+  }
+
+  Log append(LogRecord record) {
+    return new Log(Stream.concat(records.stream(), Stream.of(record)).toList(), truncated, synced);
+  }
+
+  Log syncOne() {
+    return new Log(records, truncated, synced + 1);
+  }
+
+  Log from(int lsn) {
+    return new Log(records.subList(lsn - truncated - 1, records.size()), lsn - 1, synced);
+  }
+
+  Log onDisk() {
+    return new Log(records.subList(0, synced - truncated), truncated, synced);
+  }
+}

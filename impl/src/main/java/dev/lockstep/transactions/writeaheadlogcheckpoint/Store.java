@@ -1,0 +1,387 @@
+package dev.lockstep.transactions.writeaheadlogcheckpoint;
+
+import dev.lockstep.core.DurableCore;
+import dev.lockstep.core.NoMessage;
+import dev.lockstep.core.Step;
+import dev.lockstep.transactions.writeaheadlogcheckpoint.Checkpoint.Stage;
+import dev.lockstep.transactions.writeaheadlogcheckpoint.State.Phase;
+import dev.lockstep.transactions.writeaheadlogcheckpoint.State.Status;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * A store that takes fuzzy checkpoints, truncates its log, and recovers by analysis, redo and undo.
+ *
+ * <p>The disk is a part of the state, the names of transactions and keys are fixed, and each step
+ * copies the state. So this is a reference to read and to test against, and no storage engine. A
+ * record beyond the number 2,147,483,647 throws {@link ArithmeticException}.
+ *
+ * <p>Immutable and safe for use by several threads.
+ *
+ * @see "WriteAheadLogCheckpoint.tla"
+ */
+public class Store implements DurableCore<State, State, Input, NoMessage> {
+
+  private final Map<Key, Page> noPages;
+  private final Tables noTables;
+  private final Checkpoint noCheckpoint;
+  private final List<Input> inputs;
+
+  /**
+   * Creates the store.
+   *
+   * @param txns the names that transactions can have; each is free again when its transaction ends
+   * @param keys what they can write
+   */
+  public Store(Collection<Txn> txns, Collection<Key> keys) {
+    noPages = Maps.each(keys, Page.EMPTY);
+    noTables = new Tables(Maps.each(txns, Tables.Row.NONE), Maps.each(keys, 0));
+    noCheckpoint = new Checkpoint(Stage.NONE, 0, noTables);
+    List<Input> all = new ArrayList<>(List.of(Input.Task.values()));
+    for (Txn txn : noTables.txns().keySet()) {
+      noPages.keySet().forEach(key -> all.add(new Input.Set(txn, key)));
+      all.addAll(List.of(new Input.Commit(txn), new Input.Acknowledge(txn)));
+      all.addAll(List.of(new Input.Abort(txn), new Input.Undo(txn)));
+    }
+    for (Key key : noPages.keySet()) {
+      all.addAll(List.of(new Input.FlushPage(key), new Input.TearPage(key)));
+    }
+    inputs = List.copyOf(all);
+  }
+
+  @Override
+  public State initial() {
+    return withEmptyMemory(new Log(List.of(), 0, 0), 0, noPages, new TreeSet<>(), Phase.RUN);
+  }
+
+  /** Returns the state after a crash, in which the memory is empty. */
+  @Override
+  public State durable(State state) {
+    return withEmptyMemory(
+        state.log().onDisk(), state.master(), state.page(), state.torn(), Phase.DOWN);
+  }
+
+  /**
+   * Reads the pages and the last complete checkpoint, and begins the analysis.
+   *
+   * @throws IllegalArgumentException if the log lacks the checkpoint that the master record names,
+   *     or a record that a page contains
+   */
+  @Override
+  public Step<State, NoMessage> restart(State durable) {
+    Draft next = new Draft(durable(durable));
+    next.buffer.putAll(durable.page());
+    durable.torn().forEach(key -> next.buffer.put(key, Page.EMPTY));
+    next.buffer.forEach(
+        (key, page) -> {
+          if (page.lsn() > next.log.synced()) {
+            throw new IllegalArgumentException(
+                "the page of %s contains record %s, but the log ends with %s: synced records are lost"
+                    .formatted(key, page.lsn(), next.log.synced()));
+          }
+        });
+    next.tables = saved(durable);
+    next.phase = Phase.ANALYSIS;
+    next.position = analysisStart(durable);
+    return next.step("Restart");
+  }
+
+  @Override
+  public List<Input> localInputs(State state) {
+    return inputs;
+  }
+
+  @Override
+  public Input delivery(NoMessage message) {
+    throw new IllegalArgumentException("the store gets no messages");
+  }
+
+  /**
+   * Returns the step for an input, or nothing if no action is enabled for it.
+   *
+   * @throws IllegalArgumentException if the input names a transaction or a key that the store does
+   *     not have, or the log lacks a record that the step needs
+   */
+  @Override
+  public Optional<Step<State, NoMessage>> step(State state, Input input) {
+    return switch (input) {
+      case Input.Set(Txn txn, Key key) -> when(canSet(state, txn, key), () -> set(state, txn, key));
+      case Input.Commit(Txn txn) -> when(state.is(txn, Status.ACTIVE), () -> commit(state, txn));
+      case Input.Acknowledge(Txn txn) ->
+          when(canAcknowledge(state, txn), () -> acknowledge(state, txn));
+      case Input.Abort(Txn txn) -> when(state.is(txn, Status.ACTIVE), () -> abort(state, txn));
+      case Input.Undo(Txn txn) -> when(canUndo(state, txn), () -> undo(state, txn));
+      case Input.FlushPage(Key key) -> when(canWrite(state, key), () -> flushPage(state, key));
+      case Input.TearPage(Key key) ->
+          when(canWrite(state, key) && !state.torn().contains(key), () -> tearPage(state, key));
+      case Input.Task task -> perform(state, task);
+    };
+  }
+
+  private Optional<Step<State, NoMessage>> perform(State state, Input.Task task) {
+    Log log = state.log();
+    Stage stage = state.checkpoint().stage();
+    Phase phase = state.phase();
+    boolean atEnd = state.position() == log.lastLsn();
+    return switch (task) {
+      case SYNC -> when(log.synced() < log.lastLsn(), () -> sync(state));
+      case BEGIN_CHECKPOINT ->
+          when(state.isUpToDate() && stage == Stage.NONE, () -> beginCheckpoint(state));
+      case COPY_TABLES -> when(stage == Stage.BEGUN, () -> copyTables(state));
+      case END_CHECKPOINT -> when(stage == Stage.COPIED, () -> endCheckpoint(state));
+      case WRITE_MASTER ->
+          when(stage == Stage.ENDED && isComplete(state), () -> writeMaster(state));
+      case TRUNCATE ->
+          when(
+              state.isUpToDate()
+                  && log.truncated() + 1 < oldestNeeded(state.master(), saved(state)),
+              () -> truncate(state));
+      case ANALYSE -> when(phase == Phase.ANALYSIS && !atEnd, () -> analyse(state));
+      case START_REDO -> when(phase == Phase.ANALYSIS && atEnd, () -> startRedo(state));
+      case REDO -> when(phase == Phase.REDO && !atEnd, () -> redo(state));
+      case START_UNDO -> when(phase == Phase.REDO && atEnd, () -> startUndo(state));
+      case RESUME ->
+          when(
+              phase == Phase.UNDO && !state.status().containsValue(Status.ABORTING),
+              () -> resume(state));
+    };
+  }
+
+  private Step<State, NoMessage> set(State state, Txn txn, Key key) {
+    Draft next = new Draft(state);
+    next.append(new LogRecord.Update(txn, key, state.tables().undoNext(txn), image(state, key)));
+    next.status.put(txn, Status.ACTIVE);
+    next.holder.put(key, txn);
+    return next.step("Set", txn, key);
+  }
+
+  private static Step<State, NoMessage> commit(State state, Txn txn) {
+    Draft next = new Draft(state);
+    next.append(new LogRecord.Commit(txn));
+    next.status.put(txn, Status.COMMITTING);
+    return next.step("Commit", txn);
+  }
+
+  private static Step<State, NoMessage> acknowledge(State state, Txn txn) {
+    Draft next = new Draft(state);
+    next.release(txn);
+    return next.step("Acknowledge", txn);
+  }
+
+  private static Step<State, NoMessage> abort(State state, Txn txn) {
+    Draft next = new Draft(state);
+    next.status.put(txn, Status.ABORTING);
+    return next.step("Abort", txn);
+  }
+
+  private Step<State, NoMessage> undo(State state, Txn txn) {
+    LogRecord.Update update = (LogRecord.Update) state.log().at(state.tables().undoNext(txn));
+    Key key = update.key();
+    Draft next = new Draft(state);
+    next.append(new LogRecord.Compensation(txn, key, update.undoNext(), image(state, key)));
+    if (update.undoNext() == 0) {
+      next.release(txn);
+    }
+    return next.step("Undo", txn);
+  }
+
+  private static Step<State, NoMessage> sync(State state) {
+    Draft next = new Draft(state);
+    next.log = state.log().syncOne();
+    return next.step("Sync");
+  }
+
+  private static Step<State, NoMessage> flushPage(State state, Key key) {
+    Draft next = new Draft(state);
+    next.page.put(key, state.inMemory(key));
+    next.torn.remove(key);
+    // During redo, the page may still lack later records.
+    if (state.isUpToDate()) {
+      next.tables = state.tables().cleaned(key);
+    }
+    return next.step("FlushPage", key);
+  }
+
+  private static Step<State, NoMessage> tearPage(State state, Key key) {
+    Draft next = new Draft(state);
+    next.page.put(key, Page.EMPTY);
+    next.torn.add(key);
+    return next.step("TearPage", key);
+  }
+
+  private Step<State, NoMessage> beginCheckpoint(State state) {
+    Draft next = new Draft(state);
+    next.append(new LogRecord.BeginCheckpoint());
+    next.checkpoint = new Checkpoint(Stage.BEGUN, next.log.lastLsn(), noTables);
+    return next.step("BeginCheckpoint");
+  }
+
+  private Step<State, NoMessage> copyTables(State state) {
+    Draft next = new Draft(state);
+    next.checkpoint = new Checkpoint(Stage.COPIED, state.checkpoint().begin(), toSave(state));
+    return next.step("CopyTables");
+  }
+
+  private static Step<State, NoMessage> endCheckpoint(State state) {
+    Tables copy = state.checkpoint().tables();
+    Draft next = new Draft(state);
+    next.append(new LogRecord.EndCheckpoint(copy));
+    next.checkpoint = new Checkpoint(Stage.ENDED, state.checkpoint().begin(), copy);
+    return next.step("EndCheckpoint");
+  }
+
+  private Step<State, NoMessage> writeMaster(State state) {
+    Draft next = new Draft(state);
+    next.master = state.checkpoint().begin();
+    next.checkpoint = noCheckpoint;
+    return next.step("WriteMaster");
+  }
+
+  private Step<State, NoMessage> truncate(State state) {
+    Draft next = new Draft(state);
+    next.log = state.log().from(oldestNeeded(state.master(), saved(state)));
+    return next.step("Truncate");
+  }
+
+  private static Step<State, NoMessage> analyse(State state) {
+    Draft next = new Draft(state);
+    next.position++;
+    next.tables = state.tables().note(state.log().at(next.position), next.position);
+    return next.step("Analyse");
+  }
+
+  private Step<State, NoMessage> startRedo(State state) {
+    Draft next = new Draft(state);
+    next.phase = Phase.REDO;
+    next.position = redoLsn(state) - 1;
+    return next.step("StartRedo");
+  }
+
+  private static Step<State, NoMessage> redo(State state) {
+    Draft next = new Draft(state);
+    next.position++;
+    if (state.log().at(next.position) instanceof LogRecord.Change change
+        && state.tables().isDirtyAt(change.key(), next.position)
+        && state.inMemory(change.key()).lsn() < next.position) {
+      next.apply(change, next.position);
+    }
+    return next.step("Redo");
+  }
+
+  private static Step<State, NoMessage> startUndo(State state) {
+    Draft next = new Draft(state);
+    next.status.replaceAll(
+        (txn, old) -> state.tables().undoNext(txn) == 0 ? Status.UNUSED : Status.ABORTING);
+    next.phase = Phase.UNDO;
+    next.position = 0;
+    return next.step("StartUndo");
+  }
+
+  private static Step<State, NoMessage> resume(State state) {
+    Draft next = new Draft(state);
+    next.phase = Phase.RUN;
+    return next.step("Resume");
+  }
+
+  /** Says whether the redo of a page may begin at its next change. */
+  protected boolean needsImage(State state, Key key) {
+    return state.tables().isClean(key) || state.inMemory(key).lsn() < state.checkpoint().begin();
+  }
+
+  /** Returns what a checkpoint copies. */
+  protected Tables toSave(State state) {
+    return state.tables();
+  }
+
+  /** Says whether the end record of the checkpoint under way is on disk. */
+  protected boolean isComplete(State state) {
+    return state.log().endAfter(state.checkpoint().begin()).isPresent();
+  }
+
+  /** Returns the oldest record that a recovery from this checkpoint may read. */
+  protected int oldestNeeded(int begin, Tables saved) {
+    return Math.min(saved.oldestToRedo(begin), saved.oldestToUndo(begin));
+  }
+
+  /** Returns the record after which the saved tables may be out of date. */
+  protected int analysisStart(State state) {
+    return state.master();
+  }
+
+  /** Returns the first record that redo reads, which may be long before the checkpoint. */
+  protected int redoLsn(State state) {
+    return state.tables().oldestToRedo(state.log().synced() + 1);
+  }
+
+  private List<Page> image(State state, Key key) {
+    return needsImage(state, key) ? List.of(state.inMemory(key)) : List.of();
+  }
+
+  private Tables saved(State state) {
+    if (state.master() == 0) {
+      return noTables;
+    }
+    Optional<Integer> end = state.log().endAfter(state.master());
+    if (end.isEmpty()) {
+      throw new IllegalArgumentException(
+          "the master record names the checkpoint at %s, but its end is not on disk"
+              .formatted(state.master()));
+    }
+    return ((LogRecord.EndCheckpoint) state.log().at(end.get())).tables();
+  }
+
+  private static boolean canSet(State state, Txn txn, Key key) {
+    return (state.is(txn, Status.UNUSED) || state.is(txn, Status.ACTIVE))
+        && state.phase() == Phase.RUN
+        && state.holder().getOrDefault(key, txn).equals(txn);
+  }
+
+  private static boolean canAcknowledge(State state, Txn txn) {
+    return state.is(txn, Status.COMMITTING)
+        && !state.log().unsynced().contains(new LogRecord.Commit(txn));
+  }
+
+  /** Recovery goes through the log backwards. */
+  private static boolean canUndo(State state, Txn txn) {
+    int own = state.tables().undoNext(txn);
+    return state.is(txn, Status.ABORTING)
+        && (state.phase() == Phase.RUN
+            || state.tables().txns().values().stream().allMatch(row -> row.undoNext() <= own));
+  }
+
+  private static boolean canWrite(State state, Key key) {
+    int lsn = state.inMemory(key).lsn();
+    return (state.isUpToDate() || state.phase() == Phase.REDO)
+        && state.tables().isDirtyAt(key, lsn)
+        && lsn <= state.log().synced();
+  }
+
+  private State withEmptyMemory(
+      Log log, int master, Map<Key, Page> page, Set<Key> torn, Phase phase) {
+    Map<Txn, Status> status = Maps.each(noTables.txns().keySet(), Status.UNUSED);
+    return new State(
+        log,
+        master,
+        page,
+        torn,
+        noPages,
+        noTables,
+        status,
+        new TreeMap<>(),
+        noCheckpoint,
+        phase,
+        0);
+  }
+
+  private static Optional<Step<State, NoMessage>> when(
+      boolean enabled, Supplier<Step<State, NoMessage>> action) {
+    return enabled ? Optional.of(action.get()) : Optional.empty();
+  }
+}

@@ -1,0 +1,26 @@
+package dev.lockstep.transactions.writeaheadlogcheckpoint;
+
+/**
+ * The name of a transaction.
+ *
+ * @param name how it is called in the spec's constants, for example {@code t1}
+ */
+public record Txn(String name) implements Comparable<Txn> {
+
+  /** Refuses an empty name. */
+  public Txn {
+    if (name.isBlank()) {
+      throw new IllegalArgumentException("a transaction needs a name that is not blank");
+    }
+  }
+
+  @Override
+  public int compareTo(Txn other) {
+    return name.compareTo(other.name);
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

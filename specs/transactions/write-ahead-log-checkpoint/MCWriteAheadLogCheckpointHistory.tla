@@ -1,0 +1,8 @@
+------------------ MODULE MCWriteAheadLogCheckpointHistory ------------------
+(***************************************************************************)
+(* Models of WriteAheadLogCheckpointHistory, within the same bound.        *)
+(***************************************************************************)
+EXTENDS MCWriteAheadLogCheckpoint, WriteAheadLogCheckpointHistory
+
+WithinBound == \A i \in Kept : At(i).type \in {"Update", "BeginCheckpoint"} => i <= MaxLsn
+=============================================================================

@@ -1,0 +1,466 @@
+----------------------- MODULE WriteAheadLogCheckpoint ----------------------
+(***************************************************************************)
+(* A write-ahead log that ends.  While transactions go on, a fuzzy         *)
+(* checkpoint logs the table of transactions and the table of dirty pages. *)
+(* It writes no page.  Recovery analyses the log from the last complete    *)
+(* checkpoint on, redoes it from the oldest change that a page may lack,   *)
+(* and undoes what has not committed.  What none of the three passes can   *)
+(* need is truncated.                                                      *)
+(*                                                                         *)
+(* Solves:  DurableStore, see WriteAheadLogCheckpointHistory.              *)
+(* Source:  ARIES (Mohan and others, 1992).                                *)
+(*                                                                         *)
+(* Pages, locks and compensation records are those of WriteAheadLog.  This *)
+(* module does not extend it, because there a record is found by its       *)
+(* index, and a torn page is built anew from the first record.  Here, redo *)
+(* begins each page at a record with a full image of it.                   *)
+(*                                                                         *)
+(* Left out: reads, records for abort and end, and media recovery.         *)
+(***************************************************************************)
+EXTENDS Naturals, Sequences, FiniteSets
+
+CONSTANTS
+  Txn,                      \* names of transactions; free again when one has ended
+  Key                       \* what they write
+
+\* lsn is the number of the latest record that the page contains, or 0.
+Page  == [value : Seq(Txn), lsn : Nat]
+Empty == [value |-> <<>>, lsn |-> 0]
+
+\* Of a transaction: its first update, and the next one to undo.
+Row   == [first : Nat, undoNext : Nat]
+NoRow == [first |-> 0, undoNext |-> 0]
+
+\* recLsn[k] is 0 if the page is clean.  Otherwise, its redo begins there.
+Tables   == [txns : [Txn -> Row], recLsn : [Key -> Nat]]
+NoTables == [txns |-> [t \in Txn |-> NoRow], recLsn |-> [k \in Key |-> 0]]
+
+NoCheckpoint == [stage |-> "none", begin |-> 0, tables |-> NoTables]
+
+\* image is <<the page before the change>>, or <<>>.
+IsRecord(r) ==
+  CASE r.type = "Commit"          -> r.txn \in Txn
+    [] r.type = "BeginCheckpoint" -> TRUE
+    [] r.type = "EndCheckpoint"   -> r.tables \in Tables
+    [] OTHER -> r \in [type : {"Update", "Compensation"}, txn : Txn, key : Key,
+                       undoNext : Nat, image : Seq(Page)]
+
+-----------------------------------------------------------------------------
+VARIABLES
+  log,                      \* the records that are kept, on disk and in memory
+  truncated,                \* how many came before them
+  synced,                   \* the number of the last record on disk
+  master,                   \* on disk: where the last complete checkpoint begins, or 0
+  page,                     \* page[k]: the page of k on disk
+  torn,                     \* the keys whose page on disk has a wrong checksum
+  buffer,                   \* buffer[k]: the page of k in memory
+  tables,                   \* the transactions to undo after a crash, and the dirty pages
+  status,                   \* status[t]: how far t is
+  locks,                    \* locks[t]: the keys that t holds
+  checkpoint,               \* the checkpoint under way
+  phase,                    \* "run", "down", "analysis", "redo" or "undo"
+  position                  \* the record after which analysis or redo goes on
+
+markVars  == <<truncated, synced, master>>
+pageVars  == <<page, torn>>
+txnVars   == <<status, locks>>
+phaseVars == <<phase, position>>
+vars      == <<log, markVars, pageVars, buffer, tables, txnVars, checkpoint, phaseVars>>
+
+\* A record keeps its number, the LSN, when older ones are truncated.
+LastLsn == truncated + Len(log)
+Kept    == (truncated + 1)..LastLsn
+At(i)   == log[i - truncated]
+
+TypeOK ==
+  /\ \A i \in DOMAIN log : IsRecord(log[i])
+  /\ truncated \in Nat /\ master \in Nat
+  /\ synced \in truncated..LastLsn
+  /\ \A k \in Key : page[k] \in Page /\ buffer[k] \in Page
+  /\ torn \subseteq Key
+  /\ tables \in Tables
+  /\ status \in [Txn -> {"unused", "active", "committing", "aborting"}]
+  /\ locks \in [Txn -> SUBSET Key]
+  /\ checkpoint \in [stage : {"none", "begun", "copied", "ended"}, begin : Nat, tables : Tables]
+  /\ phase \in {"run", "down", "analysis", "redo", "undo"}
+  /\ position \in 0..synced
+
+Init ==
+  /\ log = <<>>
+  /\ truncated = 0
+  /\ synced = 0
+  /\ master = 0
+  /\ page = [k \in Key |-> Empty]
+  /\ torn = {}
+  /\ buffer = [k \in Key |-> Empty]
+  /\ tables = NoTables
+  /\ status = [t \in Txn |-> "unused"]
+  /\ locks = [t \in Txn |-> {}]
+  /\ checkpoint = NoCheckpoint
+  /\ phase = "run"
+  /\ position = 0
+
+-----------------------------------------------------------------------------
+(* Helpers.                                                                *)
+
+Min(S) == CHOOSE i \in S : \A j \in S : i <= j
+
+WithoutLast(list, n) == SubSeq(list, 1, IF n < Len(list) THEN Len(list) - n ELSE 0)
+
+IsChange(r)  == r.type \in {"Update", "Compensation"}
+UndoNext(t)  == tables.txns[t].undoNext
+RecLsns(T)   == {T.recLsn[k] : k \in Key} \ {0}
+FirstLsns(T) == {T.txns[t].first : t \in Txn} \ {0}
+
+\* The pages in memory contain the whole log.
+IsUpToDate == phase \in {"run", "undo"}
+
+\* Page p after the change r, whose number is i.
+Apply(p, r, i) ==
+  LET old == IF r.image = <<>> THEN p.value ELSE r.image[1].value
+  IN  [value |-> IF r.type = "Update" THEN Append(old, r.txn) ELSE WithoutLast(old, 1),
+       lsn   |-> i]
+
+RecLsnAfter(old, i) == IF old = 0 THEN i ELSE old
+
+RowAfter(row, r, i) ==
+  IF r.type = "Update"
+  THEN [first |-> IF r.undoNext = 0 THEN i ELSE row.first, undoNext |-> i]
+  ELSE IF r.undoNext = 0 THEN NoRow ELSE [row EXCEPT !.undoNext = r.undoNext]
+
+\* The tables T after record i, when it is written and when it is analysed.
+Note(T, r, i) ==
+  CASE IsChange(r)       -> [T EXCEPT !.txns[r.txn] = RowAfter(@, r, i),
+                                      !.recLsn[r.key] = RecLsnAfter(@, i)]
+    [] r.type = "Commit" -> [T EXCEPT !.txns[r.txn] = NoRow]
+    [] OTHER             -> T
+
+Log(r) ==
+  /\ log' = Append(log, r)
+  /\ tables' = Note(tables, r, LastLsn + 1)
+
+\* Redo may begin at the change that makes a page dirty, and at its first
+\* change after the beginning of a checkpoint.
+NeedsImage(k) == tables.recLsn[k] = 0 \/ buffer[k].lsn < checkpoint.begin
+
+Change(type, t, k, next) ==
+  LET r == [type |-> type, txn |-> t, key |-> k, undoNext |-> next,
+            image |-> IF NeedsImage(k) THEN <<buffer[k]>> ELSE <<>>]
+  IN  /\ Log(r)
+      /\ buffer' = [buffer EXCEPT ![k] = Apply(@, r, LastLsn + 1)]
+
+\* The end records on disk after record i.
+EndsAfter(i) == {j \in (i + 1)..synced : At(j).type = "EndCheckpoint"}
+
+\* The tables of the checkpoint that the master record names.
+Saved == IF master = 0 THEN NoTables ELSE At(Min(EndsAfter(master))).tables
+
+-----------------------------------------------------------------------------
+(* Transactions.                                                           *)
+
+IsFree(t, k) == \A u \in Txn \ {t} : k \notin locks[u]
+
+Release(t) ==
+  /\ status' = [status EXCEPT ![t] = "unused"]
+  /\ locks' = [locks EXCEPT ![t] = {}]
+
+Set(t, k) ==
+  /\ phase = "run"
+  /\ status[t] \in {"unused", "active"}
+  /\ IsFree(t, k)
+  /\ Change("Update", t, k, UndoNext(t))
+  /\ status' = [status EXCEPT ![t] = "active"]
+  /\ locks' = [locks EXCEPT ![t] = @ \cup {k}]
+  /\ UNCHANGED <<markVars, pageVars, checkpoint, phaseVars>>
+
+\* t leaves the table at once: a checkpoint without it ends after this record.
+Commit(t) ==
+  /\ status[t] = "active"
+  /\ Log([type |-> "Commit", txn |-> t])
+  /\ status' = [status EXCEPT ![t] = "committing"]
+  /\ UNCHANGED <<markVars, pageVars, buffer, locks, checkpoint, phaseVars>>
+
+CanAcknowledge(t) == \A i \in (synced + 1)..LastLsn : At(i).type = "Commit" => At(i).txn # t
+
+Acknowledge(t) ==
+  /\ status[t] = "committing"
+  /\ CanAcknowledge(t)
+  /\ Release(t)
+  /\ UNCHANGED <<log, markVars, pageVars, buffer, tables, checkpoint, phaseVars>>
+
+Abort(t) ==
+  /\ status[t] = "active"
+  /\ status' = [status EXCEPT ![t] = "aborting"]
+  /\ UNCHANGED <<log, markVars, pageVars, buffer, tables, locks, checkpoint, phaseVars>>
+
+\* Takes one update back, after Abort or in recovery, which goes backwards.
+Undo(t) ==
+  /\ status[t] = "aborting"
+  /\ phase = "undo" => \A u \in Txn : UndoNext(u) <= UndoNext(t)
+  /\ LET update == At(UndoNext(t))
+     IN  /\ Change("Compensation", t, update.key, update.undoNext)
+         /\ IF update.undoNext = 0 THEN Release(t) ELSE UNCHANGED txnVars
+  /\ UNCHANGED <<markVars, pageVars, checkpoint, phaseVars>>
+
+-----------------------------------------------------------------------------
+(* The disk.                                                               *)
+
+Sync ==
+  /\ synced < LastLsn
+  /\ synced' = synced + 1
+  /\ UNCHANGED <<log, truncated, master, pageVars, buffer, tables, txnVars, checkpoint, phaseVars>>
+
+IsLogged(p) == p.lsn <= synced
+
+CanWrite(k) ==
+  /\ phase \in {"run", "redo", "undo"}
+  /\ tables.recLsn[k] \in 1..buffer[k].lsn
+  /\ IsLogged(buffer[k])
+
+\* During redo, the page may still lack later records, so it stays dirty.
+CleansPage == IsUpToDate
+
+FlushPage(k) ==
+  /\ CanWrite(k)
+  /\ page' = [page EXCEPT ![k] = buffer[k]]
+  /\ torn' = torn \ {k}
+  /\ tables' = IF CleansPage THEN [tables EXCEPT !.recLsn[k] = 0] ELSE tables
+  /\ UNCHANGED <<log, markVars, buffer, txnVars, checkpoint, phaseVars>>
+
+\* Half of a FlushPage.  Nothing of a torn page can be used.
+TearPage(k) ==
+  /\ CanWrite(k)
+  /\ k \notin torn
+  /\ page' = [page EXCEPT ![k] = Empty]
+  /\ torn' = torn \cup {k}
+  /\ UNCHANGED <<log, markVars, buffer, tables, txnVars, checkpoint, phaseVars>>
+
+-----------------------------------------------------------------------------
+(* Checkpoints.  Any other step may come between two of these.             *)
+
+BeginCheckpoint ==
+  /\ IsUpToDate
+  /\ checkpoint.stage = "none"
+  /\ Log([type |-> "BeginCheckpoint"])
+  /\ checkpoint' = [checkpoint EXCEPT !.stage = "begun", !.begin = LastLsn + 1]
+  /\ UNCHANGED <<markVars, pageVars, buffer, txnVars, phaseVars>>
+
+ToSave == tables
+
+CopyTables ==
+  /\ checkpoint.stage = "begun"
+  /\ checkpoint' = [checkpoint EXCEPT !.stage = "copied", !.tables = ToSave]
+  /\ UNCHANGED <<log, markVars, pageVars, buffer, tables, txnVars, phaseVars>>
+
+\* The copy may be out of date by now.
+EndCheckpoint ==
+  /\ checkpoint.stage = "copied"
+  /\ Log([type |-> "EndCheckpoint", tables |-> checkpoint.tables])
+  /\ checkpoint' = [checkpoint EXCEPT !.stage = "ended"]
+  /\ UNCHANGED <<markVars, pageVars, buffer, txnVars, phaseVars>>
+
+IsComplete == EndsAfter(checkpoint.begin) # {}
+
+\* Until this step, recovery uses the checkpoint before.
+WriteMaster ==
+  /\ checkpoint.stage = "ended"
+  /\ IsComplete
+  /\ master' = checkpoint.begin
+  /\ checkpoint' = NoCheckpoint
+  /\ UNCHANGED <<log, truncated, synced, pageVars, buffer, tables, txnVars, phaseVars>>
+
+\* Where analysis begins, where redo begins, and where undo ends.  The tables
+\* in memory are of no use here: recovery will not have them.
+OldestNeeded == Min({master} \cup RecLsns(Saved) \cup FirstLsns(Saved))
+
+Truncate ==
+  /\ IsUpToDate
+  /\ truncated + 1 < OldestNeeded
+  /\ log' = SubSeq(log, OldestNeeded - truncated, Len(log))
+  /\ truncated' = OldestNeeded - 1
+  /\ UNCHANGED <<synced, master, pageVars, buffer, tables, txnVars, checkpoint, phaseVars>>
+
+-----------------------------------------------------------------------------
+(* Crash and recovery.                                                     *)
+
+Crash ==
+  /\ phase # "down"
+  /\ log' = SubSeq(log, 1, synced - truncated)
+  /\ buffer' = [k \in Key |-> Empty]
+  /\ tables' = NoTables
+  /\ status' = [t \in Txn |-> "unused"]
+  /\ locks' = [t \in Txn |-> {}]
+  /\ checkpoint' = NoCheckpoint
+  /\ phase' = "down"
+  /\ position' = 0
+  /\ UNCHANGED <<markVars, pageVars>>
+
+\* The records between the beginning and the end bring the copy up to date.
+AnalysisStart == master
+
+Restart ==
+  /\ phase = "down"
+  /\ buffer' = page
+  /\ tables' = Saved
+  /\ phase' = "analysis"
+  /\ position' = AnalysisStart
+  /\ UNCHANGED <<log, markVars, pageVars, txnVars, checkpoint>>
+
+Analyse ==
+  /\ phase = "analysis"
+  /\ position < LastLsn
+  /\ tables' = Note(tables, At(position + 1), position + 1)
+  /\ position' = position + 1
+  /\ UNCHANGED <<log, markVars, pageVars, buffer, txnVars, checkpoint, phase>>
+
+\* This may be long before the checkpoint.
+RedoLsn(T) == Min(RecLsns(T) \cup {synced + 1})
+
+StartRedo ==
+  /\ phase = "analysis"
+  /\ position = LastLsn
+  /\ phase' = "redo"
+  /\ position' = RedoLsn(tables) - 1
+  /\ UNCHANGED <<log, markVars, pageVars, buffer, tables, txnVars, checkpoint>>
+
+\* The pages after the redo of record i.
+Repeat(pages, T, i) ==
+  LET r == At(i)
+  IN  IF IsChange(r) /\ T.recLsn[r.key] \in 1..i /\ pages[r.key].lsn < i
+      THEN [pages EXCEPT ![r.key] = Apply(@, r, i)]
+      ELSE pages
+
+Redo ==
+  /\ phase = "redo"
+  /\ position < LastLsn
+  /\ buffer' = Repeat(buffer, tables, position + 1)
+  /\ position' = position + 1
+  /\ UNCHANGED <<log, markVars, pageVars, tables, txnVars, checkpoint, phase>>
+
+StartUndo ==
+  /\ phase = "redo"
+  /\ position = LastLsn
+  /\ status' = [t \in Txn |-> IF UndoNext(t) = 0 THEN "unused" ELSE "aborting"]
+  /\ phase' = "undo"
+  /\ position' = 0
+  /\ UNCHANGED <<log, markVars, pageVars, buffer, tables, locks, checkpoint>>
+
+Resume ==
+  /\ phase = "undo"
+  /\ \A t \in Txn : status[t] # "aborting"
+  /\ phase' = "run"
+  /\ UNCHANGED <<log, markVars, pageVars, buffer, tables, txnVars, checkpoint, position>>
+
+-----------------------------------------------------------------------------
+\* The steps that follow from what has begun.
+Checkpointing == CopyTables \/ EndCheckpoint \/ WriteMaster
+Recovering    == Restart \/ Analyse \/ StartRedo \/ Redo \/ StartUndo \/ Resume
+
+Next ==
+  \/ \E t \in Txn, k \in Key : Set(t, k)
+  \/ \E t \in Txn : Commit(t) \/ Acknowledge(t) \/ Abort(t) \/ Undo(t)
+  \/ \E k \in Key : FlushPage(k) \/ TearPage(k)
+  \/ Sync \/ BeginCheckpoint \/ Checkpointing \/ Truncate \/ Crash \/ Recovering
+
+\* No page ever has to be written, and no client has to end its transaction.
+Fairness ==
+  /\ \A t \in Txn : WF_vars(Acknowledge(t) \/ Undo(t))
+  /\ WF_vars(Sync)
+  /\ WF_vars(Checkpointing)
+  /\ WF_vars(Truncate)
+  /\ WF_vars(Recovering)
+
+Spec == Init /\ [][Next]_vars /\ Fairness
+
+-----------------------------------------------------------------------------
+(* What an undisturbed recovery would make of the present disk.            *)
+
+\* Only({e : x \in {d}}) is LET x == d IN e.  But in a primed LET, TLC would
+\* compute d anew for each use of x, which takes exponential time here.
+Only(S) == CHOOSE x \in S : TRUE
+
+\* The tables T, and the pages, after the records from i to n.
+RECURSIVE Noted(_, _, _), Repeated(_, _, _, _)
+Noted(T, i, n) ==
+  IF n < i THEN T
+  ELSE Only({Noted(U, j, n) : U \in {Note(T, At(i), i)}, j \in {i + 1}})
+Repeated(pages, T, i, n) ==
+  IF n < i THEN pages
+  ELSE Only({Repeated(p, T, j, n) : p \in {Repeat(pages, T, i)}, j \in {i + 1}})
+
+Analysed == Noted(Saved, AnalysisStart + 1, synced)
+
+\* The records that an undo reads if it begins at i.
+RECURSIVE Chain(_)
+Chain(i) ==
+  IF i \in Kept /\ IsChange(At(i)) /\ At(i).undoNext < i
+  THEN {i} \cup Only({Chain(j) : j \in {At(i).undoNext}})
+  ELSE {i} \ {0}
+
+ToUndo(T, txns)   == UNION {Chain(T.txns[t].undoNext) : t \in txns}
+Times(k, updates) == Cardinality({i \in updates : At(i).key = k})
+
+RecoveredWith(T) ==
+  Only({[k \in Key |-> WithoutLast(pages[k].value, Times(k, updates))] :
+          pages \in {Repeated(page, T, RedoLsn(T), synced)}, updates \in {ToUndo(T, Txn)}})
+
+Recovered == Only({RecoveredWith(T) : T \in {Analysed}})
+
+-----------------------------------------------------------------------------
+(* Safety.                                                                 *)
+
+LogIsAhead == \A k \in Key : page[k].lsn <= synced
+
+\* The master record names a checkpoint of which both records are on disk.
+MasterIsComplete ==
+  IF master = 0 THEN truncated = 0
+  ELSE master \in Kept /\ At(master).type = "BeginCheckpoint" /\ EndsAfter(master) # {}
+
+\* Neither a recovery nor a rollback would read a record that is gone.
+NeededIsKept ==
+  \A T \in {Analysed} \cup (IF IsUpToDate THEN {tables} ELSE {}) :
+    /\ RecLsns(T) \subseteq Kept
+    /\ \A i \in ToUndo(T, Txn) : i \in Kept /\ At(i).type = "Update"
+
+\* A key that nobody holds has the value that it would have after a crash.
+VisibleIsDurable ==
+  phase = "run" =>
+    \A store \in {Recovered}, k \in Key :
+      (\A t \in Txn : k \notin locks[t]) => buffer[k].value = store[k]
+
+Disk == <<SubSeq(log, 1, synced - truncated), markVars, pageVars>>
+
+WithWritesOf(t) ==
+  [k \in Key |-> Recovered[k] \o [i \in 1..Times(k, ToUndo(Analysed, {t})) |-> t]]
+
+\* That value changes only when a commit record reaches the disk.  So no
+\* checkpoint, truncation, written or torn page, or recovery changes it.
+OnlyCommitsCount ==
+  [][Disk' # Disk =>
+       Recovered' = IF synced' > synced /\ At(synced + 1).type = "Commit"
+                    THEN WithWritesOf(At(synced + 1).txn)
+                    ELSE Recovered]_vars
+
+-----------------------------------------------------------------------------
+(* Liveness.  A crash ends transactions and checkpoints, too.              *)
+
+RecoveryEnds == <>[][~ Crash]_vars => <>[](phase = "run")
+
+TransactionsEnd ==
+  \A t \in Txn : status[t] \in {"committing", "aborting"} ~> status[t] = "unused"
+
+CheckpointsEnd == []<>(checkpoint.stage = "none")
+
+\* Record n goes if a later checkpoint begins when no dirty page and no open
+\* transaction is as old as n.
+IsTruncatedInTime(n) ==
+  (/\ checkpoint.stage = "begun"
+   /\ \A i \in {checkpoint.begin} \cup RecLsns(tables) \cup FirstLsns(tables) : n < i)
+  ~> (n <= truncated \/ phase = "down")
+
+THEOREM Spec => /\ [](TypeOK /\ LogIsAhead /\ MasterIsComplete)
+                /\ [](NeededIsKept /\ VisibleIsDurable)
+                /\ OnlyCommitsCount
+                /\ RecoveryEnds /\ TransactionsEnd /\ CheckpointsEnd
+                /\ \A n \in Nat : IsTruncatedInTime(n)
+=============================================================================

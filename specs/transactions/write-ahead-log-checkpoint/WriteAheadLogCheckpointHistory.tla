@@ -1,0 +1,60 @@
+------------------- MODULE WriteAheadLogCheckpointHistory -------------------
+(***************************************************************************)
+(* WriteAheadLogCheckpoint with a record of what the clients have asked    *)
+(* for, which the log forgets.  In DurableStore a name commits only once,  *)
+(* so these clients do not use it again afterwards.                        *)
+(***************************************************************************)
+EXTENDS WriteAheadLogCheckpoint
+
+VARIABLES
+  asked,                    \* asked[t]: the keys of the calls of Set by t, in order
+  wished,                   \* the transactions whose clients have asked to commit
+  committed                 \* those of them whose commit record has reached the disk
+
+clientVars  == <<asked, wished, committed>>
+historyVars == <<vars, clientVars>>
+
+HistoryInit == Init /\ asked = [t \in Txn |-> <<>>] /\ wished = {} /\ committed = {}
+
+-----------------------------------------------------------------------------
+NoteWrite(t, k) ==
+  /\ t \notin committed
+  /\ asked' = [asked EXCEPT ![t] = Append(@, k)]
+  /\ UNCHANGED <<wished, committed>>
+
+NoteWish(t) == wished' = wished \cup {t} /\ UNCHANGED <<asked, committed>>
+
+NoteSync ==
+  /\ committed' = committed \cup {t \in wished : At(synced') = [type |-> "Commit", txn |-> t]}
+  /\ UNCHANGED <<asked, wished>>
+
+Forget(losers) ==
+  /\ asked' = [t \in Txn |-> IF t \in losers THEN <<>> ELSE asked[t]]
+  /\ wished' = wished \ losers
+  /\ UNCHANGED committed
+
+HistoryNext ==
+  \/ \E t \in Txn, k \in Key : Set(t, k) /\ NoteWrite(t, k)
+  \/ \E t \in Txn : Commit(t) /\ NoteWish(t)
+  \/ \E t \in Txn : Abort(t) /\ Forget({t})
+  \/ Sync /\ NoteSync
+  \/ Crash /\ Forget(Txn \ committed)
+  \/ /\ \/ \E t \in Txn : Acknowledge(t) \/ Undo(t)
+        \/ \E k \in Key : FlushPage(k) \/ TearPage(k)
+        \/ BeginCheckpoint \/ Checkpointing \/ Truncate \/ Recovering
+     /\ UNCHANGED clientVars
+
+HistorySpec == HistoryInit /\ [][HistoryNext]_historyVars
+
+-----------------------------------------------------------------------------
+DS == INSTANCE DurableStore WITH
+  store  <- Recovered,
+  writes <- [t \in Txn |-> IF t \in committed THEN asked[t] ELSE <<>>]
+
+\* This is DS!Spec.  Recovered depends only on the disk, so most steps need not compute it.
+DurableStoreSpec ==
+  /\ DS!Init
+  /\ [][UNCHANGED <<Disk, clientVars>> \/ UNCHANGED DS!vars \/ DS!Next]_historyVars
+
+THEOREM HistorySpec => DurableStoreSpec
+=============================================================================

@@ -1,0 +1,47 @@
+-------------------- MODULE WriteAheadLogCheckpointTwins --------------------
+(***************************************************************************)
+(* Weak twins of WriteAheadLogCheckpoint: the protocol with one mistake    *)
+(* each.  Every operator below is a wrong version of the one whose name it *)
+(* starts with; models.json says what is wrong with it.                    *)
+(***************************************************************************)
+EXTENDS MCWriteAheadLogCheckpoint
+
+IsLoggedAlways(p)       == TRUE
+CanAcknowledgeAtOnce(t) == TRUE
+RecLsnAfterEach(old, i) == i
+NeedsImageNever(k)      == FALSE
+NeedsImageIfClean(k)    == tables.recLsn[k] = 0
+CleansPageAlways        == TRUE
+UndoNever(t)            == FALSE
+
+RowAfterMovingFirst(row, r, i) ==
+  IF r.type = "Update" THEN [first |-> i, undoNext |-> i]
+  ELSE IF r.undoNext = 0 THEN NoRow ELSE [row EXCEPT !.undoNext = r.undoNext]
+
+-----------------------------------------------------------------------------
+(* Checkpoints.                                                            *)
+
+ToSaveWithoutPages == [tables EXCEPT !.recLsn = NoTables.recLsn]
+ToSaveWithoutTxns  == [tables EXCEPT !.txns = NoTables.txns]
+
+IsCompleteAtOnce  == TRUE
+IsCompleteIfClean == EndsAfter(checkpoint.begin) # {} /\ RecLsns(tables) = {}
+
+OldestNeededForRedo  == Min({master} \cup RecLsns(Saved))
+OldestNeededForUndo  == Min({master} \cup FirstLsns(Saved))
+OldestNeededInMemory == Min({master} \cup RecLsns(tables) \cup FirstLsns(tables))
+
+TruncateNever == FALSE
+
+TruncateUncounted ==
+  /\ IsUpToDate
+  /\ truncated + 1 < OldestNeeded
+  /\ log' = SubSeq(log, OldestNeeded - truncated, Len(log))
+  /\ UNCHANGED <<markVars, pageVars, buffer, tables, txnVars, checkpoint, phaseVars>>
+
+-----------------------------------------------------------------------------
+(* Recovery.                                                               *)
+
+AnalysisStartAtEnd     == IF master = 0 THEN 0 ELSE Min(EndsAfter(master))
+RedoLsnAtCheckpoint(T) == master + 1
+=============================================================================
