@@ -1,0 +1,153 @@
+package dev.lockstep.partitioning.shardmigration;
+
+import dev.lockstep.core.Action;
+import dev.lockstep.core.Core;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.core.Step;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A client that asks the newest owner that it knows, for one operation at a time.
+ *
+ * <p>Immutable and safe for use by several threads. An operation beyond the number 2,147,483,647
+ * throws {@link ArithmeticException}.
+ *
+ * @see "ShardMigration.tla, a client"
+ */
+public final class Client implements Core<Client.State, Client.Input, Message> {
+
+  /**
+   * The state.
+   *
+   * @param route the newest assignment that this client knows
+   * @param number how many operations it has begun
+   * @param asked the operation that it waits for, or none
+   * @param told the value in the last answer
+   */
+  public record State(Assignment route, int number, SortedSet<Operation> asked, int told) {
+
+    /** Copies the operation. */
+    public State {
+      asked = Collections.unmodifiableSortedSet(new TreeSet<>(asked));
+    }
+  }
+
+  /** What can happen to a client. */
+  public sealed interface Input {
+
+    /** A choice: it reads. */
+    record Read(Key key) implements Input {}
+
+    /** A choice: it writes a value above 0. */
+    record Write(Key key, int value) implements Input {}
+
+    /** A timer: there is no answer yet. */
+    record Retry() implements Input {}
+
+    /** A message has arrived. */
+    record Received(Message message) implements Input {}
+  }
+
+  private final NodeId self;
+  private final NodeId first;
+  private final List<Input> inputs;
+
+  /**
+   * Creates a client.
+   *
+   * @param self its name
+   * @param shard what it uses
+   * @param values the values that {@link #localInputs} offers to write
+   */
+  public Client(NodeId self, Shard shard, Collection<Integer> values) {
+    this.self = self;
+    this.first = shard.first();
+    List<Input> all = new ArrayList<>(List.of(new Input.Retry()));
+    for (Key key : shard.keys()) {
+      all.add(new Input.Read(key));
+      new TreeSet<>(values).forEach(value -> all.add(new Input.Write(key, value)));
+    }
+    this.inputs = List.copyOf(all);
+  }
+
+  @Override
+  public State initial() {
+    return new State(new Assignment(0, first), 0, new TreeSet<>(), 0);
+  }
+
+  @Override
+  public List<Input> localInputs(State state) {
+    return inputs;
+  }
+
+  @Override
+  public Input delivery(Message message) {
+    if (!message.to().equals(self)) {
+      throw new IllegalArgumentException(message + " is not for " + self);
+    }
+    return new Input.Received(message);
+  }
+
+  @Override
+  public Optional<Step<State, Message>> step(State state, Input input) {
+    boolean waits = !state.asked().isEmpty();
+    return switch (input) {
+      case Input.Read(Key key) when !waits -> Optional.of(read(state, key));
+      case Input.Write(Key key, int value) when !waits -> Optional.of(write(state, key, value));
+      case Input.Retry() when waits -> Optional.of(retry(state));
+      case Input.Received(Message.Moved m) when m.route().epoch() > state.route().epoch() ->
+          Optional.of(reroute(state, m));
+      case Input.Received(Message.Answer m) when waits && m.number() == state.number() ->
+          Optional.of(rcvAnswer(state, m));
+      default -> Optional.empty();
+    };
+  }
+
+  private Step<State, Message> read(State state, Key key) {
+    return begin(Action.of("Read", self, key), state, new Operation(Operation.Kind.GET, key, 0));
+  }
+
+  private Step<State, Message> write(State state, Key key, int value) {
+    return begin(
+        Action.of("Write", self, key, value), state, new Operation(Operation.Kind.PUT, key, value));
+  }
+
+  private Step<State, Message> retry(State state) {
+    return asking(Action.of("Retry", self), state);
+  }
+
+  private Step<State, Message> reroute(State state, Message.Moved m) {
+    return asking(
+        Action.of("Reroute", self, m),
+        new State(m.route(), state.number(), state.asked(), state.told()));
+  }
+
+  private Step<State, Message> rcvAnswer(State state, Message.Answer m) {
+    return new Step<>(
+        Action.of("RcvAnswer", self, m),
+        new State(state.route(), state.number(), new TreeSet<>(), m.val()),
+        List.of());
+  }
+
+  private Step<State, Message> begin(Action action, State state, Operation op) {
+    int number = Math.addExact(state.number(), 1);
+    return asking(
+        action, new State(state.route(), number, new TreeSet<>(List.of(op)), state.told()));
+  }
+
+  /** Goes to a state, and sends the request that it waits for there, if it has one. */
+  private Step<State, Message> asking(Action action, State next) {
+    return new Step<>(
+        action,
+        next,
+        next.asked().stream()
+            .<Message>map(op -> new Message.Request(self, next.route().owner(), next.number(), op))
+            .toList());
+  }
+}

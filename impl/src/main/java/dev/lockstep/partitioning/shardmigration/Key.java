@@ -1,0 +1,26 @@
+package dev.lockstep.partitioning.shardmigration;
+
+/**
+ * The name of a key.
+ *
+ * @param name how it is called in the spec's constants, for example {@code x}
+ */
+public record Key(String name) implements Comparable<Key> {
+
+  /** Refuses an empty name. */
+  public Key {
+    if (name.isBlank()) {
+      throw new IllegalArgumentException("a key needs a name that is not blank");
+    }
+  }
+
+  @Override
+  public int compareTo(Key other) {
+    return name.compareTo(other.name);
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

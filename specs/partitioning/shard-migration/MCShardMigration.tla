@@ -1,0 +1,55 @@
+-------------------------- MODULE MCShardMigration --------------------------
+(***************************************************************************)
+(* Models of ShardMigration, its limit and the probes.  The bounds are     *)
+(* guards, so that liveness can be checked.  Nothing bounds crashes.       *)
+(***************************************************************************)
+EXTENDS ShardMigration, FiniteSets, TLC
+
+CONSTANTS
+  MaxEpoch,                 \* how many migrations begin
+  MaxOperations,            \* how many operations each client begins
+  Lossy,                    \* whether messages get lost; if not, they need not arrive either
+  MaxMessages               \* how many are in flight, in models with FewMessages
+
+MCMigrate(s, r)  == epoch[s] < MaxEpoch /\ Migrate(s, r)
+MCRead(c, k)     == number[c] < MaxOperations /\ Read(c, k)
+MCWrite(c, k, v) == number[c] < MaxOperations /\ Write(c, k, v)
+MCLoseMessage(m) == Lossy /\ LoseMessage(m)
+
+MCNext ==
+  \/ \E s \in Store : StoreStep(s) \/ Abort(s) \/ Crash(s)
+  \/ \E s, r \in Store : MCMigrate(s, r)
+  \/ \E c \in Client : ClientStep(c)
+  \/ \E c \in Client, k \in Key : MCRead(c, k) \/ \E v \in Value : MCWrite(c, k, v)
+  \/ \E m \in msgs : MCLoseMessage(m)
+
+MCSpec == Init /\ [][MCNext]_vars /\ Fairness
+
+FewMessages == Cardinality(msgs) <= MaxMessages
+
+KeySymmetry    == Permutations(Key)
+ClientSymmetry == Permutations(Client)
+
+-----------------------------------------------------------------------------
+(* Limit: what the protocol does not promise.                              *)
+
+ServesWhileUp == up[Holder] /\ (\E s \in Store : ~ up[s]) => role[Holder] \in Owning
+
+-----------------------------------------------------------------------------
+(* Probes: each must be violated.                                          *)
+
+\* The new owner has a write that came after the first copy of its key.
+NeverCaughtUp ==
+  ~ \E m \in msgs : /\ m.type = "Copied" /\ role[m.from] = "owner"
+                    /\ m.version < data[m.from][m.key].version
+
+\* Both stores answer the same write.
+NeverThroughBoth ==
+  ~ \E m, n \in {a \in msgs : a.type = "Answer"} :
+      m.from # n.from /\ m.to = n.to /\ m.number = n.number /\ applied[Holder][m.to] = m.number
+
+\* Both sides are down between the decision and its arrival.
+NeverBothDown == ~ (role[Holder] = "prepared" /\ ~ up[Holder] /\ ~ up[peer[Holder]])
+
+NeverBack == ~ (role[First] = "owner" /\ known[First].epoch > 0)
+=============================================================================

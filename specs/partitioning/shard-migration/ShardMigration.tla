@@ -1,0 +1,463 @@
+--------------------------- MODULE ShardMigration ---------------------------
+(***************************************************************************)
+(* Live migration: the data of a shard moves from one store, the donor, to *)
+(* another, the recipient, while clients read and write it.                *)
+(*                                                                         *)
+(* The donor copies key by key, and notes which keys are written           *)
+(* meanwhile.  It catches up on those, and stops writes for the last of    *)
+(* them.  The cut-over is a two-phase commit with presumed abort: the      *)
+(* recipient puts its copy on disk, and the donor decides.  A crash of the *)
+(* donor before its decision, or of the recipient before its vote, aborts  *)
+(* the migration.  Each attempt has a new epoch.                           *)
+(*                                                                         *)
+(* Solves:  LinearObject for a map, see ShardMigrationHistory.             *)
+(*                                                                         *)
+(* Left out: other shards, deletes, and a store that never comes back.     *)
+(***************************************************************************)
+EXTENDS Naturals
+
+CONSTANTS
+  Store,                    \* the stores
+  First,                    \* the one that owns the shard in epoch 0
+  Client,                   \* the clients
+  Key,                      \* the keys of the shard
+  Value                     \* what clients can write
+
+Nil == 0
+
+ASSUME Assumptions ==
+  First \in Store /\ Store \cap Client = {} /\ Key # {} /\ Value \subseteq Nat \ {Nil}
+
+Get(k)    == [kind |-> "get", key |-> k, val |-> Nil]
+Put(k, v) == [kind |-> "put", key |-> k, val |-> v]
+Operation == {Get(k) : k \in Key} \cup {Put(k, v) : k \in Key, v \in Value}
+
+\* The version of a key is the number of its writes.
+Item        == [version : Nat, val : Value \cup {Nil}]
+NoData      == [k \in Key |-> [version |-> 0, val |-> Nil]]
+NoneApplied == [c \in Client |-> 0]
+
+\* The migration with this epoch has made that store the owner.
+Assignment == [epoch : Nat, owner : Store]
+
+Donating  == {"donor", "frozen"}
+Owning    == {"owner"} \cup Donating
+Receiving == {"recipient", "prepared"}
+
+IsMessage(m) ==
+  CASE m.type = "Request" -> m.from \in Client /\ m.to \in Store /\ m.op \in Operation
+    [] m.type = "Answer"  -> m.from \in Store /\ m.to \in Client /\ m.val \in Value \cup {Nil}
+    [] m.type = "Moved"   -> m.from \in Store /\ m.to \in Client /\ m.route \in Assignment
+    [] OTHER ->
+         /\ m.from \in Store /\ m.to \in Store \ {m.from} /\ m.epoch \in Nat
+         /\ CASE m.type = "Copy"    -> m.key \in Key /\ m.item \in Item
+              [] m.type = "Copied"  -> m.key \in Key /\ m.version \in Nat
+              [] m.type = "Prepare" -> m.applied \in [Client -> Nat]
+              [] OTHER -> m.type \in {"Prepared", "Commit", "Done", "Inquiry", "Refused"}
+
+-----------------------------------------------------------------------------
+VARIABLES
+  up,                       \* up[s]: whether s runs
+  role,                     \* role[s]: what s does with the shard
+  epoch,                    \* epoch[s]: the last migration in which s took part
+  peer,                     \* peer[s]: the other store in it
+  known,                    \* known[s]: the last cut-over in which s took part
+  data,                     \* data[s][k]: its item for k
+  applied,                  \* applied[s][c]: the number of the last write of c in that data
+  uncopied,                 \* uncopied[s]: the keys of which the recipient has confirmed nothing
+  dirty,                    \* dirty[s]: the keys with a write that it has not confirmed
+  route,                    \* route[c]: the newest assignment that c knows
+  number,                   \* number[c]: how many operations c has begun
+  asked,                    \* asked[c]: {the operation that c waits for}, or {}
+  told,                     \* told[c]: the value in the last answer to c
+  msgs                      \* the messages in flight; each may arrive many times
+
+epochVars  == <<epoch, peer>>
+dataVars   == <<data, applied>>
+copyVars   == <<uncopied, dirty>>
+storeVars  == <<up, role, epochVars, known, dataVars, copyVars>>
+clientVars == <<route, number, asked, told>>
+vars       == <<storeVars, clientVars, msgs>>
+
+TypeOK ==
+  /\ up \in [Store -> BOOLEAN]
+  /\ role \in [Store -> Owning \cup Receiving \cup {"released", "idle"}]
+  /\ epoch \in [Store -> Nat]
+  /\ peer \in [Store -> Store]
+  /\ known \in [Store -> Assignment]
+  /\ data \in [Store -> [Key -> Item]]
+  /\ applied \in [Store -> [Client -> Nat]]
+  /\ uncopied \in [Store -> SUBSET Key]
+  /\ dirty \in [Store -> SUBSET Key]
+  /\ route \in [Client -> Assignment]
+  /\ number \in [Client -> Nat]
+  /\ asked \in [Client -> {{}} \cup {{op} : op \in Operation}]
+  /\ told \in [Client -> Value \cup {Nil}]
+  /\ \A m \in msgs : IsMessage(m)
+
+Init ==
+  /\ up = [s \in Store |-> TRUE]
+  /\ role = [s \in Store |-> IF s = First THEN "owner" ELSE "idle"]
+  /\ epoch = [s \in Store |-> 0]
+  /\ peer = [s \in Store |-> First]
+  /\ known = [s \in Store |-> [epoch |-> 0, owner |-> First]]
+  /\ data = [s \in Store |-> NoData]
+  /\ applied = [s \in Store |-> NoneApplied]
+  /\ uncopied = [s \in Store |-> {}]
+  /\ dirty = [s \in Store |-> {}]
+  /\ route = [c \in Client |-> [epoch |-> 0, owner |-> First]]
+  /\ number = [c \in Client |-> 0]
+  /\ asked = [c \in Client |-> {}]
+  /\ told = [c \in Client |-> Nil]
+  /\ msgs = {}
+
+-----------------------------------------------------------------------------
+(* Helpers.                                                                *)
+
+Send(m) == msgs' = msgs \cup {m}
+
+ToPeer(s, type) == [type |-> type, from |-> s, to |-> peer[s], epoch |-> epoch[s]]
+ReplyTo(m, type) == [type |-> type, from |-> m.to, to |-> m.from, epoch |-> m.epoch]
+
+Copy(s, k) ==
+  [type |-> "Copy", from |-> s, to |-> peer[s], epoch |-> epoch[s], key |-> k, item |-> data[s][k]]
+
+Copied(m) ==
+  [type |-> "Copied", from |-> m.to, to |-> m.from, epoch |-> m.epoch,
+   key |-> m.key, version |-> m.item.version]
+
+Request(c, s, n, op) == [type |-> "Request", from |-> c, to |-> s, number |-> n, op |-> op]
+
+Answer(m, v) == [type |-> "Answer", from |-> m.to, to |-> m.from, number |-> m.number, val |-> v]
+
+Gets(s, m, type) == m.type = type /\ m.to = s /\ up[s]
+IsCurrent(s, m)  == m.epoch = epoch[s]
+Become(s, new)   == role' = [role EXCEPT ![s] = new]
+
+\* The donor gives the migration up, and goes on as the owner.
+KeepShard(s) ==
+  /\ Become(s, "owner")
+  /\ uncopied' = [uncopied EXCEPT ![s] = {}]
+  /\ dirty' = [dirty EXCEPT ![s] = {}]
+  /\ UNCHANGED dataVars
+
+DropShard(s) ==
+  /\ Become(s, "idle")
+  /\ data' = [data EXCEPT ![s] = NoData]
+  /\ applied' = [applied EXCEPT ![s] = NoneApplied]
+  /\ UNCHANGED copyVars
+
+-----------------------------------------------------------------------------
+(* A store and its clients.                                                *)
+
+\* Nobody else writes before the donor has decided, so a frozen one can read.
+ServesReads(s)   == role[s] \in Owning
+ServesWrites(s)  == role[s] \in {"owner", "donor"}
+IsTracked(s, k)  == role[s] = "donor"
+
+ServeRead(s, m) ==
+  /\ Gets(s, m, "Request") /\ m.op.kind = "get"
+  /\ ServesReads(s)
+  /\ Send(Answer(m, data[s][m.op.key].val))
+  /\ UNCHANGED <<storeVars, clientVars>>
+
+\* A write takes effect once, however often and at whichever owner it arrives.
+ServeWrite(s, m) ==
+  /\ Gets(s, m, "Request") /\ m.op.kind = "put"
+  /\ ServesWrites(s)
+  /\ IF m.number <= applied[s][m.from]
+     THEN UNCHANGED <<dataVars, dirty>>
+     ELSE /\ data' = [data EXCEPT ![s][m.op.key] = [version |-> @.version + 1, val |-> m.op.val]]
+          /\ applied' = [applied EXCEPT ![s][m.from] = m.number]
+          /\ dirty' = [dirty EXCEPT ![s] = IF IsTracked(s, m.op.key) THEN @ \cup {m.op.key} ELSE @]
+  /\ Send(Answer(m, Nil))
+  /\ UNCHANGED <<up, role, epochVars, known, uncopied, clientVars>>
+
+Redirect(s, m) ==
+  /\ Gets(s, m, "Request")
+  /\ known[s].owner # s
+  /\ Send([type |-> "Moved", from |-> s, to |-> m.from, route |-> known[s]])
+  /\ UNCHANGED <<storeVars, clientVars>>
+
+-----------------------------------------------------------------------------
+(* The donor.  It repeats each message until it has the answer.            *)
+
+IsOther(s, r) == r # s
+
+\* Only the owner makes epochs, so they are unique without a directory.
+Migrate(s, r) ==
+  /\ up[s] /\ role[s] = "owner"
+  /\ IsOther(s, r)
+  /\ Become(s, "donor")
+  /\ epoch' = [epoch EXCEPT ![s] = @ + 1]
+  /\ peer' = [peer EXCEPT ![s] = r]
+  /\ uncopied' = [uncopied EXCEPT ![s] = Key]
+  /\ UNCHANGED <<up, known, dataVars, dirty, clientVars, msgs>>
+
+CopyKey(s, k) ==
+  /\ k \in uncopied[s]
+  /\ Send(Copy(s, k))
+  /\ UNCHANGED <<storeVars, clientVars>>
+
+CatchUp(s, k) ==
+  /\ uncopied[s] = {}
+  /\ k \in dirty[s]
+  /\ Send(Copy(s, k))
+  /\ UNCHANGED <<storeVars, clientVars>>
+
+\* The key may have been written again while its copy was under way.
+IsLatest(s, m) == m.version = data[s][m.key].version
+
+RcvCopied(s, m) ==
+  /\ Gets(s, m, "Copied") /\ IsCurrent(s, m)
+  /\ m.key \in uncopied[s] \cup dirty[s]
+  /\ uncopied' = [uncopied EXCEPT ![s] = @ \ {m.key}]
+  /\ dirty' = [dirty EXCEPT ![s] = IF IsLatest(s, m) THEN @ \ {m.key} ELSE @]
+  /\ UNCHANGED <<up, role, epochVars, known, dataVars, clientVars, msgs>>
+
+\* Stops writes, or catching up might never end.
+Freeze(s) ==
+  /\ role[s] = "donor"
+  /\ uncopied[s] = {}
+  /\ Become(s, "frozen")
+  /\ UNCHANGED <<up, epochVars, known, dataVars, copyVars, clientVars, msgs>>
+
+HasCaughtUp(s) == dirty[s] = {}
+Sessions(s)    == applied[s]
+
+Prepare(s) ==
+  /\ role[s] = "frozen"
+  /\ HasCaughtUp(s)
+  /\ Send([type |-> "Prepare", from |-> s, to |-> peer[s], epoch |-> epoch[s],
+           applied |-> Sessions(s)])
+  /\ UNCHANGED <<storeVars, clientVars>>
+
+\* The decision.  From this step on, the recipient's copy is the shard.
+CutOver(s, m) ==
+  /\ Gets(s, m, "Prepared") /\ IsCurrent(s, m)
+  /\ role[s] = "frozen"
+  /\ Become(s, "released")
+  /\ known' = [known EXCEPT ![s] = [epoch |-> epoch[s], owner |-> peer[s]]]
+  /\ Send(ToPeer(s, "Commit"))
+  /\ UNCHANGED <<up, epochVars, dataVars, copyVars, clientVars>>
+
+CommitAgain(s) ==
+  /\ up[s] /\ role[s] = "released"
+  /\ Send(ToPeer(s, "Commit"))
+  /\ UNCHANGED <<storeVars, clientVars>>
+
+CleanUp(s, m) ==
+  /\ Gets(s, m, "Done") /\ IsCurrent(s, m)
+  /\ role[s] = "released"
+  /\ DropShard(s)
+  /\ UNCHANGED <<up, epochVars, known, clientVars, msgs>>
+
+\* Timeout.  The recipient learns of it when it inquires.
+Abort(s) ==
+  /\ role[s] \in Donating
+  /\ KeepShard(s)
+  /\ UNCHANGED <<up, epochVars, known, clientVars, msgs>>
+
+-----------------------------------------------------------------------------
+(* The recipient.                                                          *)
+
+\* After a crash, s must not join again: it has lost keys that it confirmed.
+IsNew(s, m) == m.epoch > epoch[s]
+
+\* A newer epoch shows that the last migration of s is over, in either way.
+Join(s, m) ==
+  /\ Gets(s, m, "Copy") /\ IsNew(s, m)
+  /\ Become(s, "recipient")
+  /\ epoch' = [epoch EXCEPT ![s] = m.epoch]
+  /\ peer' = [peer EXCEPT ![s] = m.from]
+  /\ data' = [data EXCEPT ![s] = [NoData EXCEPT ![m.key] = m.item]]
+  /\ applied' = [applied EXCEPT ![s] = NoneApplied]
+  /\ Send(Copied(m))
+  /\ UNCHANGED <<up, known, copyVars, clientVars>>
+
+Newest(own, item) == IF item.version > own.version THEN item ELSE own
+
+RcvCopy(s, m) ==
+  /\ Gets(s, m, "Copy") /\ IsCurrent(s, m)
+  /\ role[s] = "recipient"
+  /\ data' = [data EXCEPT ![s][m.key] = Newest(@, m.item)]
+  /\ Send(Copied(m))
+  /\ UNCHANGED <<up, role, epochVars, known, applied, copyVars, clientVars>>
+
+\* The vote.  Only now does the copy have to be on disk.
+RcvPrepare(s, m) ==
+  /\ Gets(s, m, "Prepare") /\ IsCurrent(s, m)
+  /\ role[s] \in Receiving
+  /\ Become(s, "prepared")
+  /\ applied' = [applied EXCEPT ![s] = m.applied]
+  /\ Send(ReplyTo(m, "Prepared"))
+  /\ UNCHANGED <<up, epochVars, known, data, copyVars, clientVars>>
+
+RcvCommit(s, m) ==
+  /\ Gets(s, m, "Commit")
+  /\ IF role[s] = "prepared" /\ IsCurrent(s, m)
+     THEN /\ Become(s, "owner")
+          /\ known' = [known EXCEPT ![s] = [epoch |-> m.epoch, owner |-> s]]
+     ELSE UNCHANGED <<role, known>>
+  /\ Send(ReplyTo(m, "Done"))
+  /\ UNCHANGED <<up, epochVars, dataVars, copyVars, clientVars>>
+
+\* Timeout: the donor may have given up.
+Inquire(s) ==
+  /\ up[s] /\ role[s] \in Receiving
+  /\ Send(ToPeer(s, "Inquiry"))
+  /\ UNCHANGED <<storeVars, clientVars>>
+
+-----------------------------------------------------------------------------
+(* Either side.                                                            *)
+
+\* A donor that has cut over stays until the recipient knows the decision.
+HasLeft(s, e) == e <= epoch[s] /\ (e = epoch[s] => role[s] \in {"owner", "idle"})
+
+Refuse(s, m) ==
+  /\ m.type \in {"Copy", "Prepare", "Inquiry"} /\ m.to = s /\ up[s]
+  /\ HasLeft(s, m.epoch)
+  /\ Send(ReplyTo(m, "Refused"))
+  /\ UNCHANGED <<storeVars, clientVars>>
+
+RcvRefused(s, m) ==
+  /\ Gets(s, m, "Refused") /\ IsCurrent(s, m)
+  /\ role[s] \in Donating \cup Receiving
+  /\ IF role[s] \in Donating THEN KeepShard(s) ELSE DropShard(s)
+  /\ UNCHANGED <<up, epochVars, known, clientVars, msgs>>
+
+\* The progress of a donor, and a copy before the vote, are only in memory.
+LosesProgress(s) == role[s] \in Donating
+LosesCopy(s)     == role[s] = "recipient"
+
+Crash(s) ==
+  /\ up[s]
+  /\ up' = [up EXCEPT ![s] = FALSE]
+  /\ IF LosesProgress(s) THEN KeepShard(s)
+     ELSE IF LosesCopy(s) THEN DropShard(s)
+     ELSE UNCHANGED <<role, dataVars, copyVars>>
+  /\ UNCHANGED <<epochVars, known, clientVars, msgs>>
+
+Restart(s) ==
+  /\ ~ up[s]
+  /\ up' = [up EXCEPT ![s] = TRUE]
+  /\ UNCHANGED <<role, epochVars, known, dataVars, copyVars, clientVars, msgs>>
+
+-----------------------------------------------------------------------------
+(* A client.                                                               *)
+
+Begin(c, op) ==
+  /\ number' = [number EXCEPT ![c] = @ + 1]
+  /\ asked' = [asked EXCEPT ![c] = {op}]
+  /\ Send(Request(c, route[c].owner, number[c] + 1, op))
+  /\ UNCHANGED <<storeVars, route, told>>
+
+Read(c, k) ==
+  /\ asked[c] = {}
+  /\ Begin(c, Get(k))
+
+Write(c, k, v) ==
+  /\ asked[c] = {}
+  /\ Begin(c, Put(k, v))
+
+\* Timeout: the same operation, under the same number.
+Retry(c) ==
+  /\ \E op \in asked[c] : Send(Request(c, route[c].owner, number[c], op))
+  /\ UNCHANGED <<storeVars, clientVars>>
+
+Reroute(c, m) ==
+  /\ m.type = "Moved" /\ m.to = c
+  /\ m.route.epoch > route[c].epoch
+  /\ route' = [route EXCEPT ![c] = m.route]
+  /\ msgs' = msgs \cup {Request(c, m.route.owner, number[c], op) : op \in asked[c]}
+  /\ UNCHANGED <<storeVars, number, asked, told>>
+
+RcvAnswer(c, m) ==
+  /\ m.type = "Answer" /\ m.to = c /\ m.number = number[c]
+  /\ asked[c] # {}
+  /\ asked' = [asked EXCEPT ![c] = {}]
+  /\ told' = [told EXCEPT ![c] = m.val]
+  /\ UNCHANGED <<storeVars, route, number, msgs>>
+
+-----------------------------------------------------------------------------
+(* The network.                                                            *)
+
+LoseMessage(m) ==
+  /\ msgs' = msgs \ {m}
+  /\ UNCHANGED <<storeVars, clientVars>>
+
+-----------------------------------------------------------------------------
+\* The steps that follow from what has begun.
+StoreStep(s) ==
+  \/ Freeze(s) \/ Prepare(s) \/ CommitAgain(s) \/ Inquire(s) \/ Restart(s)
+  \/ \E k \in Key : CopyKey(s, k) \/ CatchUp(s, k)
+  \/ \E m \in msgs :
+       \/ ServeRead(s, m) \/ ServeWrite(s, m) \/ Redirect(s, m)
+       \/ RcvCopied(s, m) \/ CutOver(s, m) \/ CleanUp(s, m)
+       \/ Join(s, m) \/ RcvCopy(s, m) \/ RcvPrepare(s, m) \/ RcvCommit(s, m)
+       \/ Refuse(s, m) \/ RcvRefused(s, m)
+
+ClientStep(c) == Retry(c) \/ \E m \in msgs : Reroute(c, m) \/ RcvAnswer(c, m)
+
+Next ==
+  \/ \E s \in Store : StoreStep(s) \/ Abort(s) \/ Crash(s)
+  \/ \E s, r \in Store : Migrate(s, r)
+  \/ \E c \in Client : ClientStep(c)
+  \/ \E c \in Client, k \in Key : Read(c, k) \/ \E v \in Value : Write(c, k, v)
+  \/ \E m \in msgs : LoseMessage(m)
+
+\* In a quiet time a node has only finitely many steps, so one condition is
+\* enough for it.  No donor has to abort.
+Fairness ==
+  /\ \A s \in Store : WF_vars(StoreStep(s))
+  /\ \A c \in Client : WF_vars(ClientStep(c))
+
+Spec == Init /\ [][Next]_vars /\ Fairness
+
+-----------------------------------------------------------------------------
+(* Safety.                                                                 *)
+
+\* The last cut-over, and the store whose data is the shard since then.
+Latest == CHOOSE a \in {known[s] : s \in Store} : \A s \in Store : known[s].epoch <= a.epoch
+Holder == Latest.owner
+Shard  == [data |-> data[Holder], applied |-> applied[Holder]]
+
+OneOwner == \A s \in Store : role[s] \in Owning => s = Holder
+
+\* The shard changes only by a write for which a client waits, and only once
+\* by each.  So no cut-over, crash or clean-up changes it.
+NothingLost ==
+  [][\/ Shard' = Shard
+     \/ \E c \in Client : \E op \in asked[c] :
+          /\ op.kind = "put" /\ Shard.applied[c] < number[c]
+          /\ Shard' = [Shard EXCEPT !.data[op.key] = [version |-> @.version + 1, val |-> op.val],
+                                    !.applied[c] = number[c]]]_vars
+
+\* An answer that a client would take is true of the shard when it is sent.
+AnswersAreCurrent ==
+  [][\A m \in msgs' \ msgs :
+       m.type = "Answer" /\ m.number = number[m.to] =>
+         \A op \in asked[m.to] :
+           IF op.kind = "get" THEN m.val = Shard.data[op.key].val
+                              ELSE Shard'.applied[m.to] = m.number]_vars
+
+-----------------------------------------------------------------------------
+(* Liveness.                                                               *)
+
+\* At some time losses, crashes, new migrations and new operations stop.
+GetsQuiet ==
+  <>[][/\ msgs \subseteq msgs'
+       /\ \A s \in Store : up[s] => up'[s]
+       /\ UNCHANGED <<epoch, number>>]_vars
+
+\* Then one store serves, and no other one keeps a copy.
+MigrationEnds ==
+  GetsQuiet =>
+    <>[](\A s \in Store : IF s = Holder THEN role[s] = "owner"
+                                        ELSE role[s] = "idle" /\ data[s] = NoData)
+
+AllAnswered == GetsQuiet => <>[](\A c \in Client : asked[c] = {})
+
+THEOREM Spec => /\ [](TypeOK /\ OneOwner) /\ NothingLost /\ AnswersAreCurrent
+                /\ MigrationEnds /\ AllAnswered
+=============================================================================

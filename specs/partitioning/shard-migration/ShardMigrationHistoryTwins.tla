@@ -1,0 +1,6 @@
+--------------------- MODULE ShardMigrationHistoryTwins ---------------------
+(***************************************************************************)
+(* The weak twins of ShardMigration, and what clients see of them.         *)
+(***************************************************************************)
+EXTENDS MCShardMigrationHistory, ShardMigrationTwins
+=============================================================================
