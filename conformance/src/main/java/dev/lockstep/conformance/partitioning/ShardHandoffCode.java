@@ -107,19 +107,19 @@ public final class ShardHandoffCode implements ProtocolCode<Message> {
               + ("Client is " + clients + ", and Server is " + servers));
     }
     NodeId first = constants.node("First");
-    boolean isModel = constants.values().containsKey("MaxMoves");
+    boolean hasPlans = constants.values().containsKey("MaxMoves");
 
     MessageSet<Message> network =
         MessageSet.to(message -> List.of(message instanceof Addressed m ? m.to() : STORE));
     Cluster.Builder<Message> cluster =
-        Cluster.on(isModel && !constants.truth("Lossy") ? network : network.lossy("LoseMessage"));
+        Cluster.on(hasPlans && !constants.truth("Lossy") ? network : network.lossy("LoseMessage"));
     cluster.node(DIRECTORY, new Directory(servers, first, clients));
     cluster.node(STORE, store.apply(first, clients));
     servers.forEach(s -> cluster.node(s, server.apply(s, first), Action.of("Crash", s)));
     clients.forEach(c -> cluster.node(c, new Client(c, first, constants.numbers("Value"))));
-    return cluster
-        .build()
-        .bounded(isModel ? limitsOfModel(constants) : limitsOfRun(List.copyOf(clients)));
+    return hasPlans
+        ? cluster.build().bounded(limitsOfModel(constants))
+        : cluster.build().boundedOutsideModels(limitsOfRun(List.copyOf(clients)));
   }
 
   /** Each operation of each client has a value of its own, so that none is written twice. */

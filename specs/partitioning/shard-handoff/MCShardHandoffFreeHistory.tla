@@ -1,0 +1,6 @@
+---------------------- MODULE MCShardHandoffFreeHistory ---------------------
+(***************************************************************************)
+(* Models of ShardHandoffHistory, within the bounds of MCShardHandoffFree. *)
+(***************************************************************************)
+EXTENDS MCShardHandoffFree, ShardHandoffHistory
+=============================================================================

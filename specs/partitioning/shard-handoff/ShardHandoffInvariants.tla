@@ -1,0 +1,114 @@
+----------------------- MODULE ShardHandoffInvariants -----------------------
+(***************************************************************************)
+(* Why ShardHandoff is safe, as far as that can be said without a history. *)
+(* ShardHandoffProof uses the first part; the models check all of it.      *)
+(***************************************************************************)
+EXTENDS ShardHandoff
+
+\* A server is sent only its own assignments, and works only under those.
+OnlyOwnersWork ==
+  /\ \A m \in msgs : m.type = "Assigned" /\ m.to \in Server => m.owner = m.to
+  /\ \A s \in Server : role[s] \in {"loading", "serving"} => known[s].owner = s
+
+\* A server takes an epoch, then raises the fence to it, and only then serves.
+FenceComesFirst ==
+  /\ \A s \in Server : Serves(s) => known[s].epoch <= fence.epoch
+  /\ \A m \in msgs :
+       /\ m.type = "Load" => m.epoch <= known[m.from].epoch
+       /\ m.type = "Loaded" =>
+            m.epoch <= known[m.to].epoch /\ m.epoch <= fence.epoch
+
+\* Neither a client nor a server other than s has, or is being sent, a copy
+\* that is newer than d.
+NoneIsAhead(s, d) ==
+  /\ \A c \in Client : told[c].version <= d.version
+  /\ \A r \in Server \ {s} : cache[r].version <= d.version
+  /\ \A m \in msgs : m.type \in {"Loaded", "Written", "Answer"} /\ m.to # s =>
+       m.copy.version <= d.version
+
+\* Every copy comes from the store, whose version only rises.
+StoreIsNewest ==
+  /\ \A c \in Client : told[c].version <= stored.version
+  /\ \A s \in Server : cache[s].version <= stored.version
+  /\ \A m \in msgs : m.type \in {"Loaded", "Written", "Answer"} =>
+       m.copy.version <= stored.version
+
+\* So a load returns the newest copy, and the fence keeps the others behind it.
+LoadIsNewest ==
+  \A m \in msgs :
+    /\ m.type = "Loaded" /\ ~ IsFenced(m)
+    /\ role[m.to] = "loading" /\ IsCurrent(m.to, m)
+    => NoneIsAhead(m.to, m.copy)
+
+\* From then on a client hears of a write only through the owner's cache.
+OwnerIsNewest ==
+  \A s \in Server :
+    Serves(s) /\ known[s].epoch >= fence.epoch => NoneIsAhead(s, cache[s])
+
+-----------------------------------------------------------------------------
+\* Every assignment is a copy of one that the directory has made.
+AssignmentsAgree ==
+  LET all == {assigned, fence} \cup {known[s] : s \in Server} \cup {route[c] : c \in Client}
+               \cup {News(m) : m \in {n \in msgs : n.type \in {"Assigned", "Fenced", "Moved"}}}
+               \cup {Claim(m) : m \in {n \in msgs : n.type \in {"Load", "Access"}}}
+  IN  \A a \in all : a.epoch <= assigned.epoch /\ \A b \in all : a.epoch = b.epoch => a = b
+
+\* Only a server that has loaded passes requests on.
+AccessFollowsLoad ==
+  \A m \in msgs : m.type = "Access" => m.epoch <= fence.epoch /\ m.epoch <= known[m.from].epoch
+
+EpochsAreInOrder == OnlyOwnersWork /\ AssignmentsAgree /\ FenceComesFirst /\ AccessFollowsLoad
+
+\* A version names one value.
+CopiesAgree ==
+  LET all == {stored} \cup {cache[s] : s \in Server} \cup {told[c] : c \in Client}
+               \cup {m.copy : m \in {n \in msgs : n.type \in {"Loaded", "Written", "Answer"}}}
+  IN  \A d, e \in all : d.version = e.version => d = e
+
+CopiesAreInOrder == StoreIsNewest /\ LoadIsNewest /\ OwnerIsNewest /\ CopiesAgree
+
+-----------------------------------------------------------------------------
+\* A write can still take effect only while its client waits for it, and is
+\* reported only when it has.
+RequestsAreOpen ==
+  LET Awaited(c, n) == IF n = number[c] THEN asked[c] ELSE {}
+      WasMade(c, n, op) ==
+        IF Awaited(c, n) # {} THEN op \in asked[c]
+        ELSE n <= IF op.kind = "put" THEN applied[c] ELSE number[c]
+  IN  \A m \in msgs :
+        /\ m.type = "Request" => WasMade(m.from, m.number, m.op)
+        /\ m.type = "Access" => WasMade(m.client, m.number, m.op)
+        /\ m.type = "Confirmed" => WasMade(m.client, m.number, Get)
+        /\ m.type = "Written" => m.number <= applied[m.client]
+        /\ m.type = "Answer" =>
+             m.number <= IF Awaited(m.to, m.number) \subseteq {Get} THEN number[m.to]
+                                                                   ELSE applied[m.to]
+
+\* Old messages stay harmless because nobody goes back to their epoch.
+EpochsRise ==
+  /\ fence'.epoch >= fence.epoch
+  /\ \A s \in Server :
+       /\ known'[s].epoch >= known[s].epoch
+       /\ role'[s] = "loading" /\ role[s] # "loading" => known'[s].epoch > known[s].epoch
+
+\* The data changes only by a write for which a client waits, and once by each.
+WritesAreAwaited ==
+  \/ UNCHANGED <<stored, applied>>
+  \/ \E c \in Client : \E op \in asked[c] \ {Get} :
+       /\ applied[c] < number[c] /\ applied' = [applied EXCEPT ![c] = number[c]]
+       /\ stored' = [version |-> stored.version + 1, val |-> op.val]
+
+\* The store vouches only for the newest owner, and each answer rests on that.
+AnswersAreVouchedFor ==
+  \A m \in msgs' \ msgs :
+    /\ m.type \in {"Loaded", "Written", "Confirmed"} => m.to = fence'.owner
+    /\ m.type \in {"Loaded", "Written"} => m.copy = stored'
+    /\ m.type = "Answer" =>
+         /\ role[m.from] = "serving" /\ m.copy = cache'[m.from]
+         /\ \E n \in msgs :
+              /\ n.type \in {"Written", "Confirmed"}
+              /\ n.to = m.from /\ n.client = m.to /\ n.number = m.number
+              /\ n.type = "Written" => n.copy.version <= m.copy.version
+
+StepsAreJustified == [][EpochsRise /\ WritesAreAwaited /\ AnswersAreVouchedFor]_vars
+=============================================================================
