@@ -74,6 +74,7 @@ public final class ProtocolCopy {
     texts.replaceAll(
         (file, text) ->
             file.endsWith("models.json") ? ALIASES.matcher(text).replaceFirst("") : text);
+    keepInvariantsOfProof(specs.resolve(chapter).resolve(name));
     // The copy is there to be changed, and would then claim a proof that it does not have.
     texts
         .keySet()
@@ -97,6 +98,23 @@ public final class ProtocolCopy {
         }
       }
     }
+  }
+
+  /** If models use the module of the proof, gives it a name under which it counts as no proof. */
+  private void keepInvariantsOfProof(Path folder) {
+    String proof = module(name) + "Proof";
+    String text = texts.remove(folder.resolve(proof + ".tla"));
+    Pattern mention = Pattern.compile("\\b" + proof + "\\b");
+    boolean isUsed =
+        texts.entrySet().stream()
+            .filter(file -> file.getKey().toString().matches(".*([.]tla|models[.]json)"))
+            .anyMatch(file -> mention.matcher(file.getValue()).find());
+    if (text == null || !isUsed) {
+      return;
+    }
+    String lemmas = module(name) + "Lemmas";
+    texts.put(folder.resolve(lemmas + ".tla"), text);
+    texts.replaceAll((file, old) -> boxed(mention.matcher(old).replaceAll(lemmas)));
   }
 
   /** Says whether the protocol's code in the clone {@code root} is in one package and one class. */

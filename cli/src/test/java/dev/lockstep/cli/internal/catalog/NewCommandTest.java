@@ -99,6 +99,24 @@ class NewCommandTest {
   }
 
   @Test
+  void a_copy_checks_the_invariants_of_a_proof_without_claiming_the_proof() throws Exception {
+    copy("specs/messaging");
+    Path own = clone.resolve("own");
+
+    CommandRun run = run("messaging/letters", "--like", "outbox", "--specs", own.toString());
+
+    assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.OK);
+    assertThat(own.resolve("messaging/letters")).isDirectoryNotContaining("glob:**/*Proof.*");
+    Catalog both = Catalog.of(List.of(clone.resolve("specs"), own));
+    Protocol protocol = both.protocol("letters");
+    Model twin = protocol.model("mark-when-sent-early");
+    try (SpecFiles files = both.extract(protocol)) {
+      assertThat(PinnedCheck.run(files, twin, ModelChecker.Options.deterministic()).differences())
+          .isEmpty();
+    }
+  }
+
+  @Test
   void names_that_cannot_be_are_refused() throws Exception {
     copy("specs/messaging");
     copy("impl/src/main/java/dev/lockstep/messaging");
