@@ -40,7 +40,7 @@ final class WalkComparison<M> {
     this.optional = binding.latitude().stream().map(Latitude::action).collect(Collectors.toSet());
   }
 
-  /** Returns how many steps the code has taken. */
+  /** Returns how many steps the code has taken, without those of a shared beginning. */
   long steps() {
     return steps;
   }
@@ -64,6 +64,7 @@ final class WalkComparison<M> {
             .map(variable -> "at the start, " + variable)
             .or(() -> follow(behaviour.steps(), worlds))
             .map(text -> "behaviour " + behaviour.number() + ", " + text);
+    steps += Math.max(0, worlds.size() - 1 - behaviour.shared());
     return difference.isEmpty();
   }
 
@@ -82,7 +83,6 @@ final class WalkComparison<M> {
         return Optional.of(
             "step %d, %s: %s".formatted(worlds.size(), step.action(), problem.get()));
       }
-      steps++;
     }
     return Optional.empty();
   }
