@@ -37,6 +37,7 @@ class SwarmTest {
               \\/ \\E why \\in 1 .. 20 : Reset(why)
               \\/ Idle
       Near == \\A n \\in Node : at[n] < 8
+      Unmoved == \\A n \\in Node : at[n] < 1
 
       Zero == at = 0 /\\ msgs = {}
       Endless == at = 0 /\\ msgs = Nat
@@ -216,5 +217,13 @@ class SwarmTest {
 
     assertThat(search(source, swarm(20, 100)).result().depth())
         .isEqualTo(ModelChecker.check(source, Options.deterministic()).depth());
+  }
+
+  @Test
+  void the_uniform_walk_keeps_the_behaviours_of_a_seed() throws Exception {
+    EngineResult found = search(relay("INIT Init NEXT Next INVARIANT Unmoved"), limits(60, 100));
+
+    assertThat(found.search().tally()).contains(new SearchResult.Simulated(1, 3));
+    assertThat(found.result().generated()).isEqualTo(125);
   }
 }
