@@ -1,0 +1,24 @@
+-------------------------- MODULE MCRaftJointFree ---------------------------
+(***************************************************************************)
+(* Free models of RaftJoint: all of its steps, from the initial state,     *)
+(* within the bounds of MCRaftFree.                                        *)
+(***************************************************************************)
+EXTENDS MCRaftJoint, MCRaftFree
+
+-----------------------------------------------------------------------------
+FreeJointNext ==
+  \/ Unforced /\ JointNext
+  \/ Forced
+
+FreeJointSpec ==
+  Init /\ [][FreeJointNext]_vars
+
+VoterSymmetry == {p \in ServerSymmetry : \A i \in InitialVoters : p[i] \in InitialVoters}
+
+SteadySpec ==
+  Init /\ [][JointNext /\ Steady]_vars
+
+\* For the walk with the code, which sends one batch at a time.
+SteadyJointCodeSpec ==
+  Init /\ [][MCJointNext /\ Steady]_vars
+=============================================================================

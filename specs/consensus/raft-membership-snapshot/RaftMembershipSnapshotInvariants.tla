@@ -1,0 +1,48 @@
+------------------ MODULE RaftMembershipSnapshotInvariants ------------------
+(***************************************************************************)
+(* The properties of RaftMembershipInvariants and RaftSnapshotInvariants,  *)
+(* each for the part of the state that it knows, and why compaction loses  *)
+(* no configuration.                                                       *)
+(***************************************************************************)
+EXTENDS RaftMembershipSnapshot, RaftInvariants
+
+OfSnapshots == INSTANCE RaftSnapshotInvariants WITH image <- [i \in Server |-> snapshot[i].image]
+
+OfMembers == INSTANCE RaftMembershipInvariants WITH
+  log <- [i \in Server |-> Gone(snapshot[i]) \o log[i]],
+  snapshot <- [i \in Server |-> NoSnapshot]
+
+-----------------------------------------------------------------------------
+\* The last configuration in i's image and its entries up to n, as a sequence of at most one.
+LastChange(i, n) ==
+  LET values == snapshot[i].image \o [k \in 1..n - snapshot[i].index |-> log[i][k].value]
+      all    == SelectSeq(values, IsConfiguration)
+  IN  IF all = <<>> THEN <<>> ELSE <<all[Len(all)]>>
+
+\* Quorums and changes go by the same configuration, wherever it is kept.
+LatestVotersDecide ==
+  \A i \in Server :
+    LET change == LastChange(i, LastIndex(i))
+        latest == IF change = <<>> THEN [voters |-> InitialVoters, learners |-> {}] ELSE change[1]
+    IN  Voters(snapshot[i], log[i]) = {latest.voters} /\ M!ConfigurationOf(i) = latest
+
+ChunksAreOfImage == OfSnapshots!ChunksAreOf(ImageAt)
+
+MembershipSnapshotInv ==
+  /\ ElectionInv /\ ReplicationInv /\ LogMatching
+  /\ LatestVotersDecide /\ ChunksAreOfImage /\ OfSnapshots!OffsetsAreInImage
+
+-----------------------------------------------------------------------------
+\* A later configuration may still be taken back, and the server then needs this one.
+KeepsConfigurationAndMachine(i) ==
+  LET n == snapshot'[i].index
+  IN  OfSnapshots!Compacts(i) =>
+        snapshot'[i].image = LastChange(i, n) \o OfSnapshots!LastValues(snapshot[i].image, i, n)
+
+MembershipSnapshotStepsHaveReasons ==
+  [][/\ StepHasReason
+     /\ \A i \in Server :
+          /\ OfSnapshots!ReplacesPrefix(i)
+          /\ KeepsConfigurationAndMachine(i)
+          /\ log'[i] # log[i] => OfMembers!ChangesOneServer(i)]_allVars
+=============================================================================

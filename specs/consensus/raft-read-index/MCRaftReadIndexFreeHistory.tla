@@ -1,0 +1,11 @@
+--------------------- MODULE MCRaftReadIndexFreeHistory ---------------------
+(***************************************************************************)
+(* The free models of MCRaftReadIndexFree, with the history.               *)
+(***************************************************************************)
+EXTENDS MCRaftReadIndexFree, RaftReadIndexHistory
+
+FreeHistorySpec ==
+  HistoryInit /\ [][FreeReadNext /\ Watch]_historyVars
+
+SteadySpec == HistoryInit /\ [][HistoryNext /\ Steady]_historyVars
+=============================================================================

@@ -1,0 +1,11 @@
+--------------------- MODULE MCRaftSnapshotFreeHistory ----------------------
+(***************************************************************************)
+(* The free models of MCRaftSnapshotFree, with the history.                *)
+(***************************************************************************)
+EXTENDS MCRaftSnapshotFree, RaftSnapshotHistory
+
+FreeHistorySpec ==
+  HistoryInit /\ [][FreeSnapshotNext /\ committed' = Longer]_historyVars
+
+SteadySpec == HistoryInit /\ [][HistoryNext /\ Steady]_historyVars
+=============================================================================

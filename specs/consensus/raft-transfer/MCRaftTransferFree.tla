@@ -1,0 +1,22 @@
+------------------------- MODULE MCRaftTransferFree -------------------------
+(***************************************************************************)
+(* Free models of RaftTransfer: all of its steps, from the initial state,  *)
+(* within the bounds of MCRaftFree.                                        *)
+(***************************************************************************)
+EXTENDS MCRaftTransfer, MCRaftFree
+
+-----------------------------------------------------------------------------
+FreeTransferNext ==
+  \/ Unforced /\ TransferNext
+  \/ Forced /\ UNCHANGED transferTo
+
+FreeTransferSpec ==
+  TransferInit /\ [][FreeTransferNext]_transferVars
+
+SteadySpec ==
+  TransferInit /\ [][TransferNext /\ Steady]_transferVars
+
+\* For the walk with the code, which sends one batch at a time.
+SteadyTransferCodeSpec ==
+  TransferInit /\ [][MCTransferNext /\ Steady]_transferVars
+=============================================================================

@@ -1,0 +1,11 @@
+------------------------- MODULE MCRaftFreeHistory --------------------------
+(***************************************************************************)
+(* The free models of MCRaftFree, with the history.                        *)
+(***************************************************************************)
+EXTENDS MCRaftFree, RaftHistory
+
+FreeHistorySpec ==
+  HistoryInit /\ [][FreeNext /\ Remember]_historyVars
+
+SteadySpec == HistoryInit /\ [][HistoryNext /\ Steady]_historyVars
+=============================================================================
