@@ -8,7 +8,7 @@
 (* A commit needs "prepared" from every instance.  An abort needs          *)
 (* "aborted" from one, or a participant that will never say yes.           *)
 (***************************************************************************)
-EXTENDS PaxosCommit
+EXTENDS PaxosCommitInvariants
 
 ASSUME Rank \in [Leader -> Nat] /\ IsFiniteSet(Leader) /\ IsFiniteSet(Acceptor)
 
@@ -67,7 +67,6 @@ HistoryTypeOK ==
   /\ learned \subseteq RM \X Nat \X Value
 
 Quorum == {q \in SUBSET Acceptor : IsQuorum(q)}
-Owns(l, b) == b % Cardinality(Leader) = Rank[l] % Cardinality(Leader)
 SaidYes(r) == <<r, 0, "prepared">> \in proposed
 IsProposed(r, v) == v # NoVote => <<r, v.bal, v.val>> \in proposed
 
@@ -111,9 +110,6 @@ THEOREM Spec /\ History =>
 
 -----------------------------------------------------------------------------
 \* In each instance, a ballot has one value.
-
-\* A leader begins with its rank, and adds the number of leaders.
-LeadsOwnBallot == \A l \in Leader : tmBallot[l] > 0 => Owns(l, tmBallot[l])
 
 \* Only its owner proposes in a ballot.  The owner has that ballot on disk,
 \* so its next phase 1 is in a higher one, even after a crash.

@@ -140,5 +140,5 @@ THEOREM Spec => [](TypeOK /\ MemoryIsDisk /\ BackupsTakePart /\ OrdersAreLogged)
 THEOREM Spec /\ Synchronous =>
           [](Inv /\ CommitOnlyIfAllVotedYes) /\ DecisionStable /\ ACSpec
 
-Three == [rm1 |-> 1, rm2 |-> 2, rm3 |-> 3]
+ThreeRanks == [rm1 |-> 1, rm2 |-> 2, rm3 |-> 3]
 =============================================================================
