@@ -12,7 +12,7 @@
 (* Not proved: liveness, and RLSpec and DecidedIsPrefix, which rest on the *)
 (* recursive ChosenFrom.                                                   *)
 (***************************************************************************)
-EXTENDS MultiPaxos
+EXTENDS MultiPaxosInvariants
 
 ASSUME Rank \in [Server -> Nat] /\ IsFiniteSet(Server)
 
@@ -37,28 +37,9 @@ ReportTypeOK ==
   /\ \A i \in Server : \A r \in promises[i] : Len(r.vBal) = Len(r.val)
 
 Quorum == {q \in SUBSET Server : IsQuorum(q)}
-Owns(i, b) == b % N = Rank[i] % N
 
 -----------------------------------------------------------------------------
 \* A ballot has one value in each slot.
-
-\* A server prepares and leads only the ballot that it has begun itself.
-RunsOwnBallot ==
-  \A i \in Server : phase[i] \in {"preparing", "accepting"} =>
-    maxBal[i] > 0 /\ Owns(i, maxBal[i])
-
-\* A server votes in the ballot of its promise.  A candidate has not done so
-\* yet, and a leader has in every slot of its log.
-BallotsOfLog ==
-  \A i \in Server : \A s \in DOMAIN maxVBal[i] :
-    /\ maxVBal[i][s] <= maxBal[i]
-    /\ phase[i] = "preparing" => maxVBal[i][s] < maxBal[i]
-    /\ Leads(i) => maxVBal[i][s] = maxBal[i]
-
-\* A candidate counts its own report, so recovery does not shorten its log.
-ReportsOwnLog ==
-  \A i \in Server : phase[i] = "preparing" =>
-    \E r \in promises[i] : Len(r.val) = Len(maxVal[i])
 
 \* Only a vote writes to a log, and it leaves holes in the slots that it skips.
 LogHoldsVotes ==

@@ -6,7 +6,7 @@
 (* from the latest vote that a quorum reports.  Any two quorums share a    *)
 (* server, so no other value has won a lower ballot, or ever can.          *)
 (***************************************************************************)
-EXTENDS Paxos
+EXTENDS PaxosInvariants
 
 ASSUME Rank \in [Server -> Nat] /\ IsFiniteSet(Server)
 
@@ -28,7 +28,6 @@ HistoryTypeOK ==
   told \subseteq Value /\ voted \subseteq Server \X Ballot \X Value
 
 Quorum == {q \in SUBSET Server : IsQuorum(q)}
-Owns(i, b) == b % N = Rank[i] % N
 
 -----------------------------------------------------------------------------
 \* A ballot has one value.
@@ -40,12 +39,6 @@ LatestVoteIsKept ==
        /\ IF maxVBal[i] > 0 THEN <<i, maxVBal[i], maxVal[i]>> \in voted
                             ELSE maxVal[i] = None
   /\ \A <<i, b, v>> \in voted : b <= maxVBal[i]
-
-\* A server prepares a new ballot of its own, and stops when it votes.
-PreparesOwnBallot ==
-  \A i \in Server : phase[i] = "preparing" =>
-    /\ Owns(i, maxBal[i]) /\ maxVBal[i] < maxBal[i]
-    /\ proposal[i] # None /\ Report(i) \in promises[i]
 
 \* Whoever asks for a vote, or confirms one, has cast that vote.
 SendersVoted ==

@@ -69,10 +69,13 @@ public final class PaxosCode implements ProtocolCode<Message> {
     List<Value> values = constants.nodes("Value").stream().map(v -> new Value(v.name())).toList();
     MessageSet<Message> network = MessageSet.to(message -> List.of(message.to()));
     Cluster.Builder<Message> cluster = Cluster.on(network.lossy("LoseMessage"));
+    // In a free model, any server may propose any value.
+    boolean isFree = constants.values().containsKey("MaxInFlight");
     for (int k = 0; k < all.size(); k++) {
       NodeId i = all.get(k);
       List<Value> own = k < values.size() ? List.of(values.get(k)) : List.of();
-      cluster.node(i, core.apply(new Servers(i, all), own), Action.of("Crash", i));
+      cluster.node(
+          i, core.apply(new Servers(i, all), isFree ? values : own), Action.of("Crash", i));
     }
     return PaxosBounds.areIn(constants)
         ? cluster.build().bounded(limits(PaxosBounds.of(constants)))
