@@ -32,5 +32,5 @@ LEMMA TypeOK => WritesWin
 
 THEOREM Spec => [](Inv /\ WritesWin) /\ OnlyGrows
 
-Three == [r1 |-> 1, r2 |-> 2, r3 |-> 3]
+ThreeRanks == [r1 |-> 1, r2 |-> 2, r3 |-> 3]
 =============================================================================

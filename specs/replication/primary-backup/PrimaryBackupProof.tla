@@ -10,7 +10,7 @@
 (*    log of a later primary.                                              *)
 (* 4. Either way it has those entries, and nobody makes it drop them.      *)
 (***************************************************************************)
-EXTENDS PrimaryBackup
+EXTENDS PrimaryBackupInvariants
 
 Epoch == Nat \ {0}
 Index == Nat \ {0}
@@ -24,10 +24,6 @@ VARIABLES
   answeredIn                \* answeredIn[n]: the epoch of n's last answer
 
 pastVars == <<primaryOf, epochLog, group, held, copiedIn, answeredIn>>
-
-EpochOf(n) == known[n].epoch
-IsPrimary(n) == known[n].primary = n
-Sent(type) == {m \in msgs : m.type = type}
 
 PastInit ==
   /\ primaryOf = [e \in Epoch |-> First]

@@ -12,7 +12,7 @@
 (* versions, each write before its reads.  This last step is not proved    *)
 (* here.  Models check it, as LinearObjectSpec of QuorumRegisterHistory.   *)
 (***************************************************************************)
-EXTENDS QuorumRegister
+EXTENDS QuorumRegisterInvariants
 
 ASSUME Rank \in [Client -> Nat] /\ IsFiniteSet(Replica)
 
@@ -57,28 +57,9 @@ HistoryTypeOK ==
   /\ snapshot \in [Client -> [Replica -> Version]]
 
 Majority == {q \in SUBSET Replica : IsMajority(q)}
-AtLeast(a, b) == ~ Newer(b, a)
 
 -----------------------------------------------------------------------------
 \* The second phase leaves a version where every majority finds it.
-
-\* An answer copies the id of its request, so a new operation has no messages.
-IdsAreUsed ==
-  \A m \in msgs :
-    /\ m.type \in {"Query", "Store"} => m.id <= id[m.from]
-    /\ m.type \in {"AckQuery", "AckStore"} => m.id <= id[m.to]
-
-\* An operation picks its version once, and a retry sends the same again.
-StoresOneVersion ==
-  \A m \in msgs : m.type = "Store" /\ IsFor(m.from, m) =>
-    phase[m.from] # "query" /\ m.version = newest[m.from]
-
-\* A replica stores before it acknowledges, and never goes back.
-AckedIsStored ==
-  /\ \A m \in msgs : m.type = "AckStore" /\ IsFor(m.to, m) =>
-       phase[m.to] # "query" /\ AtLeast(stored[m.from], newest[m.to])
-  /\ \A c \in Client : phase[c] = "store" =>
-       \A r \in heard[c] : AtLeast(stored[r], newest[c])
 
 IsVisible(v, disks) == \A q \in Majority : \E r \in q : AtLeast(disks[r], v)
 

@@ -107,8 +107,7 @@ public final class ChainReplicationCode implements ProtocolCode<Message> {
     servers.forEach(s -> cluster.node(s, server.make(s, first, object)));
     constants.nodes("Client").forEach(c -> cluster.node(c, new Client(c, operations)));
 
-    Limits<Message> few =
-        constants.values().containsKey("Plan") ? limitsOfModel(constants) : limitsOfRun(constants);
+    Limits<Message> few = limits(constants);
     // This is the failure detector of the master.
     Limits<Message> limits =
         (world, action) ->
@@ -127,6 +126,16 @@ public final class ChainReplicationCode implements ProtocolCode<Message> {
           throw new IllegalArgumentException(
               "Object should be register, queue or stack, not " + name);
     };
+  }
+
+  private static Limits<Message> limits(Constants constants) {
+    if (constants.values().containsKey("MaxInFlight")) {
+      // A free model is bounded by its constraint.
+      return (world, action) -> true;
+    }
+    return constants.values().containsKey("Plan")
+        ? limitsOfModel(constants)
+        : limitsOfRun(constants);
   }
 
   private static Limits<Message> limitsOfModel(Constants constants) {

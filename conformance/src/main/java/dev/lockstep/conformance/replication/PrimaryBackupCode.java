@@ -97,6 +97,10 @@ public final class PrimaryBackupCode implements ProtocolCode<Message> {
         Cluster.on(isModel && !constants.truth("Lossy") ? network : network.lossy("LoseMessage"));
     cluster.node(AUTHORITY, new Authority(nodes, constants.node("First")));
     nodes.forEach(n -> cluster.node(n, maker.apply(n, constants), Action.of("Crash", n)));
+    if (constants.values().containsKey("MaxInFlight")) {
+      // A free model is bounded by its constraint.
+      return cluster.build();
+    }
     Limits<Message> limits = isModel ? limitsOfModel(constants) : PrimaryBackupCode::isInRun;
     return cluster.build().bounded(limits);
   }

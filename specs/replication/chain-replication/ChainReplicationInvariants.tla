@@ -1,0 +1,79 @@
+--------------------- MODULE ChainReplicationInvariants ---------------------
+(***************************************************************************)
+(* What makes each variable and each message true.  A wrong step breaks    *)
+(* this before a crash or a late message lets a client see it.             *)
+(***************************************************************************)
+EXTENDS ChainReplication
+
+Sent(type) == {m \in msgs : m.type = type}
+
+-----------------------------------------------------------------------------
+\* All agree on the order of the servers.
+
+Layouts == {layout} \cup {known[s] : s \in Server} \cup Sent("Layout")
+IsInChain(s) == s \in Elements(layout.chain)
+
+\* The master numbers its layouts, and adds servers only at the end.
+LayoutsAreIssued ==
+  \A l \in Layouts :
+    /\ l.epoch <= layout.epoch
+    /\ \A k \in Layouts : k.epoch = l.epoch => k = l
+    /\ IsPrefix(SelectSeq(l.chain, IsInChain), layout.chain)
+
+\* A server joins once, and is removed only when it has stopped.
+OutsidersAreSilent ==
+  /\ Cardinality(Elements(layout.chain)) = Len(layout.chain)
+  /\ \A s \in Server :
+       IF s \in spare THEN ~ IsInChain(s) /\ ~ Serves(s)
+       ELSE IsInChain(s) \/ status[s] = "stopped"
+
+\* A history that can still be installed was handed over by a server that
+\* had given up being the tail.
+Handovers == {m \in Sent("History") : status[m.to] = "empty"}
+
+NoTailInHandover ==
+  Handovers # {} => \A s \in Server : Serves(s) => ~ IsTail(known[s], s)
+
+OneChain == LayoutsAreIssued /\ OutsidersAreSilent /\ NoTailInHandover
+
+-----------------------------------------------------------------------------
+\* What a client or a server has sent is true.
+
+\* A client gives each operation a new number, and repeats it unchanged.
+RequestsWereMade ==
+  \A r \in Sent("Request") \cup UNION {Elements(hist[s]) : s \in Server} :
+    /\ r.id <= id[r.client]
+    /\ r.id = id[r.client] => asked[r.client] \subseteq {r.op}
+
+\* A server passes on only what it has applied, under the same number.
+SendersHaveApplied ==
+  /\ \A s \in Server : ~ Serves(s) => hist[s] = <<>>
+  /\ \A m \in Sent("Update") : status[m.from] # "stopped" =>
+       m.n \in DOMAIN hist[m.from] /\ hist[m.from][m.n] = m.request
+  /\ \A m \in Sent("History") : status[m.from] # "stopped" =>
+       Serves(m.from) /\ IsPrefix(m.hist, hist[m.from])
+
+\* The histories from which a client can yet be answered.
+Histories ==
+  {hist[s] : s \in {t \in Server : Serves(t)}} \cup {m.hist : m \in Handovers}
+
+\* Acknowledgements and replies begin at a tail, which gets an update last.
+ConfirmedIsEverywhere ==
+  \A h \in Histories :
+    /\ \A s \in Server : acked[s] <= Len(h)
+    /\ \A m \in Sent("Ack") : m.n <= Len(h)
+    /\ \A m \in Sent("Reply") : \A op \in asked[m.to] :
+         m.id = id[m.to] /\ ~ IsQuery(op) =>
+           \E n \in DOMAIN h : /\ h[n].client = m.to /\ h[n].id = m.id
+                               /\ m.answer = AnswerAfter(h, n - 1, op)
+
+ClaimsAreTrue == RequestsWereMade /\ SendersHaveApplied /\ ConfirmedIsEverywhere
+
+-----------------------------------------------------------------------------
+\* A server forgets nothing until it stops, and then it stops for good.
+ServersOnlyAdvance ==
+  [][\A s \in Server : status'[s] # "stopped" =>
+       /\ status[s] \in {"empty", status'[s]}
+       /\ IsPrefix(hist[s], hist'[s])
+       /\ known[s].epoch <= known'[s].epoch]_serverVars
+=============================================================================

@@ -1,0 +1,6 @@
+--------------------- MODULE MCQuorumRegisterFreeHistory --------------------
+(***************************************************************************)
+(* The free models with the history that the refinement needs.             *)
+(***************************************************************************)
+EXTENDS MCQuorumRegisterFree, QuorumRegisterHistory
+=============================================================================
