@@ -12,7 +12,7 @@
 (* versions, each write before its reads.  This last step is not proved    *)
 (* here.  Models check it, as LinearObjectSpec of CapRegisterHistory.      *)
 (***************************************************************************)
-EXTENDS CapRegister
+EXTENDS CapRegisterInvariants
 
 ASSUME Rank \in [Node -> Nat] /\ IsFiniteSet(Node) /\ Node # {}
 
@@ -49,26 +49,8 @@ HistoryTypeOK ==
   /\ finished \in Nat /\ earlier \in [Node -> Nat]
   /\ holders \subseteq Node /\ witnesses \in [Node -> SUBSET Node]
 
-Has(n, number)    == copy[n].number >= number
-IsMajority(nodes) == 2 * Cardinality(nodes) > Cardinality(Node)
-
 -----------------------------------------------------------------------------
 \* What holds of an available register too.
-
-\* A node sends its own copy, which only grows, and only to other nodes.
-SenderHasCopy ==
-  \A n, m \in Node : \A i \in DOMAIN msgs[n][m] :
-    n # m /\ Has(n, msgs[n][m][i].copy.number)
-
-\* A reply counts only if it is at least as new as the offer.
-HeardHaveOffer ==
-  \A n \in Node : \A m \in heard[n] \cup {n} : Has(m, offered[n].number)
-
-\* A reply repeats the round of its question, so a new round has none yet.
-RoundsHaveBegun ==
-  \A n, m \in Node : \A i \in DOMAIN msgs[n][m] :
-    LET sent == msgs[n][m][i]
-    IN  sent.round <= IF sent.type = "Ask" THEN round[n] ELSE round[m]
 
 \* Who has confirmed a version never goes back behind it.
 FinishedIsKept ==

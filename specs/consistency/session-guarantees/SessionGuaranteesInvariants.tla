@@ -1,0 +1,66 @@
+--------------------- MODULE SessionGuaranteesInvariants --------------------
+(***************************************************************************)
+(* Why a vector can stand for the past of a session.  A wrong step breaks  *)
+(* this before a client moves to a replica that is behind.                 *)
+(***************************************************************************)
+EXTENDS SessionGuarantees
+
+Channel(n, m) == {msgs[n][m][i] : i \in DOMAIN msgs[n][m]}
+AllEntries    == UNION {log[r] : r \in Replica}
+
+\* The entries for which a vector stands, and those of a session.
+Within(v) == {e \in AllEntries : e.number <= v[e.replica]}
+PastOf(c) == Within(readVector[c]) \cup Within(writeVector[c])
+
+-----------------------------------------------------------------------------
+\* A request is served once, by a replica that keeps the entry and never uses
+\* its number again.
+EntriesAreUnique ==
+  \A e \in AllEntries :
+    /\ e \in log[e.replica] /\ e.request <= requests[e.client]
+    /\ \A d \in AllEntries \ {e} :
+         /\ d.replica = e.replica => d.number # e.number
+         /\ d.client = e.client => d.request # e.request
+
+\* An update is an earlier log of its sender, so it has no gaps either.
+UpdatesAreLogs ==
+  \A r, s \in Replica : \A m \in Channel(r, s) :
+    m.entries \subseteq log[r] /\ m.entries = Within(VectorOf(m.entries))
+
+\* A client adds each answer to its vectors.
+VectorsCoverResult == \A c \in Client : result[c] \subseteq PastOf(c)
+
+\* A client waits for one thing at a time, so an answer needs no number.
+OneRequestAtATime ==
+  \A c \in Client :
+    LET Count(r) == Len(msgs[c][r]) + Len(msgs[r][c])
+        busy == {r \in Replica : Count(r) > 0}
+    IN  IF asked[c] = "nothing" \/ refused[c] THEN busy = {}
+        ELSE \E r \in busy : busy = {r} /\ Count(r) = 1
+
+\* A request carries the whole past of its session, also when it is repeated.
+TokensCoverPast ==
+  \A c \in Client, r \in Replica : \A m \in Channel(c, r) :
+    /\ m.op = asked[c] /\ m.request = requests[c]
+    /\ PastOf(c) \subseteq Within(m.token)
+
+\* A replica serves a client only when it has that past.
+AnswersFollowPast ==
+  \A c \in Client, r \in Replica : \A m \in Channel(r, c) : m.type = "Done" =>
+    /\ PastOf(c) \cup m.entries \subseteq log[r]
+    /\ m.entries \subseteq Within(m.vector)
+    /\ IF asked[c] = "read" THEN PastOf(c) \subseteq m.entries
+       ELSE \A d \in PastOf(c), e \in m.entries : d.number < e.number
+
+VectorsAreTrue ==
+  /\ EntriesAreUnique /\ UpdatesAreLogs /\ VectorsCoverResult
+  /\ OneRequestAtATime /\ TokensCoverPast /\ AnswersFollowPast
+
+-----------------------------------------------------------------------------
+\* Nobody forgets, and an entry travels with all that its replica had.
+PastIsKept ==
+  [][/\ \A r \in Replica : log[r] \subseteq log'[r]
+     /\ \A c \in Client : PastOf(c) \subseteq PastOf(c)'
+     /\ \A r, s \in Replica :
+          \A m \in Channel(r, s)' \ Channel(r, s) : log[r] \subseteq m.entries]_vars
+=============================================================================
