@@ -48,8 +48,9 @@ class WalkTest {
     Catalog catalog = Catalog.load();
     try (SpecFiles files = catalog.extract(catalog.protocol("two-phase-commit"))) {
       Binding<?> wrong = with(Bindings.of("two-phase-commit").orElseThrow(), mutant);
+      WalkModel walk = new WalkModel(files.walks().getFirst().model(), 100, 100);
 
-      WalkReport report = WalkReport.of(files, files.walks().getFirst(), SEED, Optional.of(wrong));
+      WalkReport report = WalkReport.of(files, walk, SEED, Optional.of(wrong));
 
       assertThat(report.difference().orElse("")).as("seed %d", SEED).contains(", step ", words);
     }

@@ -50,8 +50,15 @@ final class WalkComparison<M> {
     return difference;
   }
 
-  /** Says whether the code agrees with a behaviour, up to a step that it is free to leave out. */
+  /**
+   * Compares the code with a behaviour, up to a step that it is free to leave out.
+   *
+   * @return true, for the search goes on after a difference: a violation tells which side is wrong
+   */
   boolean follow(Search.Behaviour behaviour) {
+    if (difference.isPresent()) {
+      return true;
+    }
     List<World<M>> parent = followed.getOrDefault(behaviour.parent(), List.of(cluster.initial()));
     List<World<M>> worlds =
         new ArrayList<>(parent.subList(0, Math.min(behaviour.shared() + 1, parent.size())));
@@ -65,7 +72,7 @@ final class WalkComparison<M> {
             .or(() -> follow(behaviour.steps(), worlds))
             .map(text -> "behaviour " + behaviour.number() + ", " + text);
     steps += Math.max(0, worlds.size() - 1 - behaviour.shared());
-    return difference.isEmpty();
+    return true;
   }
 
   private Optional<String> follow(List<SpecStep> run, List<World<M>> worlds) {
