@@ -39,14 +39,22 @@ public final class IsolationChecker {
   private final Requirement requirement;
   private final Budget budget;
 
+  /**
+   * Callers that name a {@link Consistency} may switch over the kinds up to G2 without a default.
+   */
+  private final boolean kindsUpToG2;
+
   /** Creates a checker for what a database promises, with the default budget. */
   public IsolationChecker(Items items, Consistency consistency) {
     this(items, consistency, Budget.DEFAULT);
   }
 
-  /** Creates a checker for the {@link IsolationLevel} of the same name. */
+  /**
+   * Creates a checker for the {@link IsolationLevel} of the same name. It reports {@link
+   * AnomalyKind#NO_SNAPSHOTS} as G-nonadjacent, and {@link AnomalyKind#NO_SERIAL_ORDER} as G2.
+   */
   public IsolationChecker(Items items, Consistency consistency, Budget budget) {
-    this(items, consistency.level(), budget);
+    this(items, Requirement.of(consistency.level()), budget, true);
   }
 
   /** Creates a checker for what a database promises, with the default budget. */
@@ -61,13 +69,15 @@ public final class IsolationChecker {
    *     tried
    */
   public IsolationChecker(Items items, IsolationLevel level, Budget budget) {
-    this(items, Requirement.of(level), budget);
+    this(items, Requirement.of(level), budget, false);
   }
 
-  private IsolationChecker(Items items, Requirement requirement, Budget budget) {
+  private IsolationChecker(
+      Items items, Requirement requirement, Budget budget, boolean kindsUpToG2) {
     this.items = items;
     this.requirement = requirement;
     this.budget = budget;
+    this.kindsUpToG2 = kindsUpToG2;
   }
 
   /**
@@ -94,7 +104,8 @@ public final class IsolationChecker {
    * Returns a checker for which this kind of anomaly is no violation. If it is {@linkplain
    * AnomalyKind#isCycle a cycle}, all milder cycles are allowed with it: G0, G1c, G-single,
    * G-nonadjacent and G2 are each milder than the one before. Otherwise the reads that show it are
-   * left out, and the rest of the history has to meet the level.
+   * left out, and the rest of the history has to meet the level. They still count for the weaker
+   * levels that permit it.
    */
   public IsolationChecker allowing(AnomalyKind kind) {
     return allowing(kind, Anomaly.Order.NONE);
@@ -107,7 +118,7 @@ public final class IsolationChecker {
    * @throws IllegalArgumentException if there is an order, and the kind is no cycle
    */
   public IsolationChecker allowing(AnomalyKind kind, Anomaly.Order order) {
-    return new IsolationChecker(items, requirement.allowing(kind, order), budget);
+    return new IsolationChecker(items, requirement.allowing(kind, order), budget, kindsUpToG2);
   }
 
   /** Says whether an anomaly is a violation: the level excludes it, and it is not allowed. */
@@ -128,11 +139,12 @@ public final class IsolationChecker {
     Optional<String> exhausted = Optional.empty();
     try {
       TransactionReader reader = TransactionReader.read(history, items == Items.LISTS, allowance);
-      Evidence evidence = infer(reader, findings, allowance);
+      Evidence evidence = infer(reader, requirement, findings, allowance);
       Optional<Anomaly> violation = Optional.empty();
       if (!isViolated(findings)) {
-        for (Rules rules : requirement.toDecide()) {
-          violation = violation.or(() -> Decision.violation(evidence, rules, allowance));
+        violation = decide(evidence, requirement, allowance);
+        if (violation.isEmpty() && !findings.excused().isEmpty()) {
+          violation = decideWithMoreReads(reader, requirement, allowance);
         }
         holds = violation.isEmpty();
       }
@@ -140,7 +152,10 @@ public final class IsolationChecker {
       if (violation.filter(anomaly -> anomaly.weakest().areOfVisibility()).isEmpty()) {
         exhausted = findMore(evidence, holds, findings, allowance);
       }
-      violation.filter(anomaly -> isNew(anomaly, findings)).ifPresent(findings::add);
+      violation
+          .filter(anomaly -> isNew(anomaly, findings))
+          .map(this::named)
+          .ifPresent(findings::add);
     } catch (Allowance.Exhausted e) {
       exhausted = Optional.ofNullable(e.getMessage());
     }
@@ -152,18 +167,56 @@ public final class IsolationChecker {
         holds ? Optional.empty() : exhausted);
   }
 
+  private static Optional<Anomaly> decide(
+      Evidence evidence, Requirement asked, Allowance allowance) {
+    Optional<Anomaly> violation = Optional.empty();
+    for (Rules rules : asked.toDecide()) {
+      violation = violation.or(() -> Decision.violation(evidence, rules, allowance));
+    }
+    return violation;
+  }
+
+  /** Finds a violation of weaker rules in the reads that were left out for those that are met. */
+  private Optional<Anomaly> decideWithMoreReads(
+      TransactionReader reader, Requirement met, Allowance allowance) {
+    Requirement weaker = met.withMoreReads().orElse(null);
+    if (weaker == null || weaker.cycles().isEmpty()) {
+      return Optional.empty();
+    }
+    Findings findings = new Findings(weaker.excused());
+    Evidence evidence = infer(reader, weaker, findings, allowance);
+    return findings.anomalies().stream()
+        .filter(this::forbids)
+        .findFirst()
+        .or(() -> decide(evidence, weaker, allowance))
+        .or(() -> decideWithMoreReads(reader, weaker, allowance));
+  }
+
   /** Returns the evidence of all reads but those that show an allowed anomaly. */
-  private Evidence infer(TransactionReader reader, Findings findings, Allowance allowance) {
+  private Evidence infer(
+      TransactionReader reader, Requirement asked, Findings findings, Allowance allowance) {
     Evidence evidence = Evidence.of(reader, requirement.level().rules(), findings, allowance);
     if (findings.excused().isEmpty()) {
       return evidence;
     }
-    Findings rest = new Findings(requirement.excused());
-    evidence = infer(reader.without(findings.excused(), allowance), rest, allowance);
+    Findings rest = new Findings(asked.excused());
+    evidence = infer(reader.without(findings.excused(), allowance), asked, rest, allowance);
     if (!isViolated(findings)) {
       rest.anomalies().stream().filter(this::forbids).forEach(findings::add);
     }
     return evidence;
+  }
+
+  private Anomaly named(Anomaly anomaly) {
+    AnomalyKind kind =
+        switch (anomaly.kind()) {
+          case NO_SNAPSHOTS -> AnomalyKind.G_NONADJACENT;
+          case NO_SERIAL_ORDER -> AnomalyKind.G2;
+          default -> anomaly.kind();
+        };
+    return kindsUpToG2
+        ? new Anomaly(kind, anomaly.order(), anomaly.transactions(), anomaly.sentences())
+        : anomaly;
   }
 
   private boolean isViolated(Findings findings) {
@@ -195,6 +248,7 @@ public final class IsolationChecker {
       try {
         if (!holds && asked.include(rules) && !asked.equals(rules) && !findings.exclude(rules)) {
           Decision.violation(evidence, rules, allowance.atMost(EXTRA_STEPS))
+              .map(this::named)
               .ifPresent(findings::add);
         }
       } catch (Allowance.Exhausted e) {

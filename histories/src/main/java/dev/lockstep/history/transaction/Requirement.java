@@ -5,6 +5,7 @@ import dev.lockstep.history.transaction.Rules.Cycles;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +70,35 @@ record Requirement(IsolationLevel level, List<Rules> cycles, Set<AnomalyKind> ex
       case NONADJACENT -> Optional.of(Cycles.SINGLE);
       case ALL -> Optional.of(Cycles.NONADJACENT);
     };
+  }
+
+  /**
+   * Returns what still holds for the reads that show the mildest excused anomaly: the rules that
+   * permit it anyway. A lost update excuses no G1c, since read committed has lost updates.
+   */
+  Optional<Requirement> withMoreReads() {
+    return excused.stream().max(Comparator.comparing(AnomalyKind::weakest)).map(this::below);
+  }
+
+  private Requirement below(AnomalyKind kind) {
+    // Unlike other cases of G-single, a lost update is causally consistent.
+    Cycles most =
+        kind == AnomalyKind.LOST_UPDATE
+            ? Cycles.CAUSAL
+            : strongestWith(kind, Order.NONE).orElse(null);
+    List<Rules> fewer = new ArrayList<>();
+    if (most != null) {
+      for (Rules rules : cycles) {
+        Rules left = new Rules(Collections.min(List.of(most, rules.cycles())), rules.order());
+        fewer.add(
+            left.areOfVisibility() && left.order() == Order.REALTIME
+                ? new Rules(Cycles.DEPENDENCIES, Order.REALTIME)
+                : left);
+      }
+    }
+    Set<AnomalyKind> worse = EnumSet.copyOf(excused);
+    worse.removeIf(other -> other.weakest() == kind.weakest());
+    return new Requirement(level, List.copyOf(fewer), worse);
   }
 
   /** Returns the rules that have to be decided: those that no other includes. */

@@ -107,4 +107,23 @@ class AllowedAnomaliesTest {
                     .extracting(Transaction::name)
                     .containsExactly("T5", "T6", "T7"));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REGISTERS, LOST_UPDATE, G1C, [r x 3] [w x 1] [w y 1] / [r x 3] [w x 2] / [r y 1] [w x 3]",
+    "REGISTERS, LOST_UPDATE, FRACTURED_READ, [r x nil] [w x 1] [w y 1] / [r y 1] [r x nil] [w x 2]",
+    "REGISTERS, INTERNAL, G1C, [r x nil] [r x 1] [w y 1] / [r y 1] [w x 1]",
+    "LISTS, G1A, G0, [append x 1] [append x 3] / [append x 2] / [append x 4] fails / [r x [1 2 3"
+        + " 4]]"
+  })
+  void an_allowed_read_still_counts_for_the_levels_that_permit_it(
+      Items items, AnomalyKind allowed, AnomalyKind hidden, String transactions) throws Exception {
+    Isolation found =
+        new IsolationChecker(items, IsolationLevel.SERIALIZABLE)
+            .allowing(allowed)
+            .check(history(transactions));
+
+    assertThat(found.verdict()).isEqualTo(VIOLATED);
+    assertThat(found.anomalies()).extracting(Anomaly::kind).contains(allowed, hidden);
+  }
 }

@@ -79,7 +79,9 @@ class OrderOfWritesTest {
     }
     Collections.shuffle(transactions, new Random(1));
 
-    Isolation found = check(Consistency.SERIALIZABLE, transactions);
+    Isolation found =
+        new IsolationChecker(Items.REGISTERS, IsolationLevel.SERIALIZABLE)
+            .check(history(transactions));
 
     assertThat(found.anomalies()).extracting(Anomaly::name).containsExactly("no snapshots");
     assertThat(found.anomalies().getFirst().transactions()).hasSize(CROSSED.size());
@@ -143,5 +145,12 @@ class OrderOfWritesTest {
     }
 
     assertThat(found.verdict()).isEqualTo(HistoryVerdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void a_checker_for_a_consistency_gives_no_kind_beyond_g2() throws Exception {
+    assertThat(check(Consistency.SERIALIZABLE, CROSSED).anomalies())
+        .extracting(Anomaly::kind)
+        .containsExactly(AnomalyKind.G_NONADJACENT);
   }
 }
