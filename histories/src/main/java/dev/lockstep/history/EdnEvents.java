@@ -9,7 +9,6 @@ import us.bpsm.edn.Keyword;
 import us.bpsm.edn.TaggedValue;
 import us.bpsm.edn.parser.Parseable;
 import us.bpsm.edn.parser.Parser;
-import us.bpsm.edn.parser.Parsers;
 
 /** Reads events from EDN: maps one after the other, or in one vector or list. */
 final class EdnEvents {
@@ -63,7 +62,7 @@ final class EdnEvents {
   }
 
   private void events() throws IOException, HistoryException {
-    Parser parser = Parsers.newParser(Parsers.defaultConfiguration());
+    Parser parser = EdnValues.parser();
     int first = text.skip();
     int end = first == '[' ? ']' : first == '(' ? ')' : Parseable.END_OF_INPUT;
     if (end != Parseable.END_OF_INPUT) {

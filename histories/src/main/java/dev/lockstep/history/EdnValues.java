@@ -2,6 +2,9 @@ package dev.lockstep.history;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -12,11 +15,35 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import us.bpsm.edn.Keyword;
 import us.bpsm.edn.TaggedValue;
+import us.bpsm.edn.parser.AbstractInstantHandler;
+import us.bpsm.edn.parser.ParsedInstant;
+import us.bpsm.edn.parser.Parser;
+import us.bpsm.edn.parser.Parsers;
 
 /** Values of what the parser of EDN makes; of each keyword there is one. */
 final class EdnValues {
 
   private final Map<Object, Value> words = new HashMap<>();
+
+  /**
+   * The parser's own dates print without fractions of a second, so different ones would be equal.
+   */
+  private static final class ExactInstants extends AbstractInstantHandler {
+    @Override
+    protected Instant transform(ParsedInstant at) {
+      return LocalDateTime.of(at.years, at.months, at.days, at.hours, at.minutes, 0, at.nanoseconds)
+          .plusSeconds(at.seconds) // A leap second is the 60th.
+          .minusMinutes(at.offsetSign * (60L * at.offsetHours + at.offsetMinutes))
+          .toInstant(ZoneOffset.UTC);
+    }
+  }
+
+  static Parser parser() {
+    return Parsers.newParser(
+        Parsers.newParserConfigBuilder()
+            .putTagHandler(Parser.Config.EDN_INSTANT, new ExactInstants())
+            .build());
+  }
 
   /** Returns the value of an object that the parser made. */
   Value of(@Nullable Object object) {

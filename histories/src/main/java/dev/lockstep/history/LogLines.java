@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import us.bpsm.edn.EdnException;
 import us.bpsm.edn.Keyword;
 import us.bpsm.edn.parser.Parser;
-import us.bpsm.edn.parser.Parsers;
 
 /**
  * Reads events from lines as Jepsen prints them, in its {@code history.txt} and among others on its
@@ -42,7 +41,7 @@ final class LogLines {
   private final String file;
   private final HistoryBuilder builder;
   private final EdnValues values = new EdnValues();
-  private final Parser parser = Parsers.newParser(Parsers.defaultConfiguration());
+  private final Parser parser = EdnValues.parser();
 
   private LogLines(String file, HistoryBuilder builder) {
     this.file = file;

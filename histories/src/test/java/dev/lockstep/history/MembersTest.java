@@ -39,4 +39,11 @@ class MembersTest {
   void a_text_that_looks_like_a_map_has_no_members() throws Exception {
     assertThat(value("\"{1 2}\"").members()).isEmpty();
   }
+
+  @Test
+  void instants_are_equal_only_if_they_are_the_same_moment() throws Exception {
+    assertThat(value("{#inst \"2020-01-01T01:30:00.000001+01:30\" 1}").members().orElseThrow())
+        .containsKey(value("#inst \"2020-01-01T00:00:00.000001Z\""))
+        .doesNotContainKey(value("#inst \"2020-01-01T00:00:00.000002Z\""));
+  }
 }
