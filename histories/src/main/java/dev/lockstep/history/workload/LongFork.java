@@ -21,9 +21,12 @@ final class LongFork implements Rule {
   /** A read, and the keys for which it found a value. */
   private record View(Operation read, Set<Value> seen) {}
 
+  /** The value of a key, and the position in the log from which it can be read. */
+  private record Write(Value value, int from) {}
+
   @Override
   public void check(List<Operation> operations, Findings findings) throws HistoryException {
-    Map<Value, Value> written = written(operations, findings);
+    Map<Value, Write> written = written(operations, findings);
     boolean logsWrites =
         operations.stream().anyMatch(operation -> operation.function().equals("write"));
     Map<Set<Value>, List<View>> groups = new LinkedHashMap<>();
@@ -32,6 +35,9 @@ final class LongFork implements Rule {
       Map<Value, Value> answer =
           steps(read.result(), "r")
               .orElseThrow(() -> findings.badAnswer(read, "one step [r key value] for each key"));
+      if (!answer.keySet().containsAll(steps(read.argument(), "r").orElse(Map.of()).keySet())) {
+        throw findings.badAnswer(read, "all keys of its invocation");
+      }
       if (!groups.containsKey(answer.keySet()) && !Collections.disjoint(grouped, answer.keySet())) {
         throw findings.badAnswer(read, "all keys of an earlier read or none of them");
       }
@@ -43,13 +49,16 @@ final class LongFork implements Rule {
         }
         seen.add(step.getKey());
         if (!logsWrites) {
-          written.putIfAbsent(step.getKey(), step.getValue());
+          written.putIfAbsent(step.getKey(), new Write(step.getValue(), 0));
         }
-        if (!step.getValue().equals(written.get(step.getKey()))) {
+        Write write = written.get(step.getKey());
+        if (write == null
+            || !write.value().equals(step.getValue())
+            || read.returned() < write.from()) {
           findings.violation(
               "unexpected",
               Findings.show(step.getValue())
-                  + " is not what was written to key "
+                  + " is not what had been written to key "
                   + Findings.show(step.getKey()),
               read);
         }
@@ -59,16 +68,16 @@ final class LongFork implements Rule {
     groups.values().forEach(views -> compare(views, findings));
   }
 
-  private static Map<Value, Value> written(List<Operation> operations, Findings findings)
+  private static Map<Value, Write> written(List<Operation> operations, Findings findings)
       throws HistoryException {
-    Map<Value, Value> written = new HashMap<>();
+    Map<Value, Write> written = new HashMap<>();
     for (Operation write : Rule.attempted(operations, "write")) {
       Map<Value, Value> steps =
           steps(write.argument(), "w")
               .orElseThrow(
                   () -> findings.badArgument(write, "one step [w key value] for each key"));
       for (Map.Entry<Value, Value> step : steps.entrySet()) {
-        if (written.put(step.getKey(), step.getValue()) != null) {
+        if (written.put(step.getKey(), new Write(step.getValue(), write.invoked())) != null) {
           throw findings.badInvocation(
               write, "key " + Findings.show(step.getKey()) + " is written a second time");
         }

@@ -40,6 +40,8 @@ class WorkloadCommandTest {
           unique-ids | generate | 2 | log.edn:2
           long-fork | write [[:w 0 1]]; read -> [[:r 0 1] [:r 1 nil]] | 0 | holds
           long-fork | write [[:w 0 1]]; read -> [[:r 0 2]] | 1 | unexpected
+          long-fork | read -> [[:r 0 1]]; write [[:w 0 1]] | 1 | unexpected
+          long-fork | read [[:r 0 nil] [:r 1 nil]] -> [[:r 0 1]] | 2 | all keys of its invocation
           long-fork | write [[:w 0 1]]; write [[:w 0 2]] | 2 | log.edn:3
           long-fork | read -> [[:r 0 1]]; read -> [[:r 0 1] [:r 1 1]] | 2 | log.edn:4
           """)
