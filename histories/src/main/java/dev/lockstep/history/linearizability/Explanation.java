@@ -42,14 +42,17 @@ final class Explanation<S> {
   private final Value key;
   private final SequentialObject<S> object;
   private final List<Operation> operations;
+  private final long deadline;
   private long windowSteps;
 
   /**
    * Creates one.
    *
    * @param operations those that did not fail, in the order of their invocations
+   * @param deadline by {@link System#nanoTime}; after it, a model of the user's is not asked
    */
-  Explanation(Value key, SequentialObject<S> object, List<Operation> operations) {
+  Explanation(Value key, SequentialObject<S> object, List<Operation> operations, long deadline) {
+    this.deadline = deadline;
     this.key = key;
     this.object = object;
     this.operations = operations;
@@ -251,10 +254,29 @@ final class Explanation<S> {
                 operation -> operation.invoked() < stuck.returned() && operation.returned() >= from)
             .toList();
     OrderSearch<S> attempt = new OrderSearch<>(object, inside, required::contains, states, true);
+    long steps = Math.clamp(WINDOW_STEPS - windowSteps, 1, ATTEMPT_STEPS);
     OrderSearch.Answer found =
-        attempt.run(Math.clamp(WINDOW_STEPS - windowSteps, 1, ATTEMPT_STEPS));
+        object instanceof OwnObject ? runOwn(attempt, steps) : attempt.run(steps);
     windowSteps += attempt.steps();
     return found == OrderSearch.Answer.NONE;
+  }
+
+  /**
+   * A window tries operations in states that they cannot meet in this history. A model of the
+   * user's need not be defined there, and that must not cost the verdict.
+   */
+  private OrderSearch.Answer runOwn(OrderSearch<S> attempt, long steps) {
+    OrderSearch.Answer found = OrderSearch.Answer.OPEN;
+    try {
+      while (found == OrderSearch.Answer.OPEN
+          && attempt.steps() < steps
+          && System.nanoTime() - deadline < 0) {
+        found = attempt.run(1);
+      }
+      return found;
+    } catch (RuntimeException undefined) {
+      return OrderSearch.Answer.OPEN;
+    }
   }
 
   /** Those of the last operations to return that were invoked within their run, and the last. */

@@ -90,7 +90,7 @@ public final class LinearizabilityChecker {
       Optional<Partition<?>> failed =
           open.stream().filter(tried -> tried.answer() == OrderSearch.Answer.NONE).findFirst();
       if (failed.isPresent()) {
-        Explanation.Found found = failed.get().failure();
+        Explanation.Found found = failed.get().failure(deadline);
         return new Explained(
             new Linearizability(
                 HistoryVerdict.VIOLATED,
@@ -162,9 +162,6 @@ public final class LinearizabilityChecker {
   /** Every partition searches for a while; what comes after one that failed is not needed. */
   private static final class Round {
 
-    /** How often the clock and the memory are looked at. */
-    private static final long SLICE = 50_000;
-
     private final List<Partition<?>> partitions;
     private final long steps;
     private final long deadline;
@@ -219,12 +216,12 @@ public final class LinearizabilityChecker {
     private void work() {
       for (int i = next.getAndIncrement(); i < partitions.size(); i = next.getAndIncrement()) {
         Partition<?> partition = partitions.get(i);
-        for (long left = steps; left > 0 && i < failed.get(); left -= SLICE) {
+        for (long left = steps; left > 0 && i < failed.get(); left -= partition.slice()) {
           if (kept.get() >= most || System.nanoTime() - deadline >= 0) {
             return;
           }
           int before = partition.size();
-          partition.run(Math.min(left, SLICE));
+          partition.run(Math.min(left, partition.slice()));
           kept.addAndGet(partition.size() - before);
           if (partition.answer() != OrderSearch.Answer.OPEN) {
             break;

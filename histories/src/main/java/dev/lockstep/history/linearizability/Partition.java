@@ -12,6 +12,8 @@ final class Partition<S> {
   /** A search is hard when it has cost this much for each operation. */
   private static final long HARD = 16;
 
+  private static final long SLICE = 50_000;
+
   private final Value key;
   private final SequentialObject<S> object;
   private final List<Operation> operations;
@@ -58,6 +60,11 @@ final class Partition<S> {
 
   OrderSearch.Answer answer() {
     return answer;
+  }
+
+  /** Returns after how many steps the budget is looked at. Those of an own model may be slow. */
+  long slice() {
+    return object instanceof OwnObject ? 1 : SLICE;
   }
 
   /** Goes on searching, if that is not finished; forgets what is no longer needed. */
@@ -113,8 +120,8 @@ final class Partition<S> {
   }
 
   /** Returns why there is no order, once that is the answer. */
-  Explanation.Found failure() {
-    Explanation<S> explanation = new Explanation<>(key, object, operations);
+  Explanation.Found failure(long deadline) {
+    Explanation<S> explanation = new Explanation<>(key, object, operations, deadline);
     DirectCheck.Conflict found = conflict;
     if (found == null) {
       return explanation.ofSearch(search());

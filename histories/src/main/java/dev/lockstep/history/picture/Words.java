@@ -25,10 +25,12 @@ public final class Words {
         : call + " -> " + shorten(operation.result().toString());
   }
 
+  /** Only of the built-in commands is it known that nil, or their argument, just means done. */
   private static boolean isQuestion(String function) {
     return switch (function) {
-      case "read", "get", "contains", "dequeue", "pop" -> true;
-      default -> false;
+      case "write", "put", "append", "cas", "delete", "enqueue", "push" -> false;
+      case "acquire", "release", "add", "remove", "txn", "transfer" -> false;
+      default -> true;
     };
   }
 

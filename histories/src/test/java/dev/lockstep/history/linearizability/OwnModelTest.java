@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.history.Cases;
 import dev.lockstep.history.Clients;
 import dev.lockstep.history.Clients.Call;
+import dev.lockstep.history.Histories;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class OwnModelTest {
@@ -97,5 +99,30 @@ class OwnModelTest {
               .isEqualTo(holds ? HistoryVerdict.HOLDS : HistoryVerdict.VIOLATED);
         });
     assertThat(seen).hasSize(2);
+  }
+
+  @Test
+  void the_budget_is_looked_at_after_every_step_since_one_may_be_slow() throws Exception {
+    AtomicInteger steps = new AtomicInteger();
+    ObjectModel<Integer> wide =
+        new ObjectModel<>() {
+          @Override
+          public List<Integer> initial() {
+            return List.of(0);
+          }
+
+          @Override
+          public List<Integer> step(Integer state, Operation operation) {
+            steps.incrementAndGet();
+            return List.of(1, 2, 3, 4, 5);
+          }
+        };
+
+    Linearizability found =
+        new LinearizabilityChecker(wide, new Budget(1, Budget.DEFAULT.time()), 1)
+            .check(Histories.of("0i roll 1; 0o roll 1; 0i roll 1; 0o roll 1"));
+
+    assertThat(found.verdict()).isEqualTo(HistoryVerdict.INCONCLUSIVE);
+    assertThat(steps).hasValue(1);
   }
 }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -38,6 +39,9 @@ final class CallingModule {
   private static final Pattern FUNCTION = Pattern.compile("[A-Za-z][\\w-]*");
   private static final Pattern WORD_START = Pattern.compile("(?:^|[-_])(\\w)");
 
+  /** A module that extends Sequences cannot define these. */
+  private static final Set<String> TAKEN = Set.of("Append", "Head", "Len", "Seq", "Tail");
+
   private static final String HEAD =
       """
       ---- MODULE LockstepCalls ----
@@ -48,9 +52,12 @@ final class CallingModule {
       LockstepNext ==
       """;
 
-  /** One line for each action, so that the line of an error says which is missing. */
+  /**
+   * One line for each action, so that the line of an error says which is missing. In a conjunction,
+   * the engine would evaluate the quantifiers of an action for the calls of all others, too.
+   */
   private static final String BRANCH =
-      "  \\/ lockstepCall[1] = \"%1$s\" /\\ %2$s /\\ UNCHANGED lockstepCall\n";
+      "  \\/ IF lockstepCall[1] = \"%1$s\" THEN %2$s /\\ UNCHANGED lockstepCall ELSE FALSE\n";
 
   private final SpecSource source;
   private final History history;
@@ -93,8 +100,9 @@ final class CallingModule {
     try {
       return Spec.load(new SpecSource(NAME, directories, source.configName(), config));
     } catch (SpecException e) {
+      String message = String.valueOf(e.getMessage()).replace(NAME, source.module());
       if (!e.file().endsWith(NAME + ".tla")) {
-        throw e;
+        throw new SpecException(e.file(), e.line(), e.column(), message, e);
       }
       int branch = e.line() - (int) HEAD.lines().count() - 1;
       if (branch >= 0 && branch < callers.size()) {
@@ -104,7 +112,7 @@ final class CallingModule {
             "module %s has no action %s(op) for the operation '%s'"
                 .formatted(source.module(), action(caller), caller.function()));
       }
-      String message = String.valueOf(e.getMessage());
+
       if (branch == callers.size()
           && internal.equals(INTERNAL)
           && message.contains("Unknown operator")) {
@@ -120,18 +128,24 @@ final class CallingModule {
     return new SpecException(file.toString(), 0, 0, problem + "\n  " + HINT, null);
   }
 
-  /** Returns where an error is, in parentheses, if that is in a file of the user's. */
-  static String place(SpecException error) {
+  /** Returns an error of evaluation, with its place if that is in a file of the user's. */
+  static String problem(SpecException error) {
+    String message =
+        String.valueOf(error.getMessage())
+            .replace("cannot evaluate LockstepNext: ", "")
+            .replace("LockstepNext", "its action");
     return error.line() == 0 || error.file().endsWith(NAME + ".tla")
-        ? ""
-        : " (" + error.file() + ", line " + error.line() + ")";
+        ? message
+        : message + " (" + error.file() + ", line " + error.line() + ")";
   }
 
   /** Returns {@code KeepAlive} for {@code keep-alive}. */
   private static String action(Operation operation) {
-    return WORD_START
-        .matcher(operation.function())
-        .replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT));
+    String name =
+        WORD_START
+            .matcher(operation.function())
+            .replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT));
+    return TAKEN.contains(name) ? name + "Op" : name;
   }
 
   private HistoryException refusal(Operation operation, String problem) {

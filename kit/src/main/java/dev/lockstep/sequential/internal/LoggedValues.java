@@ -49,10 +49,11 @@ record LoggedValues(Set<String> modelValues) {
   }
 
   /**
-   * Says whether an answer shows a result. Logs have lists for sets, and JSON has texts as keys.
+   * Says whether an answer shows a result. Logs have lists for sets, and JSON has texts as keys. A
+   * text shows a string also if a model value has the same name.
    */
   static boolean shows(TlaValue answer, TlaValue result) {
-    if (answer.equals(result)) {
+    if (answer.equals(result) || asText(answer).equals(result)) {
       return true;
     }
     if (result instanceof TlaValue.SetOf(SortedSet<TlaValue> set)) {
@@ -65,7 +66,8 @@ record LoggedValues(Set<String> modelValues) {
                       .allMatch(
                           element -> list.stream().anyMatch(shown -> shows(shown, element)))));
     }
-    Map<TlaValue, TlaValue> shown = mappings(answer);
+    Map<TlaValue, TlaValue> shown = new HashMap<>();
+    mappings(answer).forEach((key, value) -> shown.put(asText(key), value));
     Map<TlaValue, TlaValue> expected = mappings(result);
     for (Map.Entry<TlaValue, TlaValue> entry : expected.entrySet()) {
       TlaValue key = entry.getKey();
@@ -75,6 +77,12 @@ record LoggedValues(Set<String> modelValues) {
       }
     }
     return !expected.isEmpty() && shown.isEmpty();
+  }
+
+  private static TlaValue asText(TlaValue logged) {
+    return logged instanceof TlaValue.ModelValue && !logged.equals(NIL)
+        ? TlaValue.of(logged.toString())
+        : logged;
   }
 
   private static Map<TlaValue, TlaValue> mappings(TlaValue value) {

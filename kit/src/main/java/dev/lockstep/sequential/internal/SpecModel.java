@@ -162,7 +162,7 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
         effects.add(new Effect(state(step.target()), step.target().get(CallingModule.RESULT)));
       }
     } catch (SpecException e) {
-      throw new Unevaluable(operation, e.getMessage() + CallingModule.place(e));
+      throw new Unevaluable(operation, CallingModule.problem(e));
     }
     if (remembered.size() >= MOST_REMEMBERED) {
       remembered.clear();

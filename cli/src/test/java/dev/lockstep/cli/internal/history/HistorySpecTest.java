@@ -75,6 +75,7 @@ class HistorySpecTest {
   @CsvSource({
     "result, answer, no variable result",
     "Init, Start, Init",
+    "VARIABLES, CONSTANT Nil VARIABLES, Nil of module Pool",
     "List, Internal, Internal",
     "items' =, {} =, items"
   })
@@ -83,5 +84,35 @@ class HistorySpecTest {
     CommandRun run = check(POOL.replace(word, replacement), "drop -> true");
     assertThat(run.err()).contains(text).doesNotContain("LockstepCalls");
     assertThat(run.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          append 5 -> {:ok "ok"}; pick 1 -> 5 | 0 | holds
+          append 5 -> {:ok "ok"}; pick 1 | 1 | was answered nil
+          pick 1 -> 5 | 2 | Pool.tla, line 7
+          """)
+  void an_action_needs_a_meaning_only_for_its_own_calls_in_the_states_that_they_meet(
+      String log, int exit, String text) throws IOException {
+    Files.writeString(folder.resolve("Pool.cfg"), "CONSTANT Client = {ok}");
+    String module =
+        """
+        ---- MODULE Pool ----
+        EXTENDS Naturals, Sequences
+        CONSTANT Client
+        VARIABLES items, result
+        Init == items = <<>> /\\ result = TRUE
+        AppendOp(op) == items' = Append(items, op.value) /\\ result' = [ok |-> "ok"]
+        Pick(op) == \\E i \\in 1..op.value : result' = items[i] /\\ UNCHANGED items
+        ====
+        """;
+
+    CommandRun run = check(module, log);
+
+    assertThat(run.out() + run.err()).contains(text).doesNotContain("LockstepNext");
+    assertThat(run.exitCode()).isEqualTo(exit);
   }
 }
