@@ -1,19 +1,18 @@
 package dev.lockstep.parts;
 
 import dev.lockstep.core.NodeId;
-import dev.lockstep.core.Step;
-import dev.lockstep.failure.swimmembership.Message;
-import dev.lockstep.failure.swimmembership.Message.Gossip;
 import dev.lockstep.failure.swimmembership.Observer;
 import dev.lockstep.failure.swimmembership.Rumour;
 import dev.lockstep.failure.swimmembership.Status;
 import dev.lockstep.failure.swimmembership.Subject;
+import dev.lockstep.failure.swimmembership.internal.Entries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -63,6 +62,7 @@ import java.util.stream.Stream;
  * @see Observer
  * @see Subject
  * @see "SwimMembership.tla"
+ * @see "SwimGroup.tla"
  * @see "A. Das, I. Gupta, A. Motivala: SWIM, 2002"
  */
 public final class Membership {
@@ -75,9 +75,6 @@ public final class Membership {
 
   /** No member begins so many incarnations. */
   private static final long TOO_MANY = Long.MAX_VALUE / 2;
-
-  private static final Observer OBSERVER = new Observer(new NodeId("self"), List.of());
-  private static final Subject SUBJECT = new Subject();
 
   private final NodeId self;
   private final long refutationNanos;
@@ -247,15 +244,11 @@ public final class Membership {
 
   private void refute(Rumour rumour) {
     Known own = known(self);
-    SUBJECT
-        .step(
-            new Subject.State(true, own.rumour.incarnation()),
-            new Subject.Input.Received(new Gossip(rumour)))
-        .map(step -> step.state().incarnation())
+    Entries.refute(own.rumour, rumour)
         // Whoever is accused in the last incarnation cannot refute that: others would refuse all
         // that it tells.
-        .filter(incarnation -> incarnation <= TOO_MANY)
-        .ifPresent(incarnation -> learn(own, new Rumour(Status.ALIVE, incarnation)));
+        .filter(refutation -> refutation.incarnation() <= TOO_MANY)
+        .ifPresent(refutation -> learn(own, refutation));
   }
 
   private void hear(News news, List<Event> events) {
@@ -273,11 +266,7 @@ public final class Membership {
         misses++;
         known.missedAt = misses;
       }
-      take(
-          known,
-          Observer.Probe.NONE,
-          new Observer.Input.Received(new Gossip(news.rumour())),
-          events);
+      take(known, Entries.hear(known.rumour, news.rumour()), events);
     }
   }
 
@@ -298,10 +287,8 @@ public final class Membership {
     }
     List<Event> events = new ArrayList<>();
     Known known = all.get(member);
-    if (known != null
-        && known.rumour.status() == Status.ALIVE
-        && known.rumour.incarnation() == incarnation) {
-      take(known, Observer.Probe.INDIRECT, new Observer.Input.Suspect(), events);
+    if (known != null) {
+      take(known, Entries.suspect(known.rumour, incarnation), events);
     }
     return Collections.unmodifiableList(events);
   }
@@ -316,7 +303,7 @@ public final class Membership {
     List<Event> events = new ArrayList<>();
     for (Known known : all.values()) {
       if (known.rumour.status() == Status.SUSPECT && now - known.sinceNanos >= refutationNanos) {
-        take(known, Observer.Probe.NONE, new Observer.Input.Expire(known.rumour), events);
+        take(known, Entries.expire(known.rumour, known.rumour), events);
       }
     }
     return Collections.unmodifiableList(events);
@@ -411,17 +398,13 @@ public final class Membership {
     return known;
   }
 
-  /** Lets the core take a step, if it has one. */
-  private void take(Known known, Observer.Probe probe, Observer.Input input, List<Event> events) {
-    Status before = known.rumour.status();
-    OBSERVER
-        .step(new Observer.State(known.rumour, probe), input)
-        .map(Step<Observer.State, Message>::state)
-        .ifPresent(
-            state -> {
-              learn(known, state.view());
-              note(known, before, events);
-            });
+  /** Takes the new entry, if there is one. */
+  private void take(Known known, Optional<Rumour> entry, List<Event> events) {
+    if (entry.isPresent()) {
+      Status before = known.rumour.status();
+      learn(known, entry.get());
+      note(known, before, events);
+    }
   }
 
   private void learn(Known known, Rumour rumour) {

@@ -1,0 +1,51 @@
+package dev.lockstep.failure.swimmembership.internal;
+
+import dev.lockstep.core.NodeId;
+import dev.lockstep.failure.swimmembership.Message.Gossip;
+import dev.lockstep.failure.swimmembership.Observer;
+import dev.lockstep.failure.swimmembership.Rumour;
+import dev.lockstep.failure.swimmembership.Status;
+import dev.lockstep.failure.swimmembership.Subject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How one entry of a member list changes. A member is the {@link Subject} of its own entry and an
+ * {@link Observer} of each other one, so these cores decide. Each method returns the new entry, or
+ * nothing if the old one stays.
+ */
+public final class Entries {
+
+  private static final Observer OBSERVER = new Observer(new NodeId("self"), List.of());
+  private static final Subject SUBJECT = new Subject();
+
+  private Entries() {}
+
+  /** Takes a rumour about another member. */
+  public static Optional<Rumour> hear(Rumour entry, Rumour rumour) {
+    return after(entry, Observer.Probe.NONE, OBSERVER.delivery(new Gossip(rumour)));
+  }
+
+  /** Takes a rumour about the owner of the list. */
+  public static Optional<Rumour> refute(Rumour own, Rumour rumour) {
+    return SUBJECT
+        .step(new Subject.State(true, own.incarnation()), SUBJECT.delivery(new Gossip(rumour)))
+        .map(step -> new Rumour(Status.ALIVE, step.state().incarnation()));
+  }
+
+  /** Takes the failure of a probe that began when the entry had this incarnation. */
+  public static Optional<Rumour> suspect(Rumour entry, long incarnation) {
+    return entry.status() == Status.ALIVE && entry.incarnation() == incarnation
+        ? after(entry, Observer.Probe.INDIRECT, new Observer.Input.Suspect())
+        : Optional.empty();
+  }
+
+  /** Takes the end of the time in which a suspicion could be refuted. */
+  public static Optional<Rumour> expire(Rumour entry, Rumour suspicion) {
+    return after(entry, Observer.Probe.NONE, new Observer.Input.Expire(suspicion));
+  }
+
+  private static Optional<Rumour> after(Rumour entry, Observer.Probe probe, Observer.Input input) {
+    return OBSERVER.step(new Observer.State(entry, probe), input).map(step -> step.state().view());
+  }
+}

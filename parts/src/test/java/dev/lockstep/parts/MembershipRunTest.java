@@ -1,0 +1,105 @@
+package dev.lockstep.parts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.mapping.Mapping;
+import dev.lockstep.parts.MembershipRun.Mistake;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.TraceReader;
+import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.Validation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+import org.junit.jupiter.api.Test;
+
+/** Runs of {@link Membership} against {@code SwimGroup.tla}. */
+class MembershipRunTest {
+
+  /** Fixed where a test needs a run in which something rare happens. */
+  private static final long SEED = 1;
+
+  private static final int TICKS = 2_000;
+
+  private record Checked(List<String> actions, Validation validation) {
+
+    String rejectedAction() {
+      assertThat(validation.verdict()).as("seed %d", SEED).isEqualTo(Verdict.VIOLATED);
+      return actions.get(Math.toIntExact(validation.matched()));
+    }
+  }
+
+  private static Checked run(long seed, Mistake mistake) throws IOException, SpecException {
+    Path log = Files.createTempFile("membership", ".ndjson");
+    try {
+      List<String> actions = MembershipRun.write(log, seed, TICKS, mistake);
+      Catalog catalog = Catalog.load();
+      RunSpecs specs = RunSpecs.of(catalog, catalog.protocol("swim-group"), new TreeMap<>());
+      LogReport report =
+          new LogValidator(specs, Mapping.NONE, SearchOptions.DEFAULT)
+              .validate("seed " + seed, () -> TraceReader.open(log));
+      assertThat(report.error()).as("seed %d", seed).isEmpty();
+      return new Checked(actions, report.runs().getFirst().validation());
+    } finally {
+      Files.delete(log);
+    }
+  }
+
+  private static Checked validRun(long seed) throws IOException, SpecException {
+    Checked run = run(seed, Mistake.NONE);
+    assertThat(run.validation().verdict())
+        .as("seed %d: %s", seed, run.validation().stopped())
+        .isEqualTo(Verdict.HOLDS);
+    assertThat(run.validation().matched()).as("seed %d", seed).isEqualTo(run.actions().size());
+    return run;
+  }
+
+  @Property(tries = 2, shrinking = ShrinkingMode.OFF)
+  void runs_with_loss_crashes_joins_and_leaves_are_behaviours_of_the_spec(@ForAll long seed)
+      throws Exception {
+    validRun(seed);
+  }
+
+  @Test
+  void such_a_run_takes_every_action_of_the_spec() throws Exception {
+    assertThat(validRun(SEED).actions())
+        .containsOnly(
+            "Probe",
+            "AskOther",
+            "Help",
+            "Answer",
+            "PassOn",
+            "RcvAck",
+            "Suspect",
+            "Expire",
+            "Forget",
+            "Omit",
+            "Include",
+            "Join",
+            "Leave",
+            "RcvGoodbye",
+            "Crash",
+            "Restart",
+            "LoseMessage");
+  }
+
+  @Test
+  void the_suspicion_of_an_incarnation_that_was_not_pinged_is_rejected() throws Exception {
+    assertThat(run(SEED, Mistake.LATEST_INCARNATION).rejectedAction()).isEqualTo("Suspect");
+  }
+
+  @Test
+  void a_list_that_ignores_the_gossip_of_an_answer_is_rejected() throws Exception {
+    assertThat(run(SEED, Mistake.UNHEARD_ANSWERS).rejectedAction()).isEqualTo("RcvAck");
+  }
+}

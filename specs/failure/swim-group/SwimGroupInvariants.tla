@@ -1,0 +1,92 @@
+------------------------- MODULE SwimGroupInvariants ------------------------
+(***************************************************************************)
+(* What the state of a member and each message of SwimGroup stand for.  A  *)
+(* wrong step breaks one of these at once, long before a list is wrong.    *)
+(***************************************************************************)
+EXTENDS SwimGroup
+
+TrustsItself == \A n \in Member : n \in Known(n) /\ list[n][n].status = "alive"
+
+\* That is why most actions need not ask whether their member runs.
+StoppedKnowsNothing ==
+  \A n \in Member : ~ up[n] => Known(n) = {n} /\ probe[n] = {} /\ omitted[n] = {}
+
+\* Asker, target and helpers are different members.
+ProbeHasRoles ==
+  \A n \in Member : \A p \in probe[n] :
+    /\ p.target # n /\ p.helpers \cap {n, p.target} = {}
+    /\ Cardinality(p.helpers) <= Helpers
+    /\ p.incarnation <= Incarnation(p.target)
+
+\* A request goes to the target, directly or through one helper, and the answer back.
+MessagesAreOnRoute ==
+  \A m \in msgs :
+    /\ m.type = "PingReq" => m.from = m.id.asker /\ m.to # m.id.target
+    /\ m.type = "Ping" => m.to = m.id.target
+    /\ m.type = "Ack" => m.from = m.id.target \/ m.to = m.id.asker
+
+\* So the number is all that an asker has to compare.
+NumberTellsProbe ==
+  \A n \in Member : \A p \in probe[n], m \in OfAsker(n) :
+    m.id.number = number[n] =>
+      m.id.target = p.target /\ {m.from, m.to} \subseteq p.helpers \cup {n, p.target}
+
+GoodbyeIsTrue ==
+  \A m \in msgs : m.type = "Goodbye" =>
+    /\ DOMAIN m.gossip = {m.from} /\ m.gossip[m.from].status = "dead"
+    /\ up[m.from] => m.gossip[m.from].incarnation < Incarnation(m.from)
+
+Inv ==
+  /\ TrustsItself /\ StoppedKnowsNothing /\ ProbeHasRoles
+  /\ MessagesAreOnRoute /\ NumberTellsProbe /\ GoodbyeIsTrue
+
+-----------------------------------------------------------------------------
+NewlySent == {m \in msgs' \ msgs : m.type # "Goodbye"}
+
+GossipIsBelief ==
+  \A m \in NewlySent :
+    /\ up[m.from]
+    /\ DOMAIN m.gossip = DOMAIN list'[m.from] \ omitted[m.from]
+    /\ \A s \in DOMAIN m.gossip : m.gossip[s] = list'[m.from][s]
+
+\* Unless a message is lost, its receiver knows at least as much afterwards.
+GossipIsHeeded ==
+  \A m \in msgs \ msgs' : NewlySent # {} \/ list' # list \/ probe' # probe =>
+    \A s \in DOMAIN m.gossip :
+      s \in DOMAIN list'[m.to] /\ Height(list'[m.to][s]) >= Height(m.gossip[s])
+
+\* Each answer goes back to a ping that the target itself has received.
+AckHasCause ==
+  \A m \in NewlySent : m.type = "Ack" =>
+    \E c \in Taken(m.from) :
+      /\ IF m.from = m.id.target THEN c.type = "Ping" /\ c.from = m.to ELSE c.type = "Ack"
+      /\ c.id = m.id
+
+\* A probe keeps its target, incarnation and number, and a helper counts once it is asked.
+ProbeWasSent ==
+  \A n \in Member : \A p \in probe'[n] :
+    LET Asks(t) == \E m \in NewlySent : m.to = t /\ m.id = Id(n, p.target, number'[n])
+    IN  IF probe[n] = {}
+        THEN /\ Asks(p.target) /\ p.helpers = {}
+             /\ p.target \in Known(n) /\ list[n][p.target].status # "dead"
+             /\ p.incarnation = list[n][p.target].incarnation
+        ELSE \E q \in probe[n] :
+               /\ p = [q EXCEPT !.helpers = @ \cup p.helpers] /\ number'[n] = number[n]
+               /\ \A h \in p.helpers \ q.helpers : Asks(h)
+
+\* Each ping of an asker takes the next number, and nothing else changes it.
+NumbersCount ==
+  \A n \in Member :
+    number'[n] = IF \E t \in Member : Pings(n, t) THEN (number[n] + 1) % Numbers ELSE number[n]
+
+\* A restart needs a new incarnation, and only a doubt about the present one costs another.
+IncarnationHasCause ==
+  \A n \in Member :
+    IF up'[n] /\ ~ up[n] THEN Incarnation(n)' > Incarnation(n)
+    ELSE Incarnation(n)' # Incarnation(n) =>
+           \E m \in Taken(n) : n \in DOMAIN m.gossip /\ Height(m.gossip[n]) > Height(list[n][n])
+
+StepsHaveCauses ==
+  [][/\ GossipIsBelief /\ GossipIsHeeded /\ AckHasCause
+     /\ ProbeWasSent /\ NumbersCount /\ IncarnationHasCause]_vars
+=============================================================================
