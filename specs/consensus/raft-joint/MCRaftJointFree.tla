@@ -21,4 +21,10 @@ SteadySpec ==
 \* For the walk with the code, which sends one batch at a time.
 SteadyJointCodeSpec ==
   Init /\ [][MCJointNext /\ Steady]_vars
+
+\* Of its own accord, the code tries only changes that leave out at most two servers.
+EnterJointOfMost(i, voters) ==
+  /\ Cardinality(Server \ voters) <= 2
+  /\ LastIndex(i) + 1 < MaxLog
+  /\ EnterJoint(i, voters)
 =============================================================================

@@ -7,5 +7,6 @@ EXTENDS MCRaftLeaseFree, RaftLeaseHistory
 FreeHistorySpec ==
   HistoryInit /\ [][FreeLeaseNext /\ Watch]_historyVars
 
-SteadySpec == HistoryInit /\ [][HistoryNext /\ Steady]_historyVars
+SteadySpec ==
+  HistoryInit /\ [][LeaseNext /\ Steady /\ Watch]_historyVars
 =============================================================================

@@ -22,4 +22,10 @@ SteadySpec ==
 \* For the walk with the code, which sends one batch at a time.
 SteadyPreVoteCodeSpec ==
   PreVoteInit /\ [][MCPreVoteNext /\ Steady]_preVoteVars
+
+\* Where messages are lost, terms are counted too, as in MCTimeout.
+PreVoteTimeoutInTerms(i) ==
+  /\ currentTerm[i] < MaxElections
+  /\ Cardinality(Elections) < MaxElections
+  /\ PreVoteTimeout(i)
 =============================================================================

@@ -7,5 +7,6 @@ EXTENDS MCRaftReadIndexFree, RaftReadIndexHistory
 FreeHistorySpec ==
   HistoryInit /\ [][FreeReadNext /\ Watch]_historyVars
 
-SteadySpec == HistoryInit /\ [][HistoryNext /\ Steady]_historyVars
+SteadySpec ==
+  HistoryInit /\ [][ReadNext /\ Steady /\ Watch]_historyVars
 =============================================================================

@@ -7,5 +7,6 @@ EXTENDS MCRaftSnapshotFree, RaftSnapshotHistory
 FreeHistorySpec ==
   HistoryInit /\ [][FreeSnapshotNext /\ committed' = Longer]_historyVars
 
-SteadySpec == HistoryInit /\ [][HistoryNext /\ Steady]_historyVars
+SteadySpec ==
+  HistoryInit /\ [][SnapshotNext /\ Steady /\ committed' = Longer]_historyVars
 =============================================================================

@@ -19,4 +19,10 @@ SteadySpec ==
 \* For the walk with the code, which sends one batch at a time.
 SteadyTransferCodeSpec ==
   TransferInit /\ [][MCTransferNext /\ Steady]_transferVars
+
+\* Where messages are lost, terms are counted too, as in MCTimeout.
+RcvTimeoutNowInTerms(i, m) ==
+  /\ currentTerm[i] < MaxElections
+  /\ Cardinality(Elections) < MaxElections
+  /\ RcvTimeoutNow(i, m)
 =============================================================================

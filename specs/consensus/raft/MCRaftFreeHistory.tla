@@ -7,5 +7,6 @@ EXTENDS MCRaftFree, RaftHistory
 FreeHistorySpec ==
   HistoryInit /\ [][FreeNext /\ Remember]_historyVars
 
-SteadySpec == HistoryInit /\ [][HistoryNext /\ Steady]_historyVars
+SteadySpec ==
+  HistoryInit /\ [][Next /\ Steady /\ Remember]_historyVars
 =============================================================================

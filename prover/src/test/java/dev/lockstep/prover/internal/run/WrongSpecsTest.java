@@ -197,7 +197,7 @@ final class WrongSpecsTest {
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("faultsOfRaft")
-  void a_fault_of_raft_that_its_models_miss_is_not_proved(
+  void a_fault_of_raft_that_needs_a_long_run_is_not_proved(
       String definition, String right, String wrong) throws Exception {
     try (SpecFiles files = CatalogProofs.files("raft")) {
       Path spec = files.directory().resolve("Raft.tla");
