@@ -5,5 +5,6 @@
 (***************************************************************************)
 EXTENDS RaftProof
 
-PastSpec == HistoryInit /\ PastInit /\ [][HistoryNext /\ PastNext]_<<historyVars, pastVars>>
+PastSpec ==
+  HistoryInit /\ PastInit /\ [][Next /\ Remember /\ PastNext]_<<historyVars, pastVars>>
 =============================================================================
