@@ -326,7 +326,7 @@ Spec == Init /\ [][Next]_vars /\ Fairness
 \* stay in flight until its number is used again.
 NumberIsFree(n) == \A m \in OfAsker(n) : m.id.number # NextNumber(n)
 
-NumbersSuffice == [][\A n, t \in Member : SendPing(n, t) => NumberIsFree(n)]_vars
+NumbersSuffice == [][\A n, t \in Member : Probe(n, t) \/ Join(n, t) => NumberIsFree(n)]_vars
 
 -----------------------------------------------------------------------------
 (* Safety. *)
