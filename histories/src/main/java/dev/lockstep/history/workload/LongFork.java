@@ -1,5 +1,6 @@
 package dev.lockstep.history.workload;
 
+import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Each key is written once. Of two reads of a group of keys, one saw all that the other saw. */
-final class LongFork implements Rule {
+record LongFork(boolean logsWrites) implements Rule {
 
   /** A read, and the keys for which it found a value. */
   private record View(Operation read, Set<Value> seen) {}
@@ -24,11 +25,15 @@ final class LongFork implements Rule {
   /** The value of a key, and the position in the log from which it can be read. */
   private record Write(Value value, int from) {}
 
+  /** Only a log without any write leaves open what was written; an object without one does not. */
+  static LongFork of(History history) {
+    return new LongFork(
+        history.operations().stream().anyMatch(operation -> operation.function().equals("write")));
+  }
+
   @Override
   public void check(List<Operation> operations, Findings findings) throws HistoryException {
     Map<Value, Write> written = written(operations, findings);
-    boolean logsWrites =
-        operations.stream().anyMatch(operation -> operation.function().equals("write"));
     Map<Set<Value>, List<View>> groups = new LinkedHashMap<>();
     Set<Value> grouped = new HashSet<>();
     for (Operation read : Rule.answered(operations, "read")) {

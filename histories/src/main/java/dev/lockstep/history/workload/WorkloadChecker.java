@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Checks a history against the rule of a workload, for each key by itself.
@@ -18,11 +19,15 @@ import java.util.Set;
  */
 public final class WorkloadChecker {
 
-  private final Rule rule;
+  private final Function<History, Rule> ruleFor;
   private final List<String> functions;
 
   private WorkloadChecker(Rule rule, String... functions) {
-    this.rule = rule;
+    this(history -> rule, functions);
+  }
+
+  private WorkloadChecker(Function<History, Rule> ruleFor, String... functions) {
+    this.ruleFor = ruleFor;
     this.functions = List.of(functions);
   }
 
@@ -70,7 +75,7 @@ public final class WorkloadChecker {
 
   /** Returns the checker for reads of groups of keys, which see the writes in one order. */
   public static WorkloadChecker longFork() {
-    return new WorkloadChecker(new LongFork(), "read", "write");
+    return new WorkloadChecker(LongFork::of, "read", "write");
   }
 
   /**
@@ -89,6 +94,11 @@ public final class WorkloadChecker {
                 .formatted(operation.function(), String.join(", ", functions)));
       }
       byKey.computeIfAbsent(operation.key(), key -> new ArrayList<>()).add(operation);
+    }
+    Rule rule = ruleFor.apply(history);
+    if (byKey.isEmpty()) {
+      // A rule that asks for a read is not met by a log of faults alone.
+      rule.check(List.of(), findings);
     }
     for (Map.Entry<Value, List<Operation>> object : byKey.entrySet()) {
       findings.begin(object.getKey());

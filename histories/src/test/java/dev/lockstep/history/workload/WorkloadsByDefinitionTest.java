@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.history.Cases;
 import dev.lockstep.history.Clients;
 import dev.lockstep.history.Clients.Call;
+import dev.lockstep.history.Histories;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.Keys;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Value;
@@ -277,5 +279,25 @@ class WorkloadsByDefinitionTest {
         () -> new Call("read", "nil", this::balances),
         () ->
             verdict(ok("read").anyMatch(read -> !right.contains(read.result().toString())), false));
+  }
+
+  @Test
+  void a_write_to_another_object_explains_no_read() throws Exception {
+    History history =
+        Histories.of(
+            Keys.PAIR,
+            "0i write [:a [[:w 0 1]]]; 0o write; 0i read [:b nil]; 0o read [:b [[:r 0 1]]]");
+
+    assertThat(WorkloadChecker.longFork().check(history).counts()).containsOnlyKeys("unexpected");
+  }
+
+  @Test
+  void a_log_of_faults_alone_decides_nothing_about_a_set() throws Exception {
+    History history = Histories.of(":nemesis? start");
+
+    assertThat(WorkloadChecker.eventualSet().check(history).verdict())
+        .isEqualTo(HistoryVerdict.INCONCLUSIVE);
+    assertThat(WorkloadChecker.setFull(true).check(history).verdict())
+        .isEqualTo(HistoryVerdict.INCONCLUSIVE);
   }
 }
