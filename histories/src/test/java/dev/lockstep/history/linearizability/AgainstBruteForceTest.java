@@ -10,6 +10,7 @@ import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.model.Model;
+import dev.lockstep.history.model.SequentialObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -107,6 +108,30 @@ class AgainstBruteForceTest {
                         Cases.smallest(history, smaller -> !agrees(model, initial, smaller))));
           }
         });
+  }
+
+  /** The checker finds the order of a short history before it prunes anything. */
+  @Test
+  void pruning_loses_no_order() {
+    Cases.run(
+        "pruning",
+        1500,
+        seed -> {
+          Model model = model(seed);
+          History history = RandomHistory.of(model, seed, 7, 3, 2, 20, 25);
+          assertThat(hasPrunedOrder(model.objects(Value.Nil.NIL, history).get(), history))
+              .as(() -> model + show(history))
+              .isEqualTo(BruteForce.isLinearizable(model, Value.Nil.NIL, history.operations()));
+        });
+  }
+
+  private static <S> boolean hasPrunedOrder(SequentialObject<S> object, History history) {
+    List<Operation> kept =
+        object.withoutUnseen(
+            history.operations().stream().filter(o -> o.isOk() || o.isPending()).toList());
+    OrderSearch<S> search =
+        new OrderSearch<>(object, kept, Operation::isOk, object.initialStates(), true);
+    return search.run(Long.MAX_VALUE) == OrderSearch.Answer.FOUND;
   }
 
   /** Three clients of a lock, each of which goes on as a new process after an info. */
