@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import us.bpsm.edn.Keyword;
+import us.bpsm.edn.Tag;
 import us.bpsm.edn.TaggedValue;
 import us.bpsm.edn.parser.AbstractInstantHandler;
 import us.bpsm.edn.parser.ParsedInstant;
@@ -22,6 +23,8 @@ import us.bpsm.edn.parser.Parsers;
 
 /** Values of what the parser of EDN makes; of each keyword there is one. */
 final class EdnValues {
+
+  private static final Tag OBJECT = Tag.newTag("object");
 
   private final Map<Object, Value> words = new HashMap<>();
 
@@ -57,9 +60,11 @@ final class EdnValues {
       case BigInteger number -> Value.number(new BigDecimal(number));
       case BigDecimal number -> Value.number(number);
       case Double number when Double.isFinite(number) -> Value.number(BigDecimal.valueOf(number));
-      case TaggedValue tagged when tagged.getTag().equals(ClojureText.WORD) ->
-          new Value.Word(String.valueOf(tagged.getValue()));
-      case TaggedValue tagged -> of(tagged.getValue());
+      // Escaped, a comma or a brace does not end the member of a map.
+      case Character c ->
+          new Value.Word(
+              "\\" + (Character.isLetterOrDigit(c) ? c.toString() : "u%04x".formatted((int) c)));
+      case TaggedValue tagged -> tagged(tagged.getTag(), of(tagged.getValue()));
       case Collection<?> elements -> {
         List<Value> values = new ArrayList<>(elements.size());
         for (Object element : elements) {
@@ -80,5 +85,20 @@ final class EdnValues {
       }
       default -> new Value.Word(object.toString());
     };
+  }
+
+  private static Value tagged(Tag tag, Value value) {
+    if (tag.equals(ClojureText.WORD)) {
+      return new Value.Word(value.plain());
+    }
+    if (!(value instanceof Value.Sequence(List<Value> parts))) {
+      return new Value.Word(tag + " " + value);
+    }
+    if (tag.equals(OBJECT) && parts.size() == 3) {
+      // Between class and text stands the identity hash code, in which equal objects differ.
+      return new Value.Sequence(List.of(parts.getFirst(), parts.getLast()));
+    }
+    // All kinds of collections are sequences.
+    return value;
   }
 }

@@ -118,7 +118,7 @@ final class HistoryBuilder {
   /** An array is no name, nor is an object, which is kept as a word in braces. */
   private static boolean isName(Value process) {
     return process instanceof Value.Word word
-        ? !word.name().startsWith("{")
+        ? word.members().isEmpty()
         : !(process instanceof Value.Sequence || process instanceof Value.Bool);
   }
 

@@ -23,14 +23,13 @@ final class PrintedMap {
 
   /** Returns the members of {@code {key value, key value}}, or nothing for any other word. */
   static Optional<Map<Value, Value>> members(String word) {
-    return word.startsWith("{") && word.endsWith("}")
-        ? Optional.of(new PrintedMap(word).members())
-        : Optional.empty();
+    PrintedMap map = new PrintedMap(word);
+    map.skipTags();
+    return map.skip('{') && word.endsWith("}") ? Optional.of(map.members()) : Optional.empty();
   }
 
   private Map<Value, Value> members() {
     Map<Value, Value> members = new LinkedHashMap<>();
-    at++;
     while (hasMore()) {
       Value key = value(" ");
       skip(' ');
@@ -55,6 +54,7 @@ final class PrintedMap {
       return new Value.Sequence(elements);
     }
     int begin = at;
+    skipTags();
     int depth = 0;
     while (depth > 0 ? at < text.length() : hasMore() && !text.startsWith(separator, at)) {
       switch (text.charAt(at++)) {
@@ -89,6 +89,12 @@ final class PrintedMap {
       rest.append(skip('\\') && skip('n') ? '\n' : text.charAt(at++));
     }
     return rest.toString();
+  }
+
+  private void skipTags() {
+    while (skip('#')) {
+      at = Math.max(at, text.indexOf(' ', at) + 1);
+    }
   }
 
   private boolean hasMore() {

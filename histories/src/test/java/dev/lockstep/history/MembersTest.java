@@ -23,6 +23,10 @@ class MembersTest {
         "1e30",
         ":a",
         "-",
+        "\\1",
+        "\\}",
+        "#a/id \"x, y\"",
+        "[#a/id 1 #a.Ok{:v 1}]",
         "\"\"",
         "[]",
         "{}",
@@ -45,5 +49,20 @@ class MembersTest {
     assertThat(value("{#inst \"2020-01-01T01:30:00.000001+01:30\" 1}").members().orElseThrow())
         .containsKey(value("#inst \"2020-01-01T00:00:00.000001Z\""))
         .doesNotContainKey(value("#inst \"2020-01-01T00:00:00.000002Z\""));
+  }
+
+  @Test
+  void records_differ_by_their_tags_and_have_members() throws Exception {
+    assertThat(value("#a.Ok{:v 1}")).isNotEqualTo(value("#a.Error{:v 1}"));
+    assertThat(value("#a/user 1")).isNotEqualTo(value("#a/order 1"));
+    assertThat(value("#a.Ok{:v 1}").members()).contains(Map.of(value(":v"), value("1")));
+  }
+
+  @Test
+  void objects_of_java_are_compared_by_class_and_text() throws Exception {
+    assertThat(value("#object[a.Id 0x1f \"x\"]"))
+        .isEqualTo(value("#object[a.Id 0x20 \"x\"]"))
+        .isNotEqualTo(value("#object[a.Id 0x1f \"y\"]"))
+        .isNotEqualTo(value("#object[b.Id 0x1f \"x\"]"));
   }
 }
