@@ -1,7 +1,11 @@
 package dev.lockstep.sequential.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.lockstep.history.Value;
 import dev.lockstep.value.TlaValue;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +48,13 @@ record LoggedValues(Set<String> modelValues) {
 
   private TlaValue function(Map<Value, Value> members) {
     Map<TlaValue, TlaValue> mappings = new HashMap<>();
-    members.forEach((key, value) -> mappings.put(of(key), of(value)));
+    members.forEach(
+        (key, value) -> {
+          if (mappings.put(of(key), of(value)) != null) {
+            throw new IllegalArgumentException(
+                "two keys of a map are both " + of(key) + " in a spec; rename one");
+          }
+        });
     return TlaValue.function(mappings);
   }
 
@@ -59,24 +69,32 @@ record LoggedValues(Set<String> modelValues) {
     if (result instanceof TlaValue.SetOf(SortedSet<TlaValue> set)) {
       return answer instanceof TlaValue.SequenceOf(List<TlaValue> list)
           && list.size() == set.size()
-          && (TlaValue.set(list).equals(result)
-              || (list.stream()
-                      .allMatch(shown -> set.stream().anyMatch(element -> shows(shown, element)))
-                  && set.stream()
-                      .allMatch(
-                          element -> list.stream().anyMatch(shown -> shows(shown, element)))));
+          && Matching.isPerfect(byName(list), byName(set), LoggedValues::shows);
     }
-    Map<TlaValue, TlaValue> shown = new HashMap<>();
-    mappings(answer).forEach((key, value) -> shown.put(asText(key), value));
+    Map<TlaValue, TlaValue> shown = mappings(answer);
     Map<TlaValue, TlaValue> expected = mappings(result);
-    for (Map.Entry<TlaValue, TlaValue> entry : expected.entrySet()) {
-      TlaValue key = entry.getKey();
-      TlaValue value = shown.remove(shown.containsKey(key) ? key : TlaValue.of(key.toString()));
-      if (value == null || !shows(value, entry.getValue())) {
-        return false;
-      }
-    }
-    return !expected.isEmpty() && shown.isEmpty();
+    return !expected.isEmpty()
+        && shown.size() == expected.size()
+        && Matching.isPerfect(
+            byName(shown.keySet()),
+            byName(expected.keySet()),
+            (logged, key) ->
+                (asText(logged).equals(TlaValue.of(name(key))) || shows(logged, key))
+                    && shows(requireNonNull(shown.get(logged)), requireNonNull(expected.get(key))));
+  }
+
+  /** In this order, a value and the one that it shows mostly have the same index. */
+  private static List<TlaValue> byName(Collection<TlaValue> values) {
+    return values.stream().sorted(Comparator.comparing(LoggedValues::name)).toList();
+  }
+
+  /** Returns the text that a value has as the key of a JSON object. */
+  private static String name(TlaValue value) {
+    return switch (value) {
+      case TlaValue.Str text -> text.value();
+      case TlaValue.Bool bool -> Boolean.toString(bool.value());
+      default -> value.equals(NIL) ? "null" : value.toString();
+    };
   }
 
   private static TlaValue asText(TlaValue logged) {
