@@ -375,6 +375,16 @@ PassedByAnswer ==
 -----------------------------------------------------------------------------
 (* Liveness. *)
 
+\* Fairness demands pings and answers whether or not they are enabled.  So a run in
+\* which a member is stuck is not fair, and the two properties below miss it.
+NobodyStuck ==
+  \A n \in {s \in Member : up[s]} :
+    /\ IF probe[n] = {} THEN \A t \in Member \ {n} : ENABLED (Probe(n, t) \/ Join(n, t))
+       ELSE ENABLED ((Suspect(n) /\ probe'[n] = {}) \/ \E h \in Member : AskOther(n, h))
+    /\ \A s \in omitted[n] : ENABLED (Include(n, s) /\ s \notin omitted'[n])
+    /\ \A m \in msgs : m.to = n =>
+         ENABLED (Help(n, m) \/ Answer(n, m) \/ PassOn(n, m) \/ RcvAck(n, m) \/ RcvGoodbye(n, m))
+
 StoppedAreOut == \A n \in Member : \A s \in Peers(n) : up[s]
 
 RunningAreIn ==
@@ -394,6 +404,7 @@ THEOREM Spec /\ NumbersSuffice =>
                 /\ OnlyUp
                 /\ BelievedForReason
                 /\ PassedByAnswer
+                /\ []NobodyStuck
                 /\ Completeness
                 /\ Convergence
 =============================================================================

@@ -62,7 +62,7 @@ AckHasCause ==
       /\ IF m.from = m.id.target THEN c.type = "Ping" /\ c.from = m.to ELSE c.type = "Ack"
       /\ c.id = m.id
 
-\* A probe keeps its target, incarnation and number, and a helper counts once it is asked.
+\* A probe keeps its target, incarnation and number, and a helper is a peer that was asked.
 ProbeWasSent ==
   \A n \in Member : \A p \in probe'[n] :
     LET Asks(t) == \E m \in NewlySent : m.to = t /\ m.id = Id(n, p.target, number'[n])
@@ -72,7 +72,7 @@ ProbeWasSent ==
              /\ p.incarnation = list[n][p.target].incarnation
         ELSE \E q \in probe[n] :
                /\ p = [q EXCEPT !.helpers = @ \cup p.helpers] /\ number'[n] = number[n]
-               /\ \A h \in p.helpers \ q.helpers : Asks(h)
+               /\ \A h \in p.helpers \ q.helpers : Asks(h) /\ h \in Peers(n)
 
 \* Each ping of an asker takes the next number, and nothing else changes it.
 NumbersCount ==

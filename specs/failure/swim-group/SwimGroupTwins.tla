@@ -37,6 +37,9 @@ HelpAtOnce(n, m) ==
   /\ Receive(n, m, {Reply("Ack", n, m.from, m)})
   /\ UNCHANGED <<up, omitted, number, probe>>
 
+ArrivesUnlessDead(type, n, m) ==
+  m \in msgs /\ m.type = type /\ m.to = n /\ up[n] /\ ~ Believes(n, m.from, "dead")
+
 AnswerToAsker(n, m) ==
   /\ Arrives("Ping", n, m)
   /\ Receive(n, m, {Reply("Ack", n, m.id.asker, m)})
