@@ -16,6 +16,8 @@ MCRead(c, k)     == number[c] < MaxOperations /\ Read(c, k)
 MCWrite(c, k, v) == number[c] < MaxOperations /\ Write(c, k, v)
 MCLoseMessage(m) == Lossy /\ LoseMessage(m)
 
+LoseRequest(m) == m.type = "Request" /\ LoseMessage(m)
+
 MCNext ==
   \/ \E s \in Store : StoreStep(s) \/ Abort(s) \/ Crash(s)
   \/ \E s, r \in Store : MCMigrate(s, r)
@@ -26,6 +28,12 @@ MCNext ==
 MCSpec == Init /\ [][MCNext]_vars /\ Fairness
 
 FewMessages == Cardinality(msgs) <= MaxMessages
+
+\* A random walk would give nearly every migration up before its cut-over.
+FewAborts ==
+  \A s \in Store :
+    role[s] \in Donating \cup Receiving /\ role'[s] \in {"owner", "idle"} /\ known' = known
+      => epoch[s] % 3 = 0
 
 KeySymmetry    == Permutations(Key)
 ClientSymmetry == Permutations(Client)
