@@ -4,6 +4,10 @@ import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
 import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.SetOfFcnsValue;
+import tlc2.value.impl.SetOfRcdsValue;
+import tlc2.value.impl.SetOfTuplesValue;
+import tlc2.value.impl.SubsetValue;
 
 /**
  * Converts every value of TLC, for those who only look at its hash and its parts. What Lockstep's
@@ -18,7 +22,7 @@ public final class LenientConverter extends CachingConverter {
       return Value.modelValue(model.val.toString(), model.val.getTok());
     }
     try {
-      if (value instanceof IntervalValue) {
+      if (hasComputedSize(value)) {
         // Fails at once, where listing would fail after a million.
         Sets.checkedSize(value.size());
       }
@@ -28,5 +32,13 @@ public final class LenientConverter extends CachingConverter {
       // No other atom has a negative rank.
       return Value.modelValue(text, text.hashCode() | Integer.MIN_VALUE);
     }
+  }
+
+  private static boolean hasComputedSize(tlc2.value.impl.Value value) {
+    return value instanceof IntervalValue
+        || value instanceof SubsetValue
+        || value instanceof SetOfFcnsValue
+        || value instanceof SetOfRcdsValue
+        || value instanceof SetOfTuplesValue;
   }
 }
