@@ -5,6 +5,7 @@ import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Sketch;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.engine.internal.syntax.Capture;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
 import dev.lockstep.tlc.engine.internal.syntax.Definitions;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
@@ -85,7 +86,8 @@ public final class NextRelation {
 
   public record Choice(List<Node> branches, BitSet names) implements Node {}
 
-  public record Exists(OpApplNode quantifier, Node body, BitSet names) implements Node {}
+  public record Exists(OpApplNode quantifier, QuantifierGuard guard, Node body, BitSet names)
+      implements Node {}
 
   /** The substitutions of an instantiated module. */
   public record Instance(List<Subst> substitutions, Node body, BitSet names) implements Node {}
@@ -280,6 +282,10 @@ public final class NextRelation {
       case LetInNode let -> compile(let.getBody(), scope);
       case LabelNode label -> compile(label.getBody(), scope);
       case SubstInNode instance -> {
+        if (Capture.occurs(instance, scope.before(), tool)
+            || Capture.occurs(instance, scope.after(), tool)) {
+          yield leaf(instance, scope);
+        }
         Node body = compile(instance.getBody(), scope);
         yield new Instance(List.of(instance.getSubsts()), body, body.names());
       }
@@ -311,7 +317,12 @@ public final class NextRelation {
       }
     }
     Node body = compile(quantifier.getArgs()[0], scope);
-    return new Exists(quantifier, body, body.names());
+    List<ExprOrOpArgNode> before = scope.before();
+    Action guard =
+        before.isEmpty()
+            ? null
+            : new Action(conjunction(before), Context.Empty, scope.definition());
+    return new Exists(quantifier, new QuantifierGuard(tool, before, guard), body, body.names());
   }
 
   private Node choice(OpApplNode disjunction, Scope scope) {
@@ -670,9 +681,9 @@ public final class NextRelation {
         }
         case Exists exists -> {
           IContextEnumerator bindings = bindings(exists, context, path, taken);
-          for (Context binding = bindings.nextElement();
+          for (Context binding = next(bindings, exists, context);
               binding != null && (sample == null || sample.takesAnother());
-              binding = bindings.nextElement()) {
+              binding = next(bindings, exists, context)) {
             enter(exists.body(), binding, path, taken);
           }
         }
@@ -687,12 +698,23 @@ public final class NextRelation {
       }
     }
 
+    private @Nullable Context next(IContextEnumerator bindings, Exists exists, Context context) {
+      try {
+        return bindings.nextElement();
+      } catch (RuntimeException | StackOverflowError e) {
+        if (exists.guard().isFalse(context, state)) {
+          return null;
+        }
+        throw e;
+      }
+    }
+
     private IContextEnumerator bindings(Exists exists, Context context, Path path, boolean taken)
         throws SpecException {
       OpApplNode quantifier = exists.quantifier();
       Map<SymbolNode, Sketch> demanded = taken ? Map.of() : selection.demands(exists);
       try {
-        return bindings(quantifier, demanded, context);
+        return guardedBindings(exists, demanded, context);
       } catch (RuntimeException | StackOverflowError e) {
         throw diagnosis.ofEvaluating(
             "the sets that are quantified over in " + path.action(),
@@ -700,6 +722,18 @@ public final class NextRelation {
             tool,
             traced ->
                 traced.contexts(quantifier, context, state, TLCState.Empty, EvalControl.Clear));
+      }
+    }
+
+    private IContextEnumerator guardedBindings(
+        Exists exists, Map<SymbolNode, Sketch> demanded, Context context) {
+      try {
+        return bindings(exists.quantifier(), demanded, context);
+      } catch (RuntimeException | StackOverflowError e) {
+        if (exists.guard().isFalse(context, state)) {
+          return () -> null;
+        }
+        throw e;
       }
     }
 
@@ -743,7 +777,8 @@ public final class NextRelation {
     private Object bind(ExprOrOpArgNode argument, Context context) {
       if (argument instanceof OpApplNode application && application.getArgs().length == 0) {
         SymbolNode operator = application.getOperator();
-        Object known = tool.lookup(operator, context, state, false);
+        // Not in the state: the action may prime a variable that it is given.
+        Object known = tool.lookup(operator, context, false);
         if (isPlain(known)) {
           return known;
         }

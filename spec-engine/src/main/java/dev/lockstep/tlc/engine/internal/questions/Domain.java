@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.SymbolNode;
+import tlc2.tool.TLCState;
+import tlc2.util.Context;
 import tlc2.value.IValue;
+import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.ValueEnumeration;
@@ -39,7 +42,7 @@ final class Domain {
   final FormalParamNode[] names;
   final int[] slots;
   private final boolean isTuple;
-  private final StepTree quantifier;
+  private final StepTree.Exists quantifier;
   private final ExprNode set;
   private final LazyTerm enumeration;
 
@@ -47,7 +50,11 @@ final class Domain {
   private volatile int listedUpTo;
 
   Domain(
-      StepTree quantifier, ExprNode set, Scope scope, boolean isTuple, FormalParamNode... names) {
+      StepTree.Exists quantifier,
+      ExprNode set,
+      Scope scope,
+      boolean isTuple,
+      FormalParamNode... names) {
     this.quantifier = quantifier;
     this.set = set;
     this.isTuple = isTuple;
@@ -64,7 +71,11 @@ final class Domain {
 
   /** Returns all elements, in the order in which TLC tries them. */
   Value[] elements(Session session) {
-    return session.value(enumeration).items();
+    Value[] all = session.value(enumeration).items();
+    for (int i = 0; isTuple && i < all.length; i++) {
+      requireTuple(all[i]);
+    }
+    return all;
   }
 
   /** Returns the elements that may meet the demands, in the order in which TLC tries them. */
@@ -85,10 +96,38 @@ final class Domain {
     if (all.length > limit) {
       listedUpTo = 0;
     }
-    for (int i = 0; isTuple && i < all.length; i++) {
-      requireTuple(all[i]);
-    }
     return SketchFilter.fitting(sketch, all);
+  }
+
+  /** Evaluates the conditions before the quantifier, for the errors that they may have. */
+  void checkGuard(Session session) {
+    if (!quantifier.node.guard().conditions().isEmpty()) {
+      session.holds(quantifier.conditions);
+    }
+  }
+
+  /**
+   * Says whether the set stands behind a false guard and has no elements to list. TLC decides, for
+   * it lists some sets at which Lockstep's evaluator fails.
+   */
+  boolean countsAsEmpty(DualState state, @Nullable Binding binding) {
+    Context context = quantifier.context(binding);
+    TLCState reference = state.reference().state();
+    try {
+      return quantifier.node.guard().isFalse(context, reference) && !hasElement(context, reference);
+    } catch (RuntimeException | StackOverflowError e) {
+      // TLC takes over, and reports the error of the guard.
+      return false;
+    }
+  }
+
+  private boolean hasElement(Context context, TLCState state) {
+    try {
+      return quantifier.program.spec.tool().eval(set, context, state) instanceof Enumerable value
+          && value.elements().nextElement() != null;
+    } catch (RuntimeException | StackOverflowError e) {
+      return false;
+    }
   }
 
   private Sketch sketch(Map<SymbolNode, Sketch> demands) {

@@ -9,6 +9,7 @@ import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The way from the root of the {@link StepTree} to one leaf, for those who bind its quantifiers one
@@ -58,7 +59,29 @@ public final class LeafPath {
 
   /** Returns the elements of a quantifier's set. Those further out must be bound. */
   public Value[] elements(Session session, int quantifier) {
-    return domains.get(quantifier).elements(session);
+    Domain domain = domains.get(quantifier);
+    Value[] elements = domain.elements(session);
+    if (elements.length == 0) {
+      domain.checkGuard(session);
+    }
+    return elements;
+  }
+
+  /**
+   * Says whether a false guard excuses a failure of {@link #elements}.
+   *
+   * @param outer the elements of all quantifiers further out than the one that has failed
+   */
+  public boolean countsAsEmpty(Session session, DualState state, Value[] outer) {
+    return domains.get(outer.length).countsAsEmpty(state, binding(session, outer));
+  }
+
+  private @Nullable Binding binding(Session session, Value[] elements) {
+    Binding binding = null;
+    for (int i = 0; i < elements.length; i++) {
+      binding = domains.get(i).bind(session, elements[i], binding);
+    }
+    return binding;
   }
 
   public void bind(Session session, int quantifier, Value element) {
@@ -69,10 +92,7 @@ public final class LeafPath {
   public List<ActionCall> calls(Session session, DualState state, Value[] elements) {
     NextRelation next = leaf.program.spec.next();
     session.setState(state.vector());
-    Binding binding = null;
-    for (int i = 0; i < domains.size(); i++) {
-      binding = domains.get(i).bind(session, elements[i], binding);
-    }
+    Binding binding = binding(session, elements);
     List<ActionCall> all = new ArrayList<>();
     if (calls.isEmpty() || next.rootIsNamed()) {
       all.add(new ActionCall(next.rootName(), List.of()));

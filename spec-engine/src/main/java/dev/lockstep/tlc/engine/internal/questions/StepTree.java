@@ -100,9 +100,13 @@ public sealed class StepTree {
     final NextRelation.Exists node;
     final Domain[] domains;
 
+    /** The conditions on the state that stand before it in the spec. */
+    final LazyTerm conditions;
+
     Exists(Program program, @Nullable StepTree parent, NextRelation.Exists node, Scope scope) {
       super(program, parent, node, List.of(node.body()), scope);
       this.node = node;
+      this.conditions = program.all(node.guard().conditions(), scope);
       OpApplNode quantifier = node.quantifier();
       FormalParamNode[][] bound = quantifier.getBdedQuantSymbolLists();
       List<Domain> all = new ArrayList<>();

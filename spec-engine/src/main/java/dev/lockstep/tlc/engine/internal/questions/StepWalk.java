@@ -92,7 +92,14 @@ public abstract class StepWalk {
     Value[][] elements = new Value[domains.length][];
     boolean hasMore = true;
     for (int i = 0; i < domains.length; i++) {
-      elements[i] = domains[i].elements(session, demands, state, outer);
+      try {
+        elements[i] = domains[i].elements(session, demands, state, outer);
+      } catch (EvaluationException e) {
+        if (domains[i].countsAsEmpty(state, outer)) {
+          return;
+        }
+        throw e;
+      }
       if (elements[i].length > MAX_ELEMENTS) {
         throw EvaluationException.unsupported("an action with very many instances");
       }

@@ -45,7 +45,15 @@ final class CompiledCursor implements Cursor {
   @Override
   public Value[] elements(Disjunct disjunct, int quantifier) {
     EvaluationException.throwIfInterrupted();
-    elements[quantifier] = paths.get(disjunct.number()).elements(session, quantifier);
+    LeafPath path = paths.get(disjunct.number());
+    try {
+      elements[quantifier] = path.elements(session, quantifier);
+    } catch (EvaluationException e) {
+      if (!path.countsAsEmpty(session, specState(), chosen(quantifier))) {
+        throw e;
+      }
+      elements[quantifier] = new Value[0];
+    }
     return elements[quantifier];
   }
 
@@ -73,9 +81,15 @@ final class CompiledCursor implements Cursor {
 
   @Override
   public List<ActionCall> calls(Disjunct disjunct) {
-    Value[] chosen = new Value[disjunct.quantifiers().size()];
-    Arrays.setAll(chosen, quantifier -> elements[quantifier][bound[quantifier]]);
+    Value[] chosen = chosen(disjunct.quantifiers().size());
     return paths.get(disjunct.number()).calls(session, specState(), chosen);
+  }
+
+  /** Returns the elements to which so many of the outermost quantifiers are bound. */
+  private Value[] chosen(int quantifiers) {
+    Value[] chosen = new Value[quantifiers];
+    Arrays.setAll(chosen, quantifier -> elements[quantifier][bound[quantifier]]);
+    return chosen;
   }
 
   @Override

@@ -31,7 +31,7 @@ record Disjunct(
    */
   record Quantifier(
       int position,
-      OpApplNode formula,
+      NextRelation.Exists node,
       ExprNode set,
       List<FormalParamNode> names,
       boolean isTuple,
@@ -42,13 +42,14 @@ record Disjunct(
     List<Quantifier> all = new ArrayList<>();
     for (int position = 0; position < above.size(); position++) {
       if (above.get(position) instanceof NextRelation.Exists exists) {
-        addQuantifiers(position, exists.quantifier(), all);
+        addQuantifiers(position, exists, all);
       }
     }
     return new Disjunct(number, action, leaf, List.copyOf(above), all);
   }
 
-  private static void addQuantifiers(int position, OpApplNode formula, List<Quantifier> all) {
+  private static void addQuantifiers(int position, NextRelation.Exists node, List<Quantifier> all) {
+    OpApplNode formula = node.quantifier();
     for (int i = 0; i < formula.getBdedQuantBounds().length; i++) {
       ExprNode set = formula.getBdedQuantBounds()[i];
       List<FormalParamNode> names = List.of(formula.getBdedQuantSymbolLists()[i]);
@@ -57,7 +58,7 @@ record Disjunct(
       int width = isTuple ? names.size() : 1;
       for (int first = 0; first < names.size(); first += width) {
         List<FormalParamNode> bound = names.subList(first, first + width);
-        all.add(new Quantifier(position, formula, set, bound, isTuple, isConstant));
+        all.add(new Quantifier(position, node, set, bound, isTuple, isConstant));
       }
     }
   }

@@ -63,10 +63,29 @@ final class TlcCursor implements Cursor {
   public Value[] elements(Disjunct disjunct, int quantifier) {
     Disjunct.Quantifier binder = disjunct.quantifiers().get(quantifier);
     Context outer = context(disjunct, bound, quantifier, binder.position());
+    Value[] elements;
+    try {
+      elements = list(binder, quantifier, outer);
+    } catch (RuntimeException | StackOverflowError e) {
+      if (binder.node().guard().isFalse(outer, run.last())) {
+        return new Value[0];
+      }
+      throw e;
+    }
+    if (elements.length == 0) {
+      // No leaf will evaluate the guard, which may have an error or a false Assert.
+      binder.node().guard().isFalse(outer, run.last());
+    }
+    return elements;
+  }
+
+  private Value[] list(Disjunct.Quantifier binder, int quantifier, Context outer) {
     IValue set = spec.tool().eval(binder.set(), outer, run.last());
     if (!(set instanceof Enumerable)) {
       // TLC says what is wrong.
-      spec.tool().contexts(binder.formula(), outer, run.last(), TLCState.Empty, EvalControl.Clear);
+      spec.tool()
+          .contexts(
+              binder.node().quantifier(), outer, run.last(), TLCState.Empty, EvalControl.Clear);
     }
     List<FormalParamNode> names = binder.names();
     Object[] pattern = {

@@ -1,0 +1,129 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The next-state relation keeps its meaning when it is split into actions and arguments. */
+class SplitNextTest {
+
+  private static final String BASE =
+      """
+      ---- MODULE Base ----
+      EXTENDS Naturals
+      VARIABLES x, y
+      Rise == x' = (x + 1) % 3
+      Reset == x' = 0
+      Keep == UNCHANGED x
+      ====
+      """;
+
+  private static final String SPLIT =
+      """
+      ---- MODULE Split ----
+      EXTENDS Base, TLC
+      Swapped == INSTANCE Base WITH x <- y, y <- x
+      Init == x = 0 /\\ y = 0
+      Up == Rise /\\ y' = y
+      Divide == \\E n \\in {4 \\div x} : y' = n \\/ y' = 0
+      Copy(from, to) == to' = from /\\ UNCHANGED from
+
+      Guarded == Up \\/ (x > 0 /\\ Divide /\\ Keep)
+      PrimedGuard == Up \\/ (Keep /\\ x' > 0 /\\ Divide)
+      Nested == Up \\/ \\E i \\in 0 .. 2 : i > 0 /\\ \\E m \\in {0, 1}, n \\in {4 \\div i} : x' = m /\\ y' = n
+      Infinite == Up \\/ (x > 9 /\\ \\E n \\in Nat : y' = n /\\ Keep)
+      NoPair == Up \\/ (x = 2 /\\ \\E <<m, n>> \\in {[i \\in 1 .. x |-> i]} : x' = m /\\ y' = n)
+      BeforeInstance == x = 0 /\\ (Swapped!Rise \\/ Swapped!Reset) /\\ UNCHANGED x
+      Either == Swapped!Rise \\/ Swapped!Reset
+      AfterInstance == Either /\\ Keep
+      PrimedParameter == Up \\/ Copy(x, y)
+      Huge == \\E set \\in {[1 .. 30 -> {x, 9}]}, other \\in {SUBSET (1 .. 30)} : Up
+      BadlyGuarded == Up \\/ (x < 2 /\\ Divide /\\ Keep)
+      Asserted == Assert(x < 2, "too far") /\\ \\E n \\in x + 1 .. 2 : x' = n /\\ y' = y
+      ====
+      """;
+
+  private static final Search.Simulation UNIFORM =
+      new Search.Simulation(1, 10, OptionalLong.of(10), /* coverage= */ false);
+  private static final Search SWARM = new Search.Swarm(UNIFORM);
+
+  @TempDir private Path directory;
+
+  private SpecSource source(String next) throws Exception {
+    Files.writeString(directory.resolve("Base.tla"), BASE);
+    Files.writeString(directory.resolve("Split.tla"), SPLIT);
+    return new SpecSource("Split", List.of(directory), "Split.cfg", "INIT Init NEXT " + next);
+  }
+
+  private Result search(String next, Search search, Engine engine) throws Exception {
+    return ModelChecker.search(source(next), Options.deterministic(), search, engine).result();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Guarded",
+        "PrimedGuard",
+        "Nested",
+        "Infinite",
+        "NoPair",
+        "BeforeInstance",
+        "AfterInstance",
+        "PrimedParameter"
+      })
+  void walks_and_successors_agree_with_the_full_search(String next) throws Exception {
+    Result full = search(next, Search.PLAIN, Engine.TLC);
+
+    assertThat(full.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(search(next, SWARM, Engine.AUTO).reason()).startsWith("no violation");
+    assertThat(search(next, UNIFORM, Engine.AUTO).reason()).startsWith("no violation");
+    assertThat(reachable(next)).isEqualTo(full.distinct());
+  }
+
+  private long reachable(String next) throws Exception {
+    try (Spec spec = Spec.load(source(next))) {
+      List<SpecState> states = new ArrayList<>(spec.initialStates());
+      for (int i = 0; i < states.size(); i++) {
+        for (SpecStep step : spec.successors(states.get(i), ActionFilter.ALL)) {
+          if (!states.contains(step.target())) {
+            states.add(step.target());
+          }
+        }
+      }
+      return states.size();
+    }
+  }
+
+  @Test
+  void only_a_false_guard_excuses_an_error_of_a_set() throws Exception {
+    for (Search walk : List.of(SWARM, UNIFORM)) {
+      assertThat(search("Nested", walk, Engine.LOCKSTEP).reason()).startsWith("no violation");
+      assertThatExceptionOfType(CheckException.class)
+          .isThrownBy(() -> search("BadlyGuarded", walk, Engine.AUTO))
+          .withMessageContaining("\\div is 0");
+    }
+  }
+
+  @Test
+  void the_swarm_evaluates_the_guard_of_an_empty_set() throws Exception {
+    assertThat(search("Asserted", SWARM, Engine.LOCKSTEP).violation())
+        .isPresent()
+        .isEqualTo(search("Asserted", Search.PLAIN, Engine.TLC).violation());
+  }
+
+  @Test
+  void an_argument_may_be_a_set_that_is_too_large_to_list() throws Exception {
+    assertThat(search("Huge", SWARM, Engine.TLC).reason()).startsWith("no violation");
+  }
+}
