@@ -26,6 +26,8 @@ final class WalkComparison<M> {
   /** Later behaviours go on from earlier ones. One that is forgotten is compared again. */
   private static final int KEPT_BEHAVIOURS = 1_000;
 
+  private static final Optional<String> NOT_TAKEN = Optional.of("the code does not take it");
+
   private final Cluster<M> cluster;
   private final Encoding<M> encoding;
   private final Set<String> optional;
@@ -80,7 +82,7 @@ final class WalkComparison<M> {
       Optional<String> problem;
       try {
         problem = take(step, worlds);
-        if (problem.isPresent() && optional.contains(step.action().name())) {
+        if (problem.equals(NOT_TAKEN) && optional.contains(step.action().name())) {
           return Optional.empty();
         }
       } catch (RuntimeException e) {
@@ -98,7 +100,7 @@ final class WalkComparison<M> {
   private Optional<String> take(SpecStep step, List<World<M>> worlds) {
     ActionCall call = step.action();
     World<M> world = worlds.getLast();
-    Optional<String> problem = Optional.of("the code does not take it");
+    Optional<String> problem = NOT_TAKEN;
     for (Event<M> event : likelyFirst(cluster.events(world), call)) {
       Optional<Transition<M>> transition =
           cluster.apply(world, event).filter(taken -> isCall(taken.action(), call));
