@@ -51,6 +51,12 @@ class SplitNextTest {
       Huge == \\E set \\in {[1 .. 30 -> {x, 9}]}, other \\in {SUBSET (1 .. 30)} : Up
       BadlyGuarded == Up \\/ (x < 2 /\\ Divide /\\ Keep)
       Asserted == Assert(x < 2, "too far") /\\ \\E n \\in x + 1 .. 2 : x' = n /\\ y' = y
+      Jump == x = 0 /\\ x' \\in 1 .. 200 /\\ y' = y
+      None == \\E n \\in {} : y' = n \\/ y' = 0
+      Rare == Jump \\/ (x > 0 /\\ UNCHANGED <<x, y>>)
+      RarePrimed == Rare \\/ (Keep /\\ 1 \\div (x' - 177) < 2 /\\ None)
+      RareDisjunct == Rare \\/ ((x = 177 \\/ 1 \\div (x - 177) < 2) /\\ None /\\ Keep)
+      RareSecondSet == Rare \\/ \\E m \\in {}, n \\in {1 \\div (x - 177)} : Up
       ====
       """;
 
@@ -116,10 +122,33 @@ class SplitNextTest {
   }
 
   @Test
-  void the_swarm_evaluates_the_guard_of_an_empty_set() throws Exception {
-    assertThat(search("Asserted", SWARM, Engine.LOCKSTEP).violation())
-        .isPresent()
-        .isEqualTo(search("Asserted", Search.PLAIN, Engine.TLC).violation());
+  void the_guard_of_an_empty_set_is_evaluated() throws Exception {
+    Result full = search("Asserted", Search.PLAIN, Engine.TLC);
+
+    for (Search walk : List.of(SWARM, UNIFORM)) {
+      assertThat(search("Asserted", walk, Engine.LOCKSTEP).violation())
+          .isPresent()
+          .isEqualTo(full.violation());
+    }
+  }
+
+  /** The error is rare, so that it is not met in the behaviours that TLC follows anyway. */
+  @ParameterizedTest
+  @ValueSource(strings = {"RarePrimed", "RareDisjunct", "RareSecondSet"})
+  void an_empty_set_hides_no_error_of_the_full_search(String next) {
+    var many = new Search.Simulation(1, 4, OptionalLong.of(2000), /* coverage= */ false);
+
+    for (Search search : List.of(Search.PLAIN, new Search.Swarm(many), many)) {
+      assertThatExceptionOfType(CheckException.class)
+          .as("%s", search)
+          .isThrownBy(
+              () ->
+                  search(next, search, search.equals(Search.PLAIN) ? Engine.TLC : Engine.LOCKSTEP))
+          .withMessageContaining("\\div is 0");
+    }
+    assertThatExceptionOfType(SpecException.class)
+        .isThrownBy(() -> reachable(next))
+        .withMessageContaining("\\div is 0");
   }
 
   @Test

@@ -86,6 +86,11 @@ public final class Translator {
     return whole(node, scope, Mode.PLAIN, true);
   }
 
+  /** Returns {@code action /\ FALSE}, which has the errors of the action and no step. */
+  public Term withoutSteps(SemanticNode action, Scope scope) {
+    return actions.and(List.of(action(action, scope), terms.constant(false)));
+  }
+
   /** Returns the action that generates the initial states. */
   public Term init() {
     var conjuncts = tool.getInitStateSpec();

@@ -285,7 +285,7 @@ public final class LoadedSpec {
         () -> {
           Successors steps = new Successors();
           try {
-            next.walk(
+            next.walkCheckingGuards(
                 from.state(),
                 filter,
                 (leaf, context, path) -> visit(from, leaf, context, path, accepts, steps));

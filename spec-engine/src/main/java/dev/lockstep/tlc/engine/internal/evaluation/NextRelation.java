@@ -322,7 +322,7 @@ public final class NextRelation {
         before.isEmpty()
             ? null
             : new Action(conjunction(before), Context.Empty, scope.definition());
-    return new Exists(quantifier, new QuantifierGuard(tool, before, guard), body, body.names());
+    return new Exists(quantifier, new QuantifierGuard(tool, guard), body, body.names());
   }
 
   private Node choice(OpApplNode disjunction, Scope scope) {
@@ -591,9 +591,27 @@ public final class NextRelation {
 
   /** Visits the leaves in {@code state} whose way contains a call that {@code filter} wants. */
   public void walk(TLCState state, ActionFilter filter, Visitor visitor) throws SpecException {
+    walk(state, filter, visitor, (guard, context) -> {});
+  }
+
+  /**
+   * Visits the same leaves, for those who look for steps and must meet the errors that TLC meets.
+   * So it evaluates the guard of a quantifier over an empty set, which no leaf does.
+   */
+  public void walkCheckingGuards(TLCState state, ActionFilter filter, Visitor visitor)
+      throws SpecException {
+    walk(state, filter, visitor, (guard, context) -> guard.check(context, state));
+  }
+
+  private void walk(
+      TLCState state,
+      ActionFilter filter,
+      Visitor visitor,
+      BiConsumer<QuantifierGuard, Context> onEmptySet)
+      throws SpecException {
     if (root != null) {
       Selection selection = select(filter);
-      new Walk(state, selection, visitor)
+      new Walk(state, selection, visitor, onEmptySet)
           .enter(root, rootContext, new Path(state), selection.isAll());
     }
   }
@@ -657,15 +675,21 @@ public final class NextRelation {
     private final ActionFilter filter;
     private final BitSet wanted;
     private final Visitor visitor;
+    private final BiConsumer<QuantifierGuard, Context> onEmptySet;
     private final Selection selection;
     private final @Nullable Sample sample;
 
-    Walk(TLCState state, Selection selection, Visitor visitor) {
+    Walk(
+        TLCState state,
+        Selection selection,
+        Visitor visitor,
+        BiConsumer<QuantifierGuard, Context> onEmptySet) {
       this.state = state;
       this.selection = selection;
       this.filter = selection.filter();
       this.wanted = selection.wanted();
       this.visitor = visitor;
+      this.onEmptySet = onEmptySet;
       this.sample = filter instanceof Sample some ? some : null;
     }
 
@@ -679,14 +703,7 @@ public final class NextRelation {
             enter(branch, context, path, taken);
           }
         }
-        case Exists exists -> {
-          IContextEnumerator bindings = bindings(exists, context, path, taken);
-          for (Context binding = next(bindings, exists, context);
-              binding != null && (sample == null || sample.takesAnother());
-              binding = next(bindings, exists, context)) {
-            enter(exists.body(), binding, path, taken);
-          }
-        }
+        case Exists exists -> quantify(exists, context, path, taken);
         case Instance instance ->
             enter(instance.body(), contextBelow(instance, context), path, taken);
         case Call call -> call(call, context, path, taken);
@@ -695,6 +712,20 @@ public final class NextRelation {
             visitor.visit(leaf, context, path);
           }
         }
+      }
+    }
+
+    private void quantify(Exists exists, Context context, Path path, boolean taken)
+        throws SpecException {
+      Map<SymbolNode, Sketch> demanded = taken ? Map.of() : selection.demands(exists);
+      IContextEnumerator bindings = bindings(exists, context, path, demanded);
+      Context binding = next(bindings, exists, context);
+      if (binding == null && demanded.isEmpty() && sample == null) {
+        onEmptySet.accept(exists.guard(), context);
+      }
+      while (binding != null && (sample == null || sample.takesAnother())) {
+        enter(exists.body(), binding, path, taken);
+        binding = next(bindings, exists, context);
       }
     }
 
@@ -709,10 +740,10 @@ public final class NextRelation {
       }
     }
 
-    private IContextEnumerator bindings(Exists exists, Context context, Path path, boolean taken)
+    private IContextEnumerator bindings(
+        Exists exists, Context context, Path path, Map<SymbolNode, Sketch> demanded)
         throws SpecException {
       OpApplNode quantifier = exists.quantifier();
-      Map<SymbolNode, Sketch> demanded = taken ? Map.of() : selection.demands(exists);
       try {
         return guardedBindings(exists, demanded, context);
       } catch (RuntimeException | StackOverflowError e) {

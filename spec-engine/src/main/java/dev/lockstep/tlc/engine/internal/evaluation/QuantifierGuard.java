@@ -1,9 +1,7 @@
 package dev.lockstep.tlc.engine.internal.evaluation;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tla2sany.semantic.ExprOrOpArgNode;
-import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.SemanticNode;
 import tlc2.tool.Action;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
@@ -19,20 +17,20 @@ public final class QuantifierGuard {
 
   private final FastTool tool;
   private final @Nullable Action conjunction;
-  private final List<ExprOrOpArgNode> conditions;
 
-  QuantifierGuard(FastTool tool, List<ExprOrOpArgNode> conjuncts, @Nullable Action conjunction) {
+  QuantifierGuard(FastTool tool, @Nullable Action conjunction) {
     this.tool = tool;
     this.conjunction = conjunction;
-    this.conditions =
-        conjuncts.stream()
-            .takeWhile(one -> one.getLevel() <= LevelConstants.VariableLevel)
-            .toList();
   }
 
-  /** Returns the conjuncts before the first that speaks of the next state. */
-  public List<ExprOrOpArgNode> conditions() {
-    return conditions;
+  /** Returns the conjunction; null if nothing stands before the quantifier. */
+  public @Nullable SemanticNode formula() {
+    return conjunction == null ? null : conjunction.pred;
+  }
+
+  /** Throws what TLC throws on its way to the quantifier: an error, or a false {@code Assert}. */
+  public void check(Context context, TLCState state) {
+    isFalse(context, state);
   }
 
   /** Says whether TLC stops before the quantifier, and throws what TLC throws on the way. */

@@ -27,6 +27,11 @@ final class BoundsWalk extends StepWalk {
     }
   }
 
+  @Override
+  void visitEmpty(StepTree.Exists exists) {
+    // No way to the call leads through it.
+  }
+
   boolean isBeyond() {
     walk();
     for (Way way : ways) {

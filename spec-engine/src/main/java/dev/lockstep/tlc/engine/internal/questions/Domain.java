@@ -99,10 +99,12 @@ final class Domain {
     return SketchFilter.fitting(sketch, all);
   }
 
-  /** Evaluates the conditions before the quantifier, for the errors that they may have. */
-  void checkGuard(Session session) {
-    if (!quantifier.node.guard().conditions().isEmpty()) {
-      session.holds(quantifier.conditions);
+  /** Evaluates what TLC does although this set is empty: the guard, and the sets after it. */
+  void checkRest(Session session) {
+    quantifier.checkGuard(session);
+    Domain[] all = quantifier.domains;
+    for (int i = all.length - 1; !all[i].set.equals(set); i--) {
+      session.value(all[i].enumeration);
     }
   }
 

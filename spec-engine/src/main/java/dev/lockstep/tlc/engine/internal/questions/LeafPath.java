@@ -62,7 +62,7 @@ public final class LeafPath {
     Domain domain = domains.get(quantifier);
     Value[] elements = domain.elements(session);
     if (elements.length == 0) {
-      domain.checkGuard(session);
+      domain.checkRest(session);
     }
     return elements;
   }

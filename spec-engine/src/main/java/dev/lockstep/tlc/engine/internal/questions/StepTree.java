@@ -100,13 +100,17 @@ public sealed class StepTree {
     final NextRelation.Exists node;
     final Domain[] domains;
 
-    /** The conditions on the state that stand before it in the spec. */
-    final LazyTerm conditions;
+    /** What stands before it in the spec, if anything does. */
+    private final @Nullable LazyTerm guard;
 
     Exists(Program program, @Nullable StepTree parent, NextRelation.Exists node, Scope scope) {
       super(program, parent, node, List.of(node.body()), scope);
       this.node = node;
-      this.conditions = program.all(node.guard().conditions(), scope);
+      SemanticNode before = node.guard().formula();
+      this.guard =
+          before == null
+              ? null
+              : program.sessions.lazily(() -> program.translator.withoutSteps(before, scope));
       OpApplNode quantifier = node.quantifier();
       FormalParamNode[][] bound = quantifier.getBdedQuantSymbolLists();
       List<Domain> all = new ArrayList<>();
@@ -121,6 +125,13 @@ public sealed class StepTree {
         }
       }
       this.domains = all.toArray(new Domain[0]);
+    }
+
+    /** Evaluates the guard for the errors that it may have, where no leaf will. */
+    void checkGuard(Session session) {
+      if (guard != null) {
+        session.targets(guard);
+      }
     }
 
     @Override

@@ -16,7 +16,7 @@ import tla2sany.semantic.SymbolNode;
 
 /**
  * One walk through the {@link StepTree} in a state. It meets the same leaves in the same order as
- * {@link NextRelation#walk}. For one thread.
+ * {@link NextRelation#walkCheckingGuards}. For one thread.
  */
 public abstract class StepWalk {
 
@@ -41,6 +41,11 @@ public abstract class StepWalk {
 
   /** Is called at each wanted leaf, with its names bound in the session. */
   protected abstract void visit(StepTree.Leaf leaf, @Nullable Binding binding, @Nullable Path path);
+
+  /** Is called at a quantifier over an empty set. */
+  void visitEmpty(StepTree.Exists exists) {
+    exists.checkGuard(session);
+  }
 
   /**
    * Visits the leaves.
@@ -104,6 +109,9 @@ public abstract class StepWalk {
         throw EvaluationException.unsupported("an action with very many instances");
       }
       hasMore &= elements[i].length > 0;
+    }
+    if (!hasMore && demands.isEmpty()) {
+      visitEmpty(exists);
     }
     for (int[] chosen = new int[domains.length]; hasMore; hasMore = advance(chosen, elements)) {
       EvaluationException.throwIfInterrupted();

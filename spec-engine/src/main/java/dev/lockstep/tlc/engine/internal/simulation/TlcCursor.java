@@ -74,7 +74,7 @@ final class TlcCursor implements Cursor {
     }
     if (elements.length == 0) {
       // No leaf will evaluate the guard, which may have an error or a false Assert.
-      binder.node().guard().isFalse(outer, run.last());
+      binder.node().guard().check(outer, run.last());
     }
     return elements;
   }
@@ -83,9 +83,7 @@ final class TlcCursor implements Cursor {
     IValue set = spec.tool().eval(binder.set(), outer, run.last());
     if (!(set instanceof Enumerable)) {
       // TLC says what is wrong.
-      spec.tool()
-          .contexts(
-              binder.node().quantifier(), outer, run.last(), TLCState.Empty, EvalControl.Clear);
+      evaluateAllSets(binder, outer);
     }
     List<FormalParamNode> names = binder.names();
     Object[] pattern = {
@@ -103,8 +101,17 @@ final class TlcCursor implements Cursor {
       contexts.add(next);
       elements.add(binder.isTuple() ? Value.sequence(values) : values[0]);
     }
+    if (elements.isEmpty() && binder.node().quantifier().getBdedQuantBounds().length > 1) {
+      // The full search meets the errors of the other sets, too.
+      evaluateAllSets(binder, outer);
+    }
     bindings[quantifier] = contexts.toArray(new Context[0]);
     return elements.toArray(new Value[0]);
+  }
+
+  private void evaluateAllSets(Disjunct.Quantifier binder, Context outer) {
+    spec.tool()
+        .contexts(binder.node().quantifier(), outer, run.last(), TLCState.Empty, EvalControl.Clear);
   }
 
   /** Returns the context of the node at a position, which is below so many quantifiers. */

@@ -34,7 +34,7 @@ final class UniformTlcBehaviour implements Behaviour {
   public boolean grow(LongConsumer generated) throws SpecException {
     List<Choice> choices = new ArrayList<>();
     NextRelation next = model.spec().next();
-    next.walk(
+    next.walkCheckingGuards(
         run.last(),
         ActionFilter.ALL,
         (leaf, context, path) -> choices.add(new Choice(leaf, context, path)));
