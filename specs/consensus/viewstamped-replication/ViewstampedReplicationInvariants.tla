@@ -51,13 +51,24 @@ CollectedIsCurrent ==
     /\ \A m \in doViewChanges[r] : status[r] = "viewChange" /\ m.view = viewNumber[r]
     /\ \A m \in recoveryResponses[r] : status[r] = "recovering" /\ m.nonce = nonce[r]
 
+\* Nor would it count when the turn of r comes again.  Few runs go through a whole
+\* round of views that r misses, so this asks what r would do with such an offer now.
+NextTurnStartsAnew ==
+  \A r \in Replica :
+    doViewChanges[r] # {} =>
+      \A q \in Replica \ {r} :
+        LET m == DoViewChange(q, viewNumber[r] + Cardinality(Replica))
+        IN  /\ ~ ENABLED (RcvDoViewChange(r, m) /\ doViewChanges'[r] # {m})
+            /\ IsMajority({q, r}) \/ ~ ENABLED SendStartView(r, m)
+
 \* No answer fits a later restart, or leads back to a view that was left.
 AnswersLeadForward ==
   \A m \in SentAnswers :
     /\ m.nonce <= nonce[m.to]
     /\ m.nonce = nonce[m.to] /\ status[m.to] = "recovering" => m.view >= viewNumber[m.to]
 
-ViewInv == StatusFitsView /\ OfferedLogsAreFinal /\ CollectedIsCurrent /\ AnswersLeadForward
+ViewInv ==
+  StatusFitsView /\ OfferedLogsAreFinal /\ CollectedIsCurrent /\ NextTurnStartsAnew /\ AnswersLeadForward
 
 -----------------------------------------------------------------------------
 (* Logs. *)
