@@ -3,6 +3,7 @@ package dev.lockstep.transactions.writeaheadlogcheckpoint;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -91,5 +92,73 @@ public record State(
   /** Says whether the pages in memory contain the whole log. */
   boolean isUpToDate() {
     return phase == Phase.RUN || phase == Phase.UNDO;
+  }
+
+  State withLog(Log next) {
+    return new State(
+        next, master, page, torn, buffer, tables, status, holder, checkpoint, phase, position);
+  }
+
+  State withTables(Tables next) {
+    return new State(
+        log, master, page, torn, buffer, next, status, holder, checkpoint, phase, position);
+  }
+
+  State withMaster(int next) {
+    return new State(
+        log, next, page, torn, buffer, tables, status, holder, checkpoint, phase, position);
+  }
+
+  State withCheckpoint(Checkpoint next) {
+    return new State(
+        log, master, page, torn, buffer, tables, status, holder, next, phase, position);
+  }
+
+  State withBuffer(Map<Key, Page> next) {
+    return new State(
+        log, master, page, torn, next, tables, status, holder, checkpoint, phase, position);
+  }
+
+  State withStatus(Txn txn, Status next) {
+    return withLocks(Maps.with(status, txn, next), holder);
+  }
+
+  State withLocks(Map<Txn, Status> statuses, Map<Key, Txn> holders) {
+    return new State(
+        log, master, page, torn, buffer, tables, statuses, holders, checkpoint, phase, position);
+  }
+
+  State withPhase(Phase next, int lsn) {
+    return new State(
+        log, master, page, torn, buffer, tables, status, holder, checkpoint, next, lsn);
+  }
+
+  State withPage(Key key, Page written, boolean isTorn) {
+    Set<Key> keys = new TreeSet<>(torn);
+    if (isTorn) {
+      keys.add(key);
+    } else {
+      keys.remove(key);
+    }
+    Map<Key, Page> pages = Maps.with(page, key, written);
+    return new State(
+        log, master, pages, keys, buffer, tables, status, holder, checkpoint, phase, position);
+  }
+
+  /** Logs a record, and applies it to the tables and to its page. */
+  State append(LogRecord record) {
+    Log longer = log.append(record);
+    State next = withLog(longer).withTables(tables.note(record, longer.lastLsn()));
+    return record instanceof LogRecord.Change change ? next.apply(change, longer.lastLsn()) : next;
+  }
+
+  State apply(LogRecord.Change change, int lsn) {
+    return withBuffer(Maps.with(buffer, change.key(), inMemory(change.key()).apply(change, lsn)));
+  }
+
+  State release(Txn txn) {
+    Map<Key, Txn> others = new TreeMap<>(holder);
+    others.values().removeIf(txn::equals);
+    return withLocks(Maps.with(status, txn, Status.UNUSED), others);
   }
 }

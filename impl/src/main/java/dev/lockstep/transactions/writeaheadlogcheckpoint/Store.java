@@ -1,5 +1,6 @@
 package dev.lockstep.transactions.writeaheadlogcheckpoint;
 
+import dev.lockstep.core.Action;
 import dev.lockstep.core.DurableCore;
 import dev.lockstep.core.NoMessage;
 import dev.lockstep.core.Step;
@@ -76,21 +77,19 @@ public class Store implements DurableCore<State, State, Input, NoMessage> {
    */
   @Override
   public Step<State, NoMessage> restart(State durable) {
-    Draft next = new Draft(durable(durable));
-    next.buffer.putAll(durable.page());
-    durable.torn().forEach(key -> next.buffer.put(key, Page.EMPTY));
-    next.buffer.forEach(
+    State disk = durable(durable);
+    Map<Key, Page> buffer = new TreeMap<>(durable.page());
+    durable.torn().forEach(key -> buffer.put(key, Page.EMPTY));
+    buffer.forEach(
         (key, page) -> {
-          if (page.lsn() > next.log.synced()) {
+          if (page.lsn() > disk.log().synced()) {
             throw new IllegalArgumentException(
                 "the page of %s contains record %s, but the log ends with %s: synced records are lost"
-                    .formatted(key, page.lsn(), next.log.synced()));
+                    .formatted(key, page.lsn(), disk.log().synced()));
           }
         });
-    next.tables = saved(durable);
-    next.phase = Phase.ANALYSIS;
-    next.position = analysisStart(durable);
-    return next.step("Restart");
+    State next = disk.withBuffer(buffer).withTables(saved(durable));
+    return stepTo(next.withPhase(Phase.ANALYSIS, analysisStart(durable)), "Restart");
   }
 
   @Override
@@ -155,139 +154,112 @@ public class Store implements DurableCore<State, State, Input, NoMessage> {
   }
 
   private Step<State, NoMessage> set(State state, Txn txn, Key key) {
-    Draft next = new Draft(state);
-    next.append(new LogRecord.Update(txn, key, state.tables().undoNext(txn), image(state, key)));
-    next.status.put(txn, Status.ACTIVE);
-    next.holder.put(key, txn);
-    return next.step("Set", txn, key);
+    State next =
+        state
+            .append(new LogRecord.Update(txn, key, state.tables().undoNext(txn), image(state, key)))
+            .withLocks(
+                Maps.with(state.status(), txn, Status.ACTIVE), Maps.with(state.holder(), key, txn));
+    return stepTo(next, "Set", txn, key);
   }
 
   private static Step<State, NoMessage> commit(State state, Txn txn) {
-    Draft next = new Draft(state);
-    next.append(new LogRecord.Commit(txn));
-    next.status.put(txn, Status.COMMITTING);
-    return next.step("Commit", txn);
+    return stepTo(
+        state.append(new LogRecord.Commit(txn)).withStatus(txn, Status.COMMITTING), "Commit", txn);
   }
 
   private static Step<State, NoMessage> acknowledge(State state, Txn txn) {
-    Draft next = new Draft(state);
-    next.release(txn);
-    return next.step("Acknowledge", txn);
+    return stepTo(state.release(txn), "Acknowledge", txn);
   }
 
   private static Step<State, NoMessage> abort(State state, Txn txn) {
-    Draft next = new Draft(state);
-    next.status.put(txn, Status.ABORTING);
-    return next.step("Abort", txn);
+    return stepTo(state.withStatus(txn, Status.ABORTING), "Abort", txn);
   }
 
   private Step<State, NoMessage> undo(State state, Txn txn) {
     LogRecord.Update update = (LogRecord.Update) state.log().at(state.tables().undoNext(txn));
     Key key = update.key();
-    Draft next = new Draft(state);
-    next.append(new LogRecord.Compensation(txn, key, update.undoNext(), image(state, key)));
-    if (update.undoNext() == 0) {
-      next.release(txn);
-    }
-    return next.step("Undo", txn);
+    State next =
+        state.append(new LogRecord.Compensation(txn, key, update.undoNext(), image(state, key)));
+    return stepTo(update.undoNext() == 0 ? next.release(txn) : next, "Undo", txn);
   }
 
   private static Step<State, NoMessage> sync(State state) {
-    Draft next = new Draft(state);
-    next.log = state.log().syncOne();
-    return next.step("Sync");
+    return stepTo(state.withLog(state.log().syncOne()), "Sync");
   }
 
   private static Step<State, NoMessage> flushPage(State state, Key key) {
-    Draft next = new Draft(state);
-    next.page.put(key, state.inMemory(key));
-    next.torn.remove(key);
     // During redo, the page may still lack later records.
-    if (state.isUpToDate()) {
-      next.tables = state.tables().cleaned(key);
-    }
-    return next.step("FlushPage", key);
+    Tables tables = state.isUpToDate() ? state.tables().cleaned(key) : state.tables();
+    State next = state.withPage(key, state.inMemory(key), /* isTorn= */ false);
+    return stepTo(next.withTables(tables), "FlushPage", key);
   }
 
   private static Step<State, NoMessage> tearPage(State state, Key key) {
-    Draft next = new Draft(state);
-    next.page.put(key, Page.EMPTY);
-    next.torn.add(key);
-    return next.step("TearPage", key);
+    return stepTo(state.withPage(key, Page.EMPTY, /* isTorn= */ true), "TearPage", key);
   }
 
   private Step<State, NoMessage> beginCheckpoint(State state) {
-    Draft next = new Draft(state);
-    next.append(new LogRecord.BeginCheckpoint());
-    next.checkpoint = new Checkpoint(Stage.BEGUN, next.log.lastLsn(), noTables);
-    return next.step("BeginCheckpoint");
+    State next = state.append(new LogRecord.BeginCheckpoint());
+    Checkpoint begun = new Checkpoint(Stage.BEGUN, next.log().lastLsn(), noTables);
+    return stepTo(next.withCheckpoint(begun), "BeginCheckpoint");
   }
 
   private Step<State, NoMessage> copyTables(State state) {
-    Draft next = new Draft(state);
-    next.checkpoint = new Checkpoint(Stage.COPIED, state.checkpoint().begin(), toSave(state));
-    return next.step("CopyTables");
+    Checkpoint copied = new Checkpoint(Stage.COPIED, state.checkpoint().begin(), toSave(state));
+    return stepTo(state.withCheckpoint(copied), "CopyTables");
   }
 
   private static Step<State, NoMessage> endCheckpoint(State state) {
     Tables copy = state.checkpoint().tables();
-    Draft next = new Draft(state);
-    next.append(new LogRecord.EndCheckpoint(copy));
-    next.checkpoint = new Checkpoint(Stage.ENDED, state.checkpoint().begin(), copy);
-    return next.step("EndCheckpoint");
+    Checkpoint ended = new Checkpoint(Stage.ENDED, state.checkpoint().begin(), copy);
+    return stepTo(
+        state.append(new LogRecord.EndCheckpoint(copy)).withCheckpoint(ended), "EndCheckpoint");
   }
 
   private Step<State, NoMessage> writeMaster(State state) {
-    Draft next = new Draft(state);
-    next.master = state.checkpoint().begin();
-    next.checkpoint = noCheckpoint;
-    return next.step("WriteMaster");
+    return stepTo(
+        state.withMaster(state.checkpoint().begin()).withCheckpoint(noCheckpoint), "WriteMaster");
   }
 
   private Step<State, NoMessage> truncate(State state) {
-    Draft next = new Draft(state);
-    next.log = state.log().from(oldestNeeded(state.master(), saved(state)));
-    return next.step("Truncate");
+    return stepTo(
+        state.withLog(state.log().from(oldestNeeded(state.master(), saved(state)))), "Truncate");
   }
 
   private static Step<State, NoMessage> analyse(State state) {
-    Draft next = new Draft(state);
-    next.position++;
-    next.tables = state.tables().note(state.log().at(next.position), next.position);
-    return next.step("Analyse");
+    int lsn = state.position() + 1;
+    Tables tables = state.tables().note(state.log().at(lsn), lsn);
+    return stepTo(state.withPhase(state.phase(), lsn).withTables(tables), "Analyse");
   }
 
   private Step<State, NoMessage> startRedo(State state) {
-    Draft next = new Draft(state);
-    next.phase = Phase.REDO;
-    next.position = redoLsn(state) - 1;
-    return next.step("StartRedo");
+    return stepTo(state.withPhase(Phase.REDO, redoLsn(state) - 1), "StartRedo");
   }
 
   private static Step<State, NoMessage> redo(State state) {
-    Draft next = new Draft(state);
-    next.position++;
-    if (state.log().at(next.position) instanceof LogRecord.Change change
-        && state.tables().isDirtyAt(change.key(), next.position)
-        && state.inMemory(change.key()).lsn() < next.position) {
-      next.apply(change, next.position);
+    int lsn = state.position() + 1;
+    State next = state.withPhase(state.phase(), lsn);
+    if (state.log().at(lsn) instanceof LogRecord.Change change
+        && state.tables().isDirtyAt(change.key(), lsn)
+        && state.inMemory(change.key()).lsn() < lsn) {
+      next = next.apply(change, lsn);
     }
-    return next.step("Redo");
+    return stepTo(next, "Redo");
   }
 
   private static Step<State, NoMessage> startUndo(State state) {
-    Draft next = new Draft(state);
-    next.status.replaceAll(
+    Map<Txn, Status> status = new TreeMap<>(state.status());
+    status.replaceAll(
         (txn, old) -> state.tables().undoNext(txn) == 0 ? Status.UNUSED : Status.ABORTING);
-    next.phase = Phase.UNDO;
-    next.position = 0;
-    return next.step("StartUndo");
+    return stepTo(state.withLocks(status, state.holder()).withPhase(Phase.UNDO, 0), "StartUndo");
   }
 
   private static Step<State, NoMessage> resume(State state) {
-    Draft next = new Draft(state);
-    next.phase = Phase.RUN;
-    return next.step("Resume");
+    return stepTo(state.withPhase(Phase.RUN, state.position()), "Resume");
+  }
+
+  private static Step<State, NoMessage> stepTo(State next, String action, Object... arguments) {
+    return new Step<>(Action.of(action, arguments), next, List.of());
   }
 
   /** Says whether the redo of a page may begin at its next change. */
