@@ -29,42 +29,42 @@ final class SwimGroupMutants {
     return Mutants.of(with(Member::new))
         .add(
             "any-ack",
-            "Any answer ends a probe, whatever its number.",
+            "any answer ends a probe, whatever its number",
             with(SwimGroupMutants::anyAck))
         .twin("any-ack")
         .add(
             "old-probe",
-            "A failed probe counts against an incarnation that began after it.",
+            "a failed probe counts against an incarnation that began after it",
             with(SwimGroupMutants::oldProbe))
         .twin("old-probe")
         .add(
             "without-help",
-            "A member suspects another one without asking for help.",
+            "a member suspects another one without asking for help",
             with(SwimGroupMutants::withoutHelp))
         .from("daos-stack/daos PR 10378")
         .twin("without-help")
         .add(
             "same-incarnation",
-            "A member refutes a suspicion without a new incarnation.",
+            "a member refutes a suspicion without a new incarnation",
             with(SwimGroupMutants::sameIncarnation))
         .twin("same-incarnation")
-        .add("final-death", "No rumour replaces a death.", with(SwimGroupMutants::finalDeath))
+        .add("final-death", "no rumour replaces a death", with(SwimGroupMutants::finalDeath))
         .twin("final-death")
         .sending(
             "short-cut",
-            "The target answers the asker, and not the helper.",
+            "the target answers the asker, and not the helper",
             Member.class,
             "Answer",
             SwimGroupMutants::ackToAsker)
         .twin("short-cut")
         .sending(
             "help-without-ping",
-            "A helper answers in place of the target.",
+            "a helper answers in place of the target",
             Member.class,
             "Help",
             SwimGroupMutants::ackToAsker)
         .twin("help-without-ping")
-        .never("endless-suspicion", "A suspicion never becomes a death.", "Expire")
+        .never("endless-suspicion", "a suspicion never becomes a death", "Expire")
         .all();
   }
 
