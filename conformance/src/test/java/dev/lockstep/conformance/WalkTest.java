@@ -29,7 +29,9 @@ class WalkTest {
       assertThat(files.walks()).anyMatch(walk -> walk.model().conform());
       for (WalkModel whole : files.walks()) {
         WalkModel walk =
-            Level.current() == Level.LONG ? whole : new WalkModel(whole.model(), whole.depth(), 3);
+            Level.current() == Level.LONG
+                ? whole
+                : new WalkModel(whole.model(), Math.min(whole.depth(), 30), 3);
         String title = walk.model().name() + " with seed " + SEED;
 
         WalkReport report = WalkReport.of(files, walk, SEED, Bindings.of(name));
@@ -48,7 +50,7 @@ class WalkTest {
     Catalog catalog = Catalog.load();
     try (SpecFiles files = catalog.extract(catalog.protocol("two-phase-commit"))) {
       Binding<?> wrong = with(Bindings.of("two-phase-commit").orElseThrow(), mutant);
-      WalkModel walk = new WalkModel(files.walks().getFirst().model(), 100, 100);
+      WalkModel walk = files.walks().getFirst();
 
       WalkReport report = WalkReport.of(files, walk, SEED, Optional.of(wrong));
 
