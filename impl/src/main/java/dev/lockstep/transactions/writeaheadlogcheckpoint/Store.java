@@ -89,7 +89,8 @@ public class Store implements DurableCore<State, State, Input, NoMessage> {
           }
         });
     State next = disk.withBuffer(buffer).withTables(saved(durable));
-    return stepTo(next.withPhase(Phase.ANALYSIS, analysisStart(durable)), "Restart");
+    return new Step<>(
+        Action.of("Restart"), next.withPhase(Phase.ANALYSIS, analysisStart(durable)), List.of());
   }
 
   @Override
@@ -159,20 +160,22 @@ public class Store implements DurableCore<State, State, Input, NoMessage> {
             .append(new LogRecord.Update(txn, key, state.tables().undoNext(txn), image(state, key)))
             .withLocks(
                 Maps.with(state.status(), txn, Status.ACTIVE), Maps.with(state.holder(), key, txn));
-    return stepTo(next, "Set", txn, key);
+    return new Step<>(Action.of("Set", txn, key), next, List.of());
   }
 
   private static Step<State, NoMessage> commit(State state, Txn txn) {
-    return stepTo(
-        state.append(new LogRecord.Commit(txn)).withStatus(txn, Status.COMMITTING), "Commit", txn);
+    return new Step<>(
+        Action.of("Commit", txn),
+        state.append(new LogRecord.Commit(txn)).withStatus(txn, Status.COMMITTING),
+        List.of());
   }
 
   private static Step<State, NoMessage> acknowledge(State state, Txn txn) {
-    return stepTo(state.release(txn), "Acknowledge", txn);
+    return new Step<>(Action.of("Acknowledge", txn), state.release(txn), List.of());
   }
 
   private static Step<State, NoMessage> abort(State state, Txn txn) {
-    return stepTo(state.withStatus(txn, Status.ABORTING), "Abort", txn);
+    return new Step<>(Action.of("Abort", txn), state.withStatus(txn, Status.ABORTING), List.of());
   }
 
   private Step<State, NoMessage> undo(State state, Txn txn) {
@@ -180,60 +183,70 @@ public class Store implements DurableCore<State, State, Input, NoMessage> {
     Key key = update.key();
     State next =
         state.append(new LogRecord.Compensation(txn, key, update.undoNext(), image(state, key)));
-    return stepTo(update.undoNext() == 0 ? next.release(txn) : next, "Undo", txn);
+    return new Step<>(
+        Action.of("Undo", txn), update.undoNext() == 0 ? next.release(txn) : next, List.of());
   }
 
   private static Step<State, NoMessage> sync(State state) {
-    return stepTo(state.withLog(state.log().syncOne()), "Sync");
+    return new Step<>(Action.of("Sync"), state.withLog(state.log().syncOne()), List.of());
   }
 
   private static Step<State, NoMessage> flushPage(State state, Key key) {
     // During redo, the page may still lack later records.
     Tables tables = state.isUpToDate() ? state.tables().cleaned(key) : state.tables();
     State next = state.withPage(key, state.inMemory(key), /* isTorn= */ false);
-    return stepTo(next.withTables(tables), "FlushPage", key);
+    return new Step<>(Action.of("FlushPage", key), next.withTables(tables), List.of());
   }
 
   private static Step<State, NoMessage> tearPage(State state, Key key) {
-    return stepTo(state.withPage(key, Page.EMPTY, /* isTorn= */ true), "TearPage", key);
+    return new Step<>(
+        Action.of("TearPage", key), state.withPage(key, Page.EMPTY, /* isTorn= */ true), List.of());
   }
 
   private Step<State, NoMessage> beginCheckpoint(State state) {
     State next = state.append(new LogRecord.BeginCheckpoint());
     Checkpoint begun = new Checkpoint(Stage.BEGUN, next.log().lastLsn(), noTables);
-    return stepTo(next.withCheckpoint(begun), "BeginCheckpoint");
+    return new Step<>(Action.of("BeginCheckpoint"), next.withCheckpoint(begun), List.of());
   }
 
   private Step<State, NoMessage> copyTables(State state) {
     Checkpoint copied = new Checkpoint(Stage.COPIED, state.checkpoint().begin(), toSave(state));
-    return stepTo(state.withCheckpoint(copied), "CopyTables");
+    return new Step<>(Action.of("CopyTables"), state.withCheckpoint(copied), List.of());
   }
 
   private static Step<State, NoMessage> endCheckpoint(State state) {
     Tables copy = state.checkpoint().tables();
     Checkpoint ended = new Checkpoint(Stage.ENDED, state.checkpoint().begin(), copy);
-    return stepTo(
-        state.append(new LogRecord.EndCheckpoint(copy)).withCheckpoint(ended), "EndCheckpoint");
+    return new Step<>(
+        Action.of("EndCheckpoint"),
+        state.append(new LogRecord.EndCheckpoint(copy)).withCheckpoint(ended),
+        List.of());
   }
 
   private Step<State, NoMessage> writeMaster(State state) {
-    return stepTo(
-        state.withMaster(state.checkpoint().begin()).withCheckpoint(noCheckpoint), "WriteMaster");
+    return new Step<>(
+        Action.of("WriteMaster"),
+        state.withMaster(state.checkpoint().begin()).withCheckpoint(noCheckpoint),
+        List.of());
   }
 
   private Step<State, NoMessage> truncate(State state) {
-    return stepTo(
-        state.withLog(state.log().from(oldestNeeded(state.master(), saved(state)))), "Truncate");
+    return new Step<>(
+        Action.of("Truncate"),
+        state.withLog(state.log().from(oldestNeeded(state.master(), saved(state)))),
+        List.of());
   }
 
   private static Step<State, NoMessage> analyse(State state) {
     int lsn = state.position() + 1;
     Tables tables = state.tables().note(state.log().at(lsn), lsn);
-    return stepTo(state.withPhase(state.phase(), lsn).withTables(tables), "Analyse");
+    return new Step<>(
+        Action.of("Analyse"), state.withPhase(state.phase(), lsn).withTables(tables), List.of());
   }
 
   private Step<State, NoMessage> startRedo(State state) {
-    return stepTo(state.withPhase(Phase.REDO, redoLsn(state) - 1), "StartRedo");
+    return new Step<>(
+        Action.of("StartRedo"), state.withPhase(Phase.REDO, redoLsn(state) - 1), List.of());
   }
 
   private static Step<State, NoMessage> redo(State state) {
@@ -244,22 +257,21 @@ public class Store implements DurableCore<State, State, Input, NoMessage> {
         && state.inMemory(change.key()).lsn() < lsn) {
       next = next.apply(change, lsn);
     }
-    return stepTo(next, "Redo");
+    return new Step<>(Action.of("Redo"), next, List.of());
   }
 
   private static Step<State, NoMessage> startUndo(State state) {
     Map<Txn, Status> status = new TreeMap<>(state.status());
     status.replaceAll(
         (txn, old) -> state.tables().undoNext(txn) == 0 ? Status.UNUSED : Status.ABORTING);
-    return stepTo(state.withLocks(status, state.holder()).withPhase(Phase.UNDO, 0), "StartUndo");
+    return new Step<>(
+        Action.of("StartUndo"),
+        state.withLocks(status, state.holder()).withPhase(Phase.UNDO, 0),
+        List.of());
   }
 
   private static Step<State, NoMessage> resume(State state) {
-    return stepTo(state.withPhase(Phase.RUN, state.position()), "Resume");
-  }
-
-  private static Step<State, NoMessage> stepTo(State next, String action, Object... arguments) {
-    return new Step<>(Action.of(action, arguments), next, List.of());
+    return new Step<>(Action.of("Resume"), state.withPhase(Phase.RUN, state.position()), List.of());
   }
 
   /** Says whether the redo of a page may begin at its next change. */
