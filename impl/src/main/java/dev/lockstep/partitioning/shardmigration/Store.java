@@ -91,7 +91,11 @@ public class Store implements DurableCore<StoreState, StoreState, Store.Input, M
         .become(self.equals(first) ? Role.OWNER : Role.IDLE);
   }
 
-  /** Returns all but the progress of a donor, and a copy before the vote. */
+  /**
+   * Returns all but the progress of a donor, and a copy before the vote.
+   *
+   * @see "ShardMigration.tla, Crash"
+   */
   @Override
   public StoreState durable(StoreState state) {
     return switch (state.role()) {
@@ -101,6 +105,11 @@ public class Store implements DurableCore<StoreState, StoreState, Store.Input, M
     };
   }
 
+  /**
+   * Starts from what is on disk.
+   *
+   * @see "ShardMigration.tla, Restart"
+   */
   @Override
   public Step<StoreState, Message> restart(StoreState durable) {
     return taken(Action.of("Restart", self), durable);

@@ -62,7 +62,11 @@ public class Store implements DurableCore<State, State, Input, NoMessage> {
     return withEmptyMemory(new Log(List.of(), 0, 0), 0, noPages, new TreeSet<>(), Phase.RUN);
   }
 
-  /** Returns the state after a crash, in which the memory is empty. */
+  /**
+   * Returns the state after a crash, in which the memory is empty.
+   *
+   * @see "WriteAheadLogCheckpoint.tla, Crash"
+   */
   @Override
   public State durable(State state) {
     return withEmptyMemory(
@@ -74,6 +78,7 @@ public class Store implements DurableCore<State, State, Input, NoMessage> {
    *
    * @throws IllegalArgumentException if the log lacks the checkpoint that the master record names,
    *     or a record that a page contains
+   * @see "WriteAheadLogCheckpoint.tla, Restart"
    */
   @Override
   public Step<State, NoMessage> restart(State durable) {
