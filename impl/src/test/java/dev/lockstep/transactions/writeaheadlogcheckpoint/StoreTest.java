@@ -45,15 +45,14 @@ class StoreTest {
   @Test
   void a_disk_that_has_lost_synced_records_is_refused() {
     commitAndCheckpoint();
-    Draft damaged = new Draft(state);
 
-    damaged.log = new Log(List.of(new LogRecord.BeginCheckpoint()), 2, 3);
+    Log cut = new Log(List.of(new LogRecord.BeginCheckpoint()), 2, 3);
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> store.restart(damaged.step("Crash").state()))
+        .isThrownBy(() -> store.restart(state.withLog(cut)))
         .withMessageContaining("checkpoint at 3, but its end is not on disk");
-    damaged.log = new Log(List.of(), 0, 0);
+    Log empty = new Log(List.of(), 0, 0);
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> store.restart(damaged.step("Crash").state()))
+        .isThrownBy(() -> store.restart(state.withLog(empty)))
         .withMessageContaining("the page of x contains record 1");
   }
 
