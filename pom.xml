@@ -45,6 +45,7 @@
     <module>impl</module>
     <module>trace-validation</module>
     <module>histories</module>
+    <module>cluster</module>
     <module>kit</module>
     <module>conformance</module>
     <module>prover</module>
@@ -236,6 +237,11 @@
       <dependency>
         <groupId>dev.lockstep</groupId>
         <artifactId>lockstep-histories</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>lockstep-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -65,6 +65,7 @@ class ArrowsTest {
         "spec-engine",
         "trace-validation",
         "histories",
+        "cluster",
         "kit",
         "conformance",
         "cli",
@@ -109,6 +110,10 @@ class ArrowsTest {
         .definedBy(in("site"))
         .layer("prover")
         .definedBy(in("prover"))
+        .layer("cluster")
+        .definedBy(in("cluster"))
+        .whereLayer("cluster")
+        .mayOnlyAccessLayers("histories")
         .whereLayer("prover")
         .mayOnlyAccessLayers("spec-engine")
         .whereLayer("core")
@@ -131,7 +136,14 @@ class ArrowsTest {
         .mayOnlyAccessLayers("core", "impl", "spec-engine", "trace-validation", "histories", "kit")
         .whereLayer("cli")
         .mayOnlyAccessLayers(
-            "core", "spec-engine", "trace-validation", "histories", "kit", "site", "prover")
+            "core",
+            "spec-engine",
+            "trace-validation",
+            "histories",
+            "kit",
+            "site",
+            "prover",
+            "cluster")
         .whereLayer("site")
         .mayOnlyAccessLayers("spec-engine", "trace-validation", "kit")
         .whereLayer("durable")
@@ -194,7 +206,7 @@ class ArrowsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"prover", "evaluator"})
+  @ValueSource(strings = {"prover", "evaluator", "cluster"})
   void a_room_without_an_api_is_all_internal(String room) {
     classes()
         .that(in(room))
