@@ -52,6 +52,7 @@
     <module>parts</module>
     <module>recorder</module>
     <module>durable</module>
+    <module>raft</module>
     <module>junit</module>
     <module>site</module>
     <module>cli</module>
@@ -85,6 +86,7 @@
     <pcollections.version>5.0.0</pcollections.version>
     <h2.version>2.3.232</h2.version>
     <postgresql.version>42.7.13</postgresql.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <slf4j.version>2.0.18</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -222,6 +224,11 @@
       <dependency>
         <groupId>dev.lockstep</groupId>
         <artifactId>lockstep-durable</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>lockstep-raft</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -387,6 +394,11 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>com.zaxxer</groupId>

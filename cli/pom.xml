@@ -106,6 +106,12 @@
         <dependency>
           <!-- For the test of the arrows. -->
           <groupId>dev.lockstep</groupId>
+          <artifactId>lockstep-raft</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- For the test of the arrows. -->
+          <groupId>dev.lockstep</groupId>
           <artifactId>lockstep-parts</artifactId>
           <scope>test</scope>
         </dependency>

@@ -71,6 +71,7 @@ class ArrowsTest {
         "cli",
         "durable",
         "parts",
+        "raft",
         "prover",
         "site"
       })
@@ -104,6 +105,8 @@ class ArrowsTest {
         .definedBy(in("cli"))
         .layer("durable")
         .definedBy(in("durable"))
+        .layer("raft")
+        .definedBy(in("raft"))
         .layer("parts")
         .definedBy(in("parts"))
         .layer("site")
@@ -148,6 +151,8 @@ class ArrowsTest {
         .mayOnlyAccessLayers("spec-engine", "trace-validation", "kit")
         .whereLayer("durable")
         .mayOnlyAccessLayers("core", "impl", "recorder")
+        .whereLayer("raft")
+        .mayOnlyAccessLayers("core", "impl", "parts", "recorder")
         .whereLayer("parts")
         .mayOnlyAccessLayers("core", "impl")
         .check(CLASSES);
