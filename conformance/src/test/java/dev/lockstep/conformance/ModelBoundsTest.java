@@ -12,13 +12,17 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
 import dev.lockstep.time.lamportclock.LamportClock;
 import dev.lockstep.time.lamportclock.Message;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The guards of an {@code MC} module bound the code, without a copy of them in Java. */
 class ModelBoundsTest {
@@ -44,6 +48,36 @@ class ModelBoundsTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(report.states()).isEqualTo(SMALL.distinct().orElseThrow());
+  }
+
+  @Test
+  void the_bounds_of_simulations_give_way_to_a_constraint(@TempDir Path directory)
+      throws Exception {
+    Files.writeString(
+        directory.resolve("Constrained.tla"),
+        """
+        ---- MODULE Constrained ----
+        EXTENDS LamportClock
+        Low == \\A p \\in Process : clock[p] <= 2
+        ====
+        """);
+    try (SpecFiles files = Catalog.load().extract(PROTOCOL)) {
+      List<Path> path = new ArrayList<>(files.model(SMALL).directories());
+      path.addFirst(directory);
+      String config = "INIT Init NEXT Next CONSTANT Process = {p1, p2, p3} CONSTRAINT Low";
+      SpecSource source = new SpecSource("Constrained", path, "Constrained.cfg", config);
+      try (LoadedModel<Message> loaded =
+          LoadedModel.load(files, source, SMALL, new LamportClockBinding())) {
+        Cluster<Message> code =
+            LamportClockBinding.cluster(loaded.constants().nodes("Process"), 1, LamportClock::new);
+
+        ComparisonReport report =
+            loaded.compare(loaded.restrict(code), Budget.UNLIMITED, 2, progress -> {}).comparison();
+
+        assertThat(report.verdict()).isEqualTo(Verdict.HOLDS);
+        assertThat(report.states()).isEqualTo(SMALL.distinct().orElseThrow());
+      }
+    }
   }
 
   @Test

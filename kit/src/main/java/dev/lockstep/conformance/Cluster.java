@@ -148,7 +148,7 @@ public final class Cluster<M> {
 
   /**
    * Returns the same cluster within bounds for simulations and scenarios. In a {@link LoadedModel}
-   * whose module bounds some action, the model's bounds hold instead.
+   * that bounds some action or has a constraint, the model's bounds hold instead.
    */
   public <U> Cluster<M> boundedOutsideModels(Bounds<M, U> within) {
     return bounded(new OutsideModels<>(within));

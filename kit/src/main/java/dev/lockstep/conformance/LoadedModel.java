@@ -71,7 +71,7 @@ public final class LoadedModel<M> implements AutoCloseable {
     this.constants = new Constants(spec.constants());
     this.leftOut = leftOut(source.config());
     this.bounds =
-        spec.boundedActions().isEmpty()
+        spec.boundedActions().isEmpty() && !spec.reduction().constraints()
             ? Optional.empty()
             : Optional.of(new ModelBounds<>(spec, binding));
   }
