@@ -24,7 +24,7 @@ class SwarmTest {
   private static final String RELAY =
       """
       ---- MODULE Relay ----
-      EXTENDS Naturals
+      EXTENDS Naturals, TLC
       CONSTANT Node
       VARIABLES at, msgs
       Init == at = [n \\in Node |-> 0] /\\ msgs = {}
@@ -44,6 +44,7 @@ class SwarmTest {
       Count == at' = at + 1 /\\ UNCHANGED msgs
       Small == at < 400
       Both == Count \\/ Idle
+      Moves == Assert(at' # at, "it stands still")
       Still == at = 0
       Unlisted == \\E n \\in Nat : at' = n /\\ UNCHANGED msgs
       Half == at' = 1
@@ -84,6 +85,16 @@ class SwarmTest {
       throws Exception {
     return ModelChecker.search(
         source, Options.deterministic().withWorkers(workers), search, engine);
+  }
+
+  @Test
+  void an_action_constraint_sees_the_steps_that_change_nothing() throws Exception {
+    SpecSource source = relay("INIT Zero NEXT Both ACTION_CONSTRAINT Moves");
+
+    for (Engine engine : List.of(Engine.AUTO, Engine.TLC)) {
+      assertThat(search(source, swarm(30, 100), 1, engine).result().verdict())
+          .isEqualTo(Verdict.VIOLATED);
+    }
   }
 
   @ParameterizedTest

@@ -13,6 +13,7 @@ final class Actions {
   private final List<String> names = new ArrayList<>();
   private final List<List<Disjunct>> disjuncts = new ArrayList<>();
   private final double[] weights;
+  private final boolean areConstrained;
   private int leaves;
   private int nesting;
 
@@ -36,6 +37,12 @@ final class Actions {
       }
     }
     weights = names.stream().mapToDouble(name -> given.getOrDefault(name, 1.0)).toArray();
+    areConstrained = spec.tool().getActionConstraints().length > 0;
+  }
+
+  /** Says whether the configuration has an {@code ACTION_CONSTRAINT}. */
+  boolean areConstrained() {
+    return areConstrained;
   }
 
   private void collect(

@@ -217,15 +217,16 @@ final class StepChooser {
     for (int i = 0; i < distinct.length; i++) {
       long target = Cursor.hash(targets.get(distinct[i]));
       checked += target;
-      if (target == source && !mayStutter) {
-        // The state has been checked, and [][A]_v allows the step.
+      boolean isLeftOut = target == source && !mayStutter;
+      if (isLeftOut && !actions.areConstrained()) {
+        // The state has been checked, and [][A]_v allows the step. But a constraint may assert.
         continue;
       }
       StepStatus status = cursor.check(disjunct, distinct[i]);
       if (status == StepStatus.VIOLATED) {
         return new Choice(new Move(disjunct, elements, i), distinct[i], true);
       }
-      if (status == StepStatus.INSIDE && random.nextInt(++inside) == 0) {
+      if (status == StepStatus.INSIDE && !isLeftOut && random.nextInt(++inside) == 0) {
         chosen = i;
       }
     }
