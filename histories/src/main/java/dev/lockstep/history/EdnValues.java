@@ -26,6 +26,10 @@ final class EdnValues {
 
   private static final Tag OBJECT = Tag.newTag("object");
 
+  /** These say how elements were stored, and not what they mean. */
+  private static final Set<Tag> COLLECTIONS =
+      Set.of(Tag.newTag("ordered", "set"), Tag.newTag("sorted", "set"), Tag.newTag("queue"));
+
   private final Map<Object, Value> words = new HashMap<>();
 
   /**
@@ -98,7 +102,6 @@ final class EdnValues {
       // Between class and text stands the identity hash code, in which equal objects differ.
       return new Value.Sequence(List.of(parts.getFirst(), parts.getLast()));
     }
-    // All kinds of collections are sequences.
-    return value;
+    return COLLECTIONS.contains(tag) ? value : new Value.Word(tag + " " + value);
   }
 }

@@ -25,19 +25,22 @@ final class PrintedMap {
   static Optional<Map<Value, Value>> members(String word) {
     PrintedMap map = new PrintedMap(word);
     map.skipTags();
-    return map.skip('{') && word.endsWith("}") ? Optional.of(map.members()) : Optional.empty();
+    return map.skip('{') && word.endsWith("}") ? map.members() : Optional.empty();
   }
 
-  private Map<Value, Value> members() {
+  private Optional<Map<Value, Value>> members() {
     Map<Value, Value> members = new LinkedHashMap<>();
     while (hasMore()) {
       Value key = value(" ");
       skip(' ');
-      members.put(key, value(","));
+      if (members.put(key, value(",")) != null) {
+        // Keys such as 1 and 1.0 are equal here, and one of the members would go unchecked.
+        return Optional.empty();
+      }
       skip(',');
       skip(' ');
     }
-    return Collections.unmodifiableMap(members);
+    return Optional.of(Collections.unmodifiableMap(members));
   }
 
   private Value value(String separator) {

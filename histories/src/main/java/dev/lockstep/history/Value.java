@@ -150,7 +150,10 @@ public sealed interface Value {
         : toString();
   }
 
-  /** Returns the members of a JSON object or a map of EDN, or nothing for any other value. */
+  /**
+   * Returns the members of a JSON object or a map of EDN, or nothing for any other value and for a
+   * map with two equal keys.
+   */
   default Optional<Map<Value, Value>> members() {
     return this instanceof Word word ? PrintedMap.members(word.name()) : Optional.empty();
   }

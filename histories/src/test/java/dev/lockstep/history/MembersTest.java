@@ -29,6 +29,7 @@ class MembersTest {
         "[#a/id 1 #a.Ok{:v 1}]",
         "\"\"",
         "[]",
+        "#a/ok [1 2]",
         "{}",
         "\"a, \\\"b\\\\n} \\n\"",
         "[1 [\"]\" nil] {:a 1, :b 2}]",
@@ -56,6 +57,12 @@ class MembersTest {
     assertThat(value("#a.Ok{:v 1}")).isNotEqualTo(value("#a.Error{:v 1}"));
     assertThat(value("#a/user 1")).isNotEqualTo(value("#a/order 1"));
     assertThat(value("#a.Ok{:v 1}").members()).contains(Map.of(value(":v"), value("1")));
+  }
+
+  @Test
+  void lists_differ_by_their_tags_unless_these_name_a_collection() throws Exception {
+    assertThat(value("#a/ok [1]")).isNotEqualTo(value("#a/error [1]"));
+    assertThat(value("#ordered/set [1]")).isEqualTo(value("[1]"));
   }
 
   @Test

@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * The place where a history stops being linearizable: all operations that returned before {@link
- * #stuck} did can be ordered, and in no order can that one follow. {@link Explained} says what
- * differs if no search found it.
+ * #stuck} did can be ordered, and in no order can that one follow. {@link LinearizabilityReport}
+ * says what differs if no search found it.
  *
  * @param key the object, {@link Value.Nil} if there is only one
  * @param stuck the first operation that returned and cannot be explained

@@ -76,7 +76,8 @@ public final class LinearizabilityChecker {
    *
    * @throws HistoryException if the model has no such operations
    */
-  public Explained explain(History history) throws HistoryException, InterruptedException {
+  public LinearizabilityReport explain(History history)
+      throws HistoryException, InterruptedException {
     List<Partition<?>> partitions = partitions(history);
     int operations = partitions.stream().mapToInt(Partition::length).sum();
     long deadline = System.nanoTime() + budget.time().toNanos();
@@ -91,7 +92,7 @@ public final class LinearizabilityChecker {
           open.stream().filter(tried -> tried.answer() == OrderSearch.Answer.NONE).findFirst();
       if (failed.isPresent()) {
         Explanation.Found found = failed.get().failure(deadline);
-        return new Explained(
+        return new LinearizabilityReport(
             new Linearizability(
                 HistoryVerdict.VIOLATED,
                 operations,
@@ -106,7 +107,7 @@ public final class LinearizabilityChecker {
       exhausted = open.isEmpty() ? Optional.empty() : exhausted(partitions, operations, deadline);
       steps = Math.min(LAST_ROUND, steps * 4);
     }
-    return new Explained(
+    return new LinearizabilityReport(
         new Linearizability(
             open.isEmpty() ? HistoryVerdict.HOLDS : HistoryVerdict.INCONCLUSIVE,
             operations,

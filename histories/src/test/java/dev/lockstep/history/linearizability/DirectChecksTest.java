@@ -167,7 +167,7 @@ class DirectChecksTest {
     }
     History history = Histories.of(events + wrong + "; 0i " + write + " \"z\"; 0o " + write);
 
-    Explained found =
+    LinearizabilityReport found =
         new LinearizabilityChecker(model, Value.Nil.NIL, Budget.DEFAULT, 1).explain(history);
     Failure failure = found.result().failure().orElseThrow();
 

@@ -31,13 +31,27 @@ record LoggedValues(Set<String> modelValues) {
       case Value.Sequence list ->
           TlaValue.sequence(list.elements().stream().map(this::of).toList());
       case Value.Text text -> named(text.value());
-      case Value.Word word ->
-          word.members().map(this::function).orElseGet(() -> named(word.plain()));
+      case Value.Word word -> ofWord(word);
       default ->
           throw new IllegalArgumentException(
               value
                   + " is no integer of 32 bits, and a spec has no other numbers; log it as a text");
     };
+  }
+
+  private TlaValue ofWord(Value.Word word) {
+    String text = word.name();
+    if (!text.endsWith("}") && !text.endsWith("]")) {
+      return named(word.plain());
+    }
+    if (text.startsWith("#")) {
+      throw new IllegalArgumentException(
+          word + " has a tag, and a spec has none; log it as a member of a map");
+    }
+    return function(
+        word.members()
+            .orElseThrow(
+                () -> new IllegalArgumentException(word + " has two equal keys; rename one")));
   }
 
   private TlaValue named(String name) {

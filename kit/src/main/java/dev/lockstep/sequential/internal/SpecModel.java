@@ -5,8 +5,8 @@ import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.linearizability.Budget;
-import dev.lockstep.history.linearizability.Explained;
 import dev.lockstep.history.linearizability.LinearizabilityChecker;
+import dev.lockstep.history.linearizability.LinearizabilityReport;
 import dev.lockstep.history.model.ObjectModel;
 import dev.lockstep.history.picture.Words;
 import dev.lockstep.tlc.Spec;
@@ -83,7 +83,8 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
    * @throws SpecException if the module does not load, or describes no object
    * @throws HistoryException if it has no action for an operation, or cannot evaluate one
    */
-  public static Explained check(SpecSource source, History history, Budget budget, int threads)
+  public static LinearizabilityReport check(
+      SpecSource source, History history, Budget budget, int threads)
       throws SpecException, HistoryException, IOException, InterruptedException {
     try (TemporaryDirectory folder = TemporaryDirectory.create("lockstep-history");
         Spec spec = CallingModule.load(source, history, folder.path())) {

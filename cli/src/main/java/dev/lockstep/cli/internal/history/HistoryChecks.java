@@ -8,9 +8,9 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
-import dev.lockstep.history.linearizability.Explained;
 import dev.lockstep.history.linearizability.Failure;
 import dev.lockstep.history.linearizability.Linearizability;
+import dev.lockstep.history.linearizability.LinearizabilityReport;
 import dev.lockstep.history.picture.Picture;
 import dev.lockstep.history.picture.Words;
 import dev.lockstep.tlc.Verdict;
@@ -38,7 +38,7 @@ final class HistoryChecks {
   }
 
   static HistoryReport linearizability(
-      History history, Explained explained, boolean draw, long started) {
+      History history, LinearizabilityReport explained, boolean draw, long started) {
     Linearizability found = explained.result();
     List<String> lines = new ArrayList<>();
     ObjectNode json = JsonNodeFactory.instance.objectNode();

@@ -62,6 +62,9 @@ class HistorySpecTest {
           list -> {:all [], :more 1} | 1 | violated
           drop -> true; clear | 2 | log.edn:3: module Pool has no action Clear(op)
           put-in 1 -> true | 2 | log.edn:1: the spec cannot evaluate put-in(1)
+          list -> #app.Error{:all [9]} | 2 | log.edn:2: #app.Error {:all [9]} has a tag
+          list -> {:all #app/lost [9]} | 2 | log.edn:2: #app/lost [9] has a tag
+          list -> {1 2, 1.0 3} | 2 | log.edn:2: {1 2, 1 3} has two equal keys
           drop -> 4294967296 | 2 | log.edn:2: 4294967296 is no integer of 32 bits
           """)
   void operations_are_actions(String log, int exit, String text) throws IOException {

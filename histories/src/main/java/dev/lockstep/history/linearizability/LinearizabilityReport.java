@@ -10,4 +10,4 @@ import java.util.Optional;
  *     the operations that break the rule. For a read of what nobody wrote, the failure has no order
  *     and no states, and an earlier answer may be wrong, too
  */
-public record Explained(Linearizability result, Optional<String> reason) {}
+public record LinearizabilityReport(Linearizability result, Optional<String> reason) {}
