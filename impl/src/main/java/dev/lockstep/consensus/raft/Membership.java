@@ -40,6 +40,11 @@ public class Membership implements Extension<Nothing> {
     this.initial = Configuration.of(initialVoters);
   }
 
+  /** Creates it with a first configuration, which is empty if the server does not know it. */
+  Membership(Configuration initial) {
+    this.initial = initial;
+  }
+
   @Override
   public final Nothing initial() {
     return Nothing.NOTHING;
@@ -70,7 +75,7 @@ public class Membership implements Extension<Nothing> {
     Configuration now = configuration(state.log());
     return switch (input) {
       case Input.AddLearner(NodeId j)
-          when raft.server().contains(j) && !now.has(j) && mayChange(raft, state) ->
+          when state.progress().covers(j) && !now.has(j) && mayChange(raft, state) ->
           Optional.of(addLearner(raft, state, j));
       case Input.PromoteLearner(NodeId j)
           when now.learners().contains(j) && hasCaughtUp(state, j) && mayChange(raft, state) ->

@@ -13,15 +13,27 @@ import org.jspecify.annotations.Nullable;
  * How far a leader is with each server, as an immutable value: which entry it sends next, and up to
  * where it knows the server's log to be its own.
  *
+ * <p>In a {@link RaftService}, every name has indexes, and the maps list only the servers whose
+ * indexes have changed since the election.
+ *
  * @see "Raft.tla, nextIndex and matchIndex"
  */
 public final class Progress implements Composed {
+
+  private static final long CLOSED = 0;
+
+  /** What a server knows that is no leader, where servers can have any names. */
+  static final Progress OPEN = new Progress(new NodeId[0], new long[0], new long[0], 1);
 
   private final NodeId[] servers;
   private final long[] next;
   private final long[] match;
 
-  private Progress(NodeId[] servers, long[] next, long[] match) {
+  /** The next index of every server that is not listed; {@link #CLOSED} if there are no others. */
+  private final long nextOfOthers;
+
+  private Progress(NodeId[] servers, long[] next, long[] match, long nextOfOthers) {
+    this.nextOfOthers = nextOfOthers;
     this.servers = servers;
     this.next = next;
     this.match = match;
@@ -31,7 +43,10 @@ public final class Progress implements Composed {
   static Progress none(NavigableSet<NodeId> servers) {
     Progress progress =
         new Progress(
-            servers.toArray(NodeId[]::new), new long[servers.size()], new long[servers.size()]);
+            servers.toArray(NodeId[]::new),
+            new long[servers.size()],
+            new long[servers.size()],
+            CLOSED);
     Arrays.fill(progress.next, 1);
     return progress;
   }
@@ -40,22 +55,37 @@ public final class Progress implements Composed {
   Progress startAt(long nextIndex) {
     long[] all = new long[servers.length];
     Arrays.fill(all, nextIndex);
-    return new Progress(servers, all, new long[servers.length]);
+    return new Progress(
+        servers, all, new long[servers.length], nextOfOthers == CLOSED ? CLOSED : nextIndex);
+  }
+
+  /** Says whether there are indexes for {@code server}. */
+  boolean covers(NodeId server) {
+    return nextOfOthers == CLOSED
+        ? Arrays.binarySearch(servers, server) >= 0
+        : !server.equals(Raft.NOBODY);
   }
 
   /** Returns the index of the entry that {@code server} is sent next. */
   public long next(NodeId server) {
-    return next[indexOf(server)];
+    int i = indexOf(server);
+    return i < 0 ? nextOfOthers : next[i];
   }
 
   /** Returns up to where {@code server} has the leader's log. */
   public long match(NodeId server) {
-    return match[indexOf(server)];
+    int i = indexOf(server);
+    return i < 0 ? 0 : match[i];
   }
 
   /** Returns the same with other indexes for one server. */
   public Progress with(NodeId server, long nextIndex, long matchIndex) {
     int i = indexOf(server);
+    if (i < 0) {
+      return nextIndex == nextOfOthers && matchIndex == 0
+          ? this
+          : listing(server).with(server, nextIndex, matchIndex);
+    }
     if (next[i] == nextIndex && match[i] == matchIndex) {
       return this;
     }
@@ -63,7 +93,18 @@ public final class Progress implements Composed {
     long[] matchCopy = match.clone();
     nextCopy[i] = nextIndex;
     matchCopy[i] = matchIndex;
-    return new Progress(servers, nextCopy, matchCopy);
+    return new Progress(servers, nextCopy, matchCopy, nextOfOthers);
+  }
+
+  private Progress listing(NodeId server) {
+    NodeId[] more = Arrays.copyOf(servers, servers.length + 1);
+    more[servers.length] = server;
+    Arrays.sort(more);
+    return new Progress(
+        more,
+        Arrays.stream(more).mapToLong(this::next).toArray(),
+        Arrays.stream(more).mapToLong(this::match).toArray(),
+        nextOfOthers);
   }
 
   /** Returns {@code nextIndex} of the spec: by server. */
@@ -86,7 +127,7 @@ public final class Progress implements Composed {
 
   private int indexOf(NodeId server) {
     int i = Arrays.binarySearch(servers, server);
-    if (i < 0) {
+    if (i < 0 && nextOfOthers == CLOSED) {
       throw new IllegalArgumentException(
           "no server " + server + " among " + Arrays.toString(servers));
     }
@@ -95,12 +136,15 @@ public final class Progress implements Composed {
 
   @Override
   public List<Object> content() {
-    return List.of(nextIndex(), matchIndex());
+    return nextOfOthers == CLOSED
+        ? List.of(nextIndex(), matchIndex())
+        : List.of(nextIndex(), matchIndex(), nextOfOthers);
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Progress that
+        && nextOfOthers == that.nextOfOthers
         && Arrays.equals(next, that.next)
         && Arrays.equals(match, that.match)
         && Arrays.equals(servers, that.servers);

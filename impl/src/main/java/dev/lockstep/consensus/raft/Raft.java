@@ -69,13 +69,24 @@ public class Raft implements DurableCore<State, Disk, Input, Message> {
    *     #NOBODY}, {@code batch} is less than 1, or two extensions exclude each other: {@link
    *     Membership} and {@link JointConsensus}, or {@link Lease} and {@link ReadIndex}
    */
-  @SuppressWarnings("unchecked") // an extension gets back what it returned
   public Raft(
       NodeId i,
       Collection<NodeId> server,
       Collection<?> values,
       int batch,
       List<? extends Extension<?>> extensions) {
+    this(i, server, values, batch, extensions, Progress.none(new TreeSet<>(server)));
+  }
+
+  /** Creates a server that deals with all those for whom {@code noProgress} has indexes. */
+  @SuppressWarnings("unchecked") // an extension gets back what it returned
+  Raft(
+      NodeId i,
+      Collection<NodeId> server,
+      Collection<?> values,
+      int batch,
+      List<? extends Extension<?>> extensions,
+      Progress noProgress) {
     this.i = i;
     this.server = Collections.unmodifiableNavigableSet(new TreeSet<>(server));
     if (!this.server.contains(i)) {
@@ -94,7 +105,7 @@ public class Raft implements DurableCore<State, Disk, Input, Message> {
     refuseTwo(extensions, Membership.class, JointConsensus.class, "say who votes");
     refuseTwo(extensions, Lease.class, ReadIndex.class, "apply entries and answer reads");
     this.allServers = List.of(this.server);
-    this.noProgress = Progress.none(this.server);
+    this.noProgress = noProgress;
   }
 
   private static void refuseTwo(List<?> extensions, Class<?> one, Class<?> other, String what) {
