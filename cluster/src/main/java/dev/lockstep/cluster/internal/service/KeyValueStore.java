@@ -1,0 +1,67 @@
+package dev.lockstep.cluster.internal.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.ErrorCode;
+import dev.lockstep.cluster.internal.protocol.Service;
+import dev.lockstep.history.Value;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The requests read, write and cas. A subclass decides which version of a key they meet. */
+abstract class KeyValueStore implements Service {
+
+  private static final Map<String, List<String>> FIELDS =
+      Map.of(
+          "read",
+          List.of("key"),
+          "write",
+          List.of("key", "value"),
+          "cas",
+          List.of("key", "from", "to"));
+
+  /** The reply to a request, and the value that it writes, if any. */
+  record Effect(ObjectNode reply, @Nullable JsonNode written) {}
+
+  @Override
+  public final ObjectNode handle(String sender, ObjectNode request) {
+    List<String> fields = FIELDS.get(request.path("type").asText());
+    if (fields == null) {
+      return ErrorCode.NOT_SUPPORTED.body("this service answers only read, write and cas");
+    }
+    for (String field : fields) {
+      if (!request.has(field)) {
+        return ErrorCode.MALFORMED_REQUEST.body("the request has no field '" + field + "'");
+      }
+    }
+    return execute(sender, Bodies.value(request.path("key")), request);
+  }
+
+  abstract ObjectNode execute(String sender, Value key, ObjectNode request);
+
+  /** Returns what a request does to a key with this value, which is null if the key is absent. */
+  static Effect effect(ObjectNode request, @Nullable JsonNode value) {
+    String type = request.path("type").asText();
+    ObjectNode ok = Bodies.of(type + "_ok");
+    if (type.equals("write")) {
+      return new Effect(ok, request.get("value"));
+    }
+    if (value == null) {
+      return type.equals("cas") && request.path("create_if_not_exists").asBoolean()
+          ? new Effect(ok, request.get("to"))
+          : new Effect(ErrorCode.KEY_DOES_NOT_EXIST.body("key does not exist"), null);
+    }
+    if (type.equals("read")) {
+      return new Effect(ok.set("value", value), null);
+    }
+    return same(request.path("from"), value)
+        ? new Effect(ok, request.get("to"))
+        : new Effect(ErrorCode.PRECONDITION_FAILED.body("the key has another value"), null);
+  }
+
+  static boolean same(JsonNode one, @Nullable JsonNode other) {
+    return other != null && (one.equals(other) || Bodies.value(one).equals(Bodies.value(other)));
+  }
+}

@@ -1,0 +1,72 @@
+package dev.lockstep.cluster.internal.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.history.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicas with inexact clocks, of which a random one answers each request. They exchange versions
+ * and keep the one with the later timestamp. Time is counted in requests.
+ */
+final class LastWriteWinsStore extends KeyValueStore {
+
+  private static final int REPLICAS = 3;
+  private static final int CLOCK_SKEW = 8;
+
+  /** After this many exchanges the replicas of a key all but certainly agree. */
+  private static final int MOST_EXCHANGES = 100;
+
+  private static final Version ABSENT = new Version(0, 0, null);
+  private static final Comparator<Version> ORDER =
+      Comparator.comparingLong(Version::timestamp).thenComparingInt(Version::replica);
+
+  private record Version(long timestamp, int replica, @Nullable JsonNode value) {}
+
+  private static final class Replicas {
+    final List<Version> versions = new ArrayList<>(Collections.nCopies(REPLICAS, ABSENT));
+    long exchangedAt;
+  }
+
+  private final RandomGenerator random;
+  private final Map<Value, Replicas> keys = new HashMap<>();
+  private long now;
+
+  LastWriteWinsStore(RandomGenerator random) {
+    this.random = random;
+  }
+
+  @Override
+  ObjectNode execute(String sender, Value key, ObjectNode request) {
+    now++;
+    Replicas replicas = keys.computeIfAbsent(key, absent -> new Replicas());
+    exchange(replicas);
+    int replica = random.nextInt(REPLICAS);
+    Version version = replicas.versions.get(replica);
+    Effect effect = effect(request, version.value());
+    if (effect.written() != null) {
+      long timestamp = Math.max(version.timestamp() + 1, now + random.nextInt(CLOCK_SKEW));
+      replicas.versions.set(replica, new Version(timestamp, replica, effect.written()));
+    }
+    return effect.reply();
+  }
+
+  /** Catches up on the exchanges of one key, so that a request costs the same with many keys. */
+  private void exchange(Replicas replicas) {
+    for (long due = Math.min(now - replicas.exchangedAt, MOST_EXCHANGES); due > 0; due--) {
+      Version sent = replicas.versions.get(random.nextInt(REPLICAS));
+      int receiver = random.nextInt(REPLICAS);
+      if (ORDER.compare(sent, replicas.versions.get(receiver)) > 0) {
+        replicas.versions.set(receiver, sent);
+      }
+    }
+    replicas.exchangedAt = now;
+  }
+}

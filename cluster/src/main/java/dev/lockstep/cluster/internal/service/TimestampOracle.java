@@ -1,0 +1,19 @@
+package dev.lockstep.cluster.internal.service;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.ErrorCode;
+import dev.lockstep.cluster.internal.protocol.Service;
+
+/** Answers each request with a greater number than the one before. */
+final class TimestampOracle implements Service {
+
+  private long next;
+
+  @Override
+  public ObjectNode handle(String sender, ObjectNode request) {
+    return request.path("type").asText().equals("ts")
+        ? Bodies.of("ts_ok").put("ts", next++)
+        : ErrorCode.NOT_SUPPORTED.body("this service answers only ts");
+  }
+}

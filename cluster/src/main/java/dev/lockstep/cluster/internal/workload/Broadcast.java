@@ -1,0 +1,39 @@
+package dev.lockstep.cluster.internal.workload;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Distinct messages, for nodes that are told their neighbours. */
+final class Broadcast extends SetWorkload {
+
+  private final Topology topology;
+  private int sent;
+
+  Broadcast(Topology topology) {
+    super("broadcast", "message", "messages");
+    this.topology = topology;
+  }
+
+  @Override
+  public List<ObjectNode> setup(String node, List<String> nodes) {
+    ObjectNode request = Bodies.of("topology");
+    ObjectNode graph = request.putObject("topology");
+    for (int one = 0; one < nodes.size(); one++) {
+      ArrayNode neighbours = graph.putArray(nodes.get(one));
+      for (int other = 0; other < nodes.size(); other++) {
+        if (topology.connects(one, other, nodes.size())) {
+          neighbours.add(nodes.get(other));
+        }
+      }
+    }
+    return List.of(request);
+  }
+
+  @Override
+  int nextElement(RandomGenerator random) {
+    return sent++;
+  }
+}

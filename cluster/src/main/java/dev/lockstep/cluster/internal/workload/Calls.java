@@ -1,0 +1,87 @@
+package dev.lockstep.cluster.internal.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.Message;
+import dev.lockstep.history.History;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Outcome;
+import dev.lockstep.history.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Reads calls, and turns them into the operations of a history. */
+final class Calls {
+
+  /** What a call means to a checker of histories. */
+  record Meaning(String function, Value key, Value argument, Value result, Outcome outcome) {
+    Meaning(String function, Value argument, Value result, Outcome outcome) {
+      this(function, Value.Nil.NIL, argument, result, outcome);
+    }
+  }
+
+  private Calls() {}
+
+  static List<Call> ofType(List<Call> calls, String type) {
+    return calls.stream().filter(call -> call.request().type().equals(type)).toList();
+  }
+
+  static List<Call> acknowledged(List<Call> calls, String type) {
+    return ofType(calls, type).stream().filter(call -> call.outcome() == Outcome.OK).toList();
+  }
+
+  /** Returns the calls of a type that may have had an effect. */
+  static List<Call> attempted(List<Call> calls, String type) {
+    return ofType(calls, type).stream().filter(call -> call.outcome() != Outcome.FAILED).toList();
+  }
+
+  static Value argument(Call call, String field) {
+    return Bodies.value(call.request().body().path(field));
+  }
+
+  /** Returns a field of the reply, or nil unless the call succeeded. */
+  static Value result(Call call, String field) {
+    return call.outcome() == Outcome.OK
+        ? Bodies.value(reply(call).body().path(field))
+        : Value.Nil.NIL;
+  }
+
+  static Message reply(Call answered) {
+    return answered.reply().orElseThrow();
+  }
+
+  /** Go writes an empty list as null. */
+  static boolean isList(JsonNode json) {
+    return json.isArray() || json.isNull();
+  }
+
+  static boolean isInteger(JsonNode json) {
+    return Bodies.value(json) instanceof Value.Int;
+  }
+
+  /** Returns a history in which the number of an operation is the index of its call. */
+  static History history(List<Call> calls, Function<Call, Meaning> meanings) {
+    List<Operation> operations = new ArrayList<>();
+    for (Call call : calls) {
+      Meaning meaning = meanings.apply(call);
+      int asked = call.request().line();
+      int answered = call.reply().map(Message::line).orElse(0);
+      operations.add(
+          new Operation(
+              operations.size(),
+              new Value.Text(call.request().src()),
+              meaning.function(),
+              meaning.key(),
+              meaning.argument(),
+              meaning.result(),
+              meaning.outcome(),
+              asked - 1,
+              meaning.outcome() == Outcome.PENDING ? Operation.NEVER : answered - 1,
+              asked,
+              answered));
+    }
+    return new History("messages", operations, 0, List.of());
+  }
+}

@@ -1,0 +1,80 @@
+package dev.lockstep.cluster.internal.workload;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.Judgement;
+import dev.lockstep.cluster.internal.protocol.Message;
+import dev.lockstep.cluster.internal.protocol.Workload;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A workload whose replies are checked first for their form, and then against its rules. */
+abstract class CheckedWorkload implements Workload {
+
+  /** Returns what is true of a run that holds. */
+  abstract String promise();
+
+  /** Returns what a reply of the right type lacks, to follow the words "the reply needs". */
+  abstract Optional<String> lacks(Message request, ObjectNode reply);
+
+  /** Checks calls whose replies are well formed. */
+  abstract void check(List<Call> calls, List<String> nodes, Duration budget, Findings findings)
+      throws HistoryException, InterruptedException;
+
+  /** Says whether the node did what the call asked for. */
+  boolean isServed(Call call) {
+    return call.outcome() == Outcome.OK;
+  }
+
+  @Override
+  public final Judgement judge(List<Call> calls, List<String> nodes, Duration budget) {
+    Findings findings = new Findings(calls);
+    calls.stream()
+        .filter(call -> call.outcome() == Outcome.OK)
+        .forEach(call -> checkForm(call, findings));
+    if (!findings.isViolated()) {
+      checkServed(calls, findings);
+      try {
+        check(calls, nodes, budget, findings);
+      } catch (HistoryException e) {
+        findings.undecided("the requests are not those of this workload: " + e.getMessage());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        findings.undecided("the check was interrupted");
+      }
+    }
+    return findings.judgement(promise());
+  }
+
+  static Optional<String> unless(boolean present, String needed) {
+    return present ? Optional.empty() : Optional.of(needed);
+  }
+
+  private void checkForm(Call call, Findings findings) {
+    String type = call.request().type() + "_ok";
+    Message reply = Calls.reply(call);
+    unless(reply.type().equals(type), "the type " + type + " or error")
+        .or(() -> lacks(call.request(), reply.body()))
+        .ifPresent(needed -> findings.violation("malformed", "the reply needs " + needed, call));
+  }
+
+  /** A node that refuses all reads, or all writes, breaks no rule. */
+  private void checkServed(List<Call> calls, Findings findings) {
+    if (calls.isEmpty()) {
+      findings.undecided("there was no request");
+    }
+    Map<String, Boolean> served = new TreeMap<>();
+    calls.forEach(call -> served.merge(call.request().type(), isServed(call), Boolean::logicalOr));
+    served.forEach(
+        (type, ever) -> {
+          if (!ever) {
+            findings.undecided("no " + type + " succeeded");
+          }
+        });
+  }
+}

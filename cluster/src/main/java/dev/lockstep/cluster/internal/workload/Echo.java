@@ -1,0 +1,40 @@
+package dev.lockstep.cluster.internal.workload;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.Message;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** A node returns the text that it was sent. */
+final class Echo extends CheckedWorkload {
+
+  private int sent;
+
+  @Override
+  public Client client(String node, RandomGenerator random) {
+    return () -> Bodies.of("echo").put("echo", "text " + ++sent);
+  }
+
+  @Override
+  String promise() {
+    return "each reply has the text of its request";
+  }
+
+  @Override
+  Optional<String> lacks(Message request, ObjectNode reply) {
+    return unless(reply.has("echo"), "the field 'echo'");
+  }
+
+  @Override
+  void check(List<Call> calls, List<String> nodes, Duration budget, Findings findings) {
+    for (Call call : Calls.acknowledged(calls, "echo")) {
+      if (!Calls.result(call, "echo").equals(Calls.argument(call, "echo"))) {
+        findings.violation("wrong-echo", "the reply differs from the request", call);
+      }
+    }
+  }
+}

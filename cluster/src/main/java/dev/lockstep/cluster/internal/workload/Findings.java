@@ -1,0 +1,113 @@
+package dev.lockstep.cluster.internal.workload;
+
+import static dev.lockstep.history.HistoryVerdict.HOLDS;
+import static dev.lockstep.history.HistoryVerdict.INCONCLUSIVE;
+import static dev.lockstep.history.HistoryVerdict.VIOLATED;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.Judgement;
+import dev.lockstep.cluster.internal.protocol.Message;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.picture.Words;
+import dev.lockstep.history.workload.Violation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Collects what a check finds, and makes the verdict of it. */
+final class Findings {
+
+  /** How many violations of one name are explained. */
+  private static final int SHOWN = 3;
+
+  private final List<Call> calls;
+  private final Map<String, Integer> counts = new HashMap<>();
+  private final List<String> violations = new ArrayList<>();
+  private final Set<Integer> lines = new LinkedHashSet<>();
+  private final List<String> undecided = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  Findings(List<Call> calls) {
+    this.calls = calls;
+  }
+
+  void violation(String name, String sentence, Call... evidence) {
+    violation(name, List.of(sentence), List.of(evidence));
+  }
+
+  void violation(Violation found) {
+    violation(found.name(), List.of(found.sentence()), callsOf(found.operations().stream()));
+  }
+
+  void violation(String name, List<String> sentences, List<Call> evidence) {
+    if (counts.merge(name, 1, Integer::sum) > SHOWN) {
+      return;
+    }
+    violations.add(name + ": " + sentences.getFirst());
+    sentences.stream().skip(1).forEach(sentence -> violations.add("  " + sentence));
+    for (Call call : new LinkedHashSet<>(evidence)) {
+      violations.add("  " + describe(call));
+      lines.add(call.reply().orElse(call.request()).line());
+    }
+  }
+
+  List<Call> callsOf(Stream<Operation> operations) {
+    return operations.map(operation -> calls.get(operation.number())).toList();
+  }
+
+  void undecided(String sentence) {
+    undecided.add(sentence);
+  }
+
+  /** No finite run can tell a loss from a long delay, so this is no violation. */
+  void notConverged(String sentence) {
+    undecided(sentence + "; either an update is lost, or the nodes need more time to recover");
+  }
+
+  void warning(String sentence) {
+    warnings.add(sentence);
+  }
+
+  boolean isViolated() {
+    return !violations.isEmpty();
+  }
+
+  Judgement judgement(String promise) {
+    if (!isViolated() && undecided.isEmpty()) {
+      return new Judgement(HOLDS, promise, List.of(), List.of(), warnings);
+    }
+    List<String> text = isViolated() ? violations : undecided;
+    return new Judgement(
+        isViolated() ? VIOLATED : INCONCLUSIVE,
+        text.getFirst(),
+        text.subList(1, text.size()),
+        List.copyOf(lines),
+        warnings);
+  }
+
+  /** Returns the first of at least one item, and how many follow. */
+  static String some(List<?> items) {
+    return Words.shorten(items.getFirst().toString())
+        + (items.size() > 1 ? " and " + (items.size() - 1) + " more" : "");
+  }
+
+  private static String describe(Call call) {
+    Message request = call.request();
+    return "%s to %s: %s -> %s"
+        .formatted(
+            request.src(),
+            request.dest(),
+            describe(request),
+            call.reply().map(Findings::describe).orElse("no reply"));
+  }
+
+  private static String describe(Message message) {
+    ObjectNode fields = message.body().deepCopy().remove(List.of("msg_id", "in_reply_to"));
+    return Words.shorten(fields.toString()) + " (line " + message.line() + ")";
+  }
+}

@@ -1,0 +1,100 @@
+package dev.lockstep.cluster.internal.workload;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.Message;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/** Logs by key, which clients append to and poll, and in which they commit their positions. */
+final class Kafka extends CheckedWorkload {
+
+  private final KeyPool keys;
+
+  Kafka(KeyPool keys) {
+    this.keys = keys;
+  }
+
+  @Override
+  public Client client(String node, RandomGenerator random) {
+    return new KafkaClient(keys, random);
+  }
+
+  @Override
+  public boolean hasFinalRequests() {
+    return true;
+  }
+
+  @Override
+  String promise() {
+    return "every node has every acknowledged message, once and in order";
+  }
+
+  @Override
+  Optional<String> lacks(Message request, ObjectNode reply) {
+    return switch (request.type()) {
+      case "send" ->
+          unless(KafkaReplies.isOffset(reply.path("offset")), "an integer from 0 up in 'offset'");
+      case "poll" ->
+          unless(
+              KafkaReplies.hasMessages(reply),
+              "in 'msgs' a list of pairs [offset, message] for each key, with offsets from 0 up");
+      case "list_committed_offsets" ->
+          unless(KafkaReplies.hasOffsets(reply), "in 'offsets' an integer for each key");
+      default -> Optional.empty();
+    };
+  }
+
+  @Override
+  void check(List<Call> calls, List<String> nodes, Duration budget, Findings findings) {
+    Map<String, KafkaLog> logs = new LinkedHashMap<>();
+    Function<String, KafkaLog> log =
+        key -> logs.computeIfAbsent(key, absent -> new KafkaLog(key, findings));
+    for (Call send : Calls.attempted(calls, "send")) {
+      log.apply(send.request().body().path("key").asText()).addSend(send);
+    }
+    for (Call commit : Calls.ofType(calls, "commit_offsets")) {
+      commit
+          .request()
+          .body()
+          .path("offsets")
+          .forEachEntry((key, offset) -> log.apply(key).addCommit(commit, offset.longValue()));
+    }
+    List<Call> polls = Calls.acknowledged(calls, "poll");
+    for (Call poll : polls) {
+      Calls.reply(poll)
+          .body()
+          .path("msgs")
+          .forEachEntry((key, pairs) -> log.apply(key).addPoll(poll, pairs));
+    }
+    for (Call poll : polls) {
+      Calls.reply(poll)
+          .body()
+          .path("msgs")
+          .forEachEntry((key, pairs) -> log.apply(key).checkPoll(poll, pairs));
+    }
+    List<Call> lists = Calls.acknowledged(calls, "list_committed_offsets");
+    for (Call list : lists) {
+      Calls.reply(list)
+          .body()
+          .path("offsets")
+          .forEachEntry((key, offset) -> log.apply(key).checkCommitted(list, offset.longValue()));
+    }
+    if (lists.stream().allMatch(list -> Calls.reply(list).body().path("offsets").isEmpty())) {
+      findings.warning("no committed offset was ever listed");
+    }
+    for (String node : nodes) {
+      List<String> missing = logs.values().stream().flatMap(one -> one.missingAt(node)).toList();
+      if (polls.stream().noneMatch(poll -> poll.isFinal() && poll.request().dest().equals(node))) {
+        findings.undecided(node + " did not answer the final polls");
+      } else if (!missing.isEmpty()) {
+        findings.notConverged("the final polls of " + node + " lack " + Findings.some(missing));
+      }
+    }
+  }
+}

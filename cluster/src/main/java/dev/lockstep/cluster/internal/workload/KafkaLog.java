@@ -1,0 +1,148 @@
+package dev.lockstep.cluster.internal.workload;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.picture.Words;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** What the calls show of one log. Add the sends before the polls, and all calls before a check. */
+final class KafkaLog {
+
+  private record Entry(long offset, Value message, Call shownBy) {}
+
+  private final String key;
+  private final Findings findings;
+  private final Map<Value, Integer> sentAtLine = new HashMap<>();
+  private final NavigableMap<Long, Entry> byOffset = new TreeMap<>();
+  private final Map<Value, Entry> byMessage = new HashMap<>();
+  private final Map<String, Entry> lastSentBy = new HashMap<>();
+  private final NavigableMap<Integer, Long> committedByLine = new TreeMap<>(Map.of(0, -1L));
+  private final Map<String, Set<Long>> finalOffsetsOf = new HashMap<>();
+
+  KafkaLog(String key, Findings findings) {
+    this.key = key;
+    this.findings = findings;
+  }
+
+  void addSend(Call send) {
+    Value message = Calls.argument(send, "msg");
+    sentAtLine.put(message, send.request().line());
+    if (Calls.result(send, "offset") instanceof Value.Int(long offset)) {
+      Entry entry = new Entry(offset, message, send);
+      add(entry);
+      Entry before = lastSentBy.put(send.request().src(), entry);
+      if (before != null && before.offset() > offset) {
+        findings.violation(
+            "nonmonotonic-send",
+            "a client got " + place(offset) + " after offset " + before.offset(),
+            send,
+            before.shownBy());
+      }
+    }
+  }
+
+  /** Even a commit that fails shows that its client has consumed the messages. */
+  void addCommit(Call commit, long offset) {
+    committedByLine.put(
+        commit.request().line(), Math.max(offset, committedByLine.lastEntry().getValue()));
+  }
+
+  void addPoll(Call poll, JsonNode pairs) {
+    for (JsonNode pair : pairs) {
+      Entry entry = new Entry(pair.path(0).longValue(), Bodies.value(pair.path(1)), poll);
+      if (sentAtLine.getOrDefault(entry.message(), Integer.MAX_VALUE) > Calls.reply(poll).line()) {
+        findings.violation(
+            "unexpected", "no send by then explains the message at " + place(entry.offset()), poll);
+      }
+      add(entry);
+      if (poll.isFinal()) {
+        finalOffsetsOf
+            .computeIfAbsent(poll.request().dest(), node -> new HashSet<>())
+            .add(entry.offset());
+      }
+    }
+  }
+
+  private void add(Entry entry) {
+    Entry there = byOffset.putIfAbsent(entry.offset(), entry);
+    if (there != null && !there.message().equals(entry.message())) {
+      findings.violation(
+          "inconsistent-offset",
+          "two messages have " + place(entry.offset()),
+          entry.shownBy(),
+          there.shownBy());
+    }
+    Entry same = byMessage.putIfAbsent(entry.message(), entry);
+    if (same != null && same.offset() != entry.offset()) {
+      findings.violation(
+          "duplicate",
+          "the message at " + place(entry.offset()) + " is also at offset " + same.offset(),
+          entry.shownBy(),
+          same.shownBy());
+    }
+  }
+
+  void checkPoll(Call poll, JsonNode pairs) {
+    JsonNode asked = poll.request().body().path("offsets").path(key);
+    long last = asked.asLong(pairs.path(0).path(0).longValue()) - 1;
+    Optional<Entry> skipped = Optional.empty();
+    for (JsonNode pair : pairs) {
+      long offset = pair.path(0).longValue();
+      if (offset <= last) {
+        findings.violation("nonmonotonic-poll", "a poll goes back to " + place(offset), poll);
+        return;
+      }
+      if (skipped.isEmpty()) {
+        skipped = between(last, offset);
+      }
+      last = offset;
+    }
+    skipped.ifPresent(
+        entry ->
+            findings.violation(
+                "skip", "a poll skips " + place(entry.offset()), poll, entry.shownBy()));
+  }
+
+  void checkCommitted(Call list, long offset) {
+    long committed =
+        requireNonNull(committedByLine.floorEntry(Calls.reply(list).line())).getValue();
+    between(committed, offset)
+        .ifPresent(
+            entry ->
+                findings.violation(
+                    "uncommitted",
+                    "the listed offset "
+                        + offset
+                        + " is beyond "
+                        + place(entry.offset())
+                        + ", which nobody had committed",
+                    list,
+                    entry.shownBy()));
+  }
+
+  Stream<String> missingAt(String node) {
+    Set<Long> polled = finalOffsetsOf.getOrDefault(node, Set.of());
+    return byOffset.keySet().stream().filter(offset -> !polled.contains(offset)).map(this::place);
+  }
+
+  private Optional<Entry> between(long low, long high) {
+    return Optional.ofNullable(byOffset.higherEntry(low))
+        .map(Map.Entry::getValue)
+        .filter(entry -> entry.offset() < high);
+  }
+
+  private String place(long offset) {
+    return "offset " + offset + " of key " + Words.shorten(new Value.Text(key).toString());
+  }
+}

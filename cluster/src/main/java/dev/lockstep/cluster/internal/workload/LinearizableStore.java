@@ -1,0 +1,141 @@
+package dev.lockstep.cluster.internal.workload;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.ErrorCode;
+import dev.lockstep.cluster.internal.protocol.Message;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Outcome;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.linearizability.Budget;
+import dev.lockstep.history.linearizability.Failure;
+import dev.lockstep.history.linearizability.Linearizability;
+import dev.lockstep.history.linearizability.LinearizabilityChecker;
+import dev.lockstep.history.model.Model;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Registers with read, write and cas, each of which is linearizable. */
+final class LinearizableStore extends CheckedWorkload {
+
+  private static final int SHOWN_CALLS = 12;
+
+  private final KeyPool keys;
+
+  /** What a cas expects, so that many succeed although no value is written twice. */
+  private final Map<Integer, Integer> lastSeen = new HashMap<>();
+
+  LinearizableStore(KeyPool keys) {
+    this.keys = keys;
+  }
+
+  @Override
+  public Client client(String node, RandomGenerator random) {
+    return new Client() {
+      @Override
+      public ObjectNode next() {
+        if (random.nextBoolean()) {
+          return Bodies.of("read").put("key", keys.forRead(random));
+        }
+        int key = keys.forWrite(random);
+        if (random.nextBoolean()) {
+          return Bodies.of("write").put("key", key).put("value", keys.newValue());
+        }
+        int from = random.nextInt(5) == 0 ? 0 : lastSeen.getOrDefault(key, 0);
+        return Bodies.of("cas").put("key", key).put("from", from).put("to", keys.newValue());
+      }
+
+      @Override
+      public void answered(ObjectNode request, ObjectNode reply) {
+        int key = request.path("key").intValue();
+        switch (reply.path("type").asText()) {
+          case "read_ok" ->
+              lastSeen.put(key, reply.path("value").isInt() ? reply.path("value").intValue() : 0);
+          case "write_ok" -> lastSeen.put(key, request.path("value").intValue());
+          case "cas_ok" -> lastSeen.put(key, request.path("to").intValue());
+          default -> {
+            if (!request.path("type").asText().equals("read")
+                && ErrorCode.of(reply).filter(ErrorCode::isDefinite).isPresent()) {
+              keys.refused(key);
+            }
+          }
+        }
+      }
+    };
+  }
+
+  @Override
+  String promise() {
+    return "the history is linearizable";
+  }
+
+  @Override
+  Optional<String> lacks(Message request, ObjectNode reply) {
+    return unless(!request.type().equals("read") || reply.has("value"), "the field 'value'");
+  }
+
+  @Override
+  boolean isServed(Call call) {
+    return meaning(call).outcome() == Outcome.OK;
+  }
+
+  @Override
+  void check(List<Call> calls, List<String> nodes, Duration budget, Findings findings)
+      throws HistoryException, InterruptedException {
+    Linearizability result =
+        new LinearizabilityChecker(
+                Model.CAS_REGISTER,
+                Value.Nil.NIL,
+                new Budget(Budget.DEFAULT.configurations(), budget),
+                Runtime.getRuntime().availableProcessors())
+            .check(Calls.history(calls, LinearizableStore::meaning));
+    result.exhausted().ifPresent(findings::undecided);
+    result.failure().ifPresent(failure -> report(failure, findings));
+  }
+
+  private static void report(Failure failure, Findings findings) {
+    String sentence =
+        "no order of the calls for key %s explains the reply at line %s"
+            .formatted(failure.key(), failure.stuck().returnedLine());
+    if (failure.allStates()
+        && failure.stateCount() == failure.states().size()
+        && failure.stateCount() > 0) {
+      sentence += "; the value was " + String.join(" or ", failure.states());
+    }
+    Stream<Operation> latest =
+        failure.window().stream().skip(Math.max(0, failure.window().size() - SHOWN_CALLS));
+    findings.violation(
+        "not-linearizable",
+        List.of(sentence),
+        findings.callsOf(Stream.concat(Stream.of(failure.stuck()), latest)));
+  }
+
+  /** Two errors say something about the value, and so must fit into the order like reads. */
+  private static Calls.Meaning meaning(Call call) {
+    String type = call.request().type();
+    Value key = Calls.argument(call, "key");
+    Value nil = Value.Nil.NIL;
+    ErrorCode error = call.reply().flatMap(reply -> ErrorCode.of(reply.body())).orElse(null);
+    if (type.equals("write")) {
+      return new Calls.Meaning(type, key, Calls.argument(call, "value"), nil, call.outcome());
+    }
+    if (error == ErrorCode.KEY_DOES_NOT_EXIST) {
+      return new Calls.Meaning("read", key, nil, nil, Outcome.OK);
+    }
+    if (type.equals("read")) {
+      return new Calls.Meaning(type, key, nil, Calls.result(call, "value"), call.outcome());
+    }
+    Value pair =
+        new Value.Sequence(List.of(Calls.argument(call, "from"), Calls.argument(call, "to")));
+    return error == ErrorCode.PRECONDITION_FAILED
+        ? new Calls.Meaning(type, key, pair, new Value.Bool(false), Outcome.OK)
+        : new Calls.Meaning(type, key, pair, nil, call.outcome());
+  }
+}

@@ -1,0 +1,34 @@
+package dev.lockstep.cluster.internal.workload;
+
+import java.util.Locale;
+
+/** Which nodes are neighbours. Each is a connected graph without directions. */
+enum Topology {
+  GRID,
+  LINE,
+  TOTAL,
+  TREE,
+  TREE2,
+  TREE3,
+  TREE4;
+
+  String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Says whether two of {@code count} nodes, numbered from 0, are neighbours. */
+  boolean connects(int one, int other, int count) {
+    int low = Math.min(one, other);
+    int high = Math.max(one, other);
+    int width = (int) Math.ceil(Math.sqrt(count));
+    return low != high
+        && switch (this) {
+          case GRID -> high == low + width || (high == low + 1 && high % width != 0);
+          case LINE -> high == low + 1;
+          case TOTAL -> true;
+          case TREE, TREE2 -> low == (high - 1) / 2;
+          case TREE3 -> low == (high - 1) / 3;
+          case TREE4 -> low == (high - 1) / 4;
+        };
+  }
+}

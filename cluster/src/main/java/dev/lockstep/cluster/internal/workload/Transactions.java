@@ -1,0 +1,134 @@
+package dev.lockstep.cluster.internal.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.Message;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.linearizability.Budget;
+import dev.lockstep.history.transaction.Anomaly;
+import dev.lockstep.history.transaction.Isolation;
+import dev.lockstep.history.transaction.IsolationChecker;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
+import dev.lockstep.history.transaction.IsolationLevel;
+import dev.lockstep.history.transaction.Transaction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Transactions on lists or registers, which have some levels of isolation. */
+final class Transactions extends CheckedWorkload {
+
+  private final Items items;
+  private final KeyPool keys;
+  private final int maxLength;
+  private final List<IsolationLevel> levels;
+
+  Transactions(Items items, KeyPool keys, int maxLength, List<IsolationLevel> levels) {
+    this.items = items;
+    this.keys = keys;
+    this.maxLength = maxLength;
+    this.levels = levels;
+  }
+
+  @Override
+  public Client client(String node, RandomGenerator random) {
+    return () -> {
+      ObjectNode request = Bodies.of("txn");
+      ArrayNode steps = request.putArray("txn");
+      for (int left = 1 + random.nextInt(maxLength); left > 0; left--) {
+        if (random.nextBoolean()) {
+          steps.addArray().add("r").add(keys.forRead(random)).addNull();
+        } else {
+          steps
+              .addArray()
+              .add(items == Items.LISTS ? "append" : "w")
+              .add(keys.forWrite(random))
+              .add(keys.newValue());
+        }
+      }
+      return request;
+    };
+  }
+
+  @Override
+  String promise() {
+    return "the transactions meet "
+        + levels.stream().map(IsolationLevel::word).collect(Collectors.joining(" and "));
+  }
+
+  @Override
+  Optional<String> lacks(Message request, ObjectNode reply) {
+    JsonNode asked = request.body().path("txn");
+    JsonNode done = reply.path("txn");
+    return unless(
+        done.isArray()
+            && done.size() == asked.size()
+            && IntStream.range(0, asked.size()).allMatch(i -> completes(done.get(i), asked.get(i))),
+        "the steps of the request in 'txn', with the %s that were read"
+            .formatted(items == Items.LISTS ? "lists" : "values"));
+  }
+
+  private boolean completes(JsonNode done, JsonNode asked) {
+    return done.isArray()
+        && done.size() == 3
+        && IntStream.range(0, isRead(asked) ? 2 : 3)
+            .allMatch(i -> Bodies.value(done.path(i)).equals(Bodies.value(asked.path(i))))
+        && (!isRead(asked) || items == Items.REGISTERS || Calls.isList(done.path(2)));
+  }
+
+  private static boolean isRead(JsonNode step) {
+    return step.path(0).asText().equals("r");
+  }
+
+  @Override
+  void check(List<Call> calls, List<String> nodes, Duration budget, Findings findings)
+      throws HistoryException {
+    History history =
+        Calls.history(
+            calls,
+            call ->
+                new Calls.Meaning(
+                    "txn", Calls.argument(call, "txn"), Calls.result(call, "txn"), call.outcome()));
+    Budget each = new Budget(Budget.DEFAULT.configurations(), budget.dividedBy(levels.size()));
+    for (IsolationLevel level : levels) {
+      Isolation result = new IsolationChecker(items, level, each).check(history);
+      result.exhausted().ifPresent(findings::undecided);
+      Set<String> reported = new HashSet<>();
+      for (Anomaly anomaly : result.anomalies()) {
+        if (level.excludes(anomaly) && reported.add(anomaly.name())) {
+          report(anomaly, level, findings);
+        }
+      }
+    }
+    if (Calls.acknowledged(calls, "txn").stream().noneMatch(Transactions::readsAWrite)) {
+      findings.warning("no transaction read anything that was written");
+    }
+  }
+
+  private static boolean readsAWrite(Call call) {
+    return Calls.reply(call)
+        .body()
+        .path("txn")
+        .valueStream()
+        .anyMatch(step -> isRead(step) && (step.path(2).isNumber() || !step.path(2).isEmpty()));
+  }
+
+  private static void report(Anomaly anomaly, IsolationLevel level, Findings findings) {
+    List<String> sentences = new ArrayList<>(anomaly.sentences());
+    sentences.addFirst("the transactions do not meet " + level.word());
+    findings.violation(
+        anomaly.name(),
+        sentences,
+        findings.callsOf(anomaly.transactions().stream().map(Transaction::operation)));
+  }
+}

@@ -1,0 +1,45 @@
+package dev.lockstep.cluster.internal.workload;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.Message;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.workload.WorkloadChecker;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** No identifier is given twice. */
+final class UniqueIds extends CheckedWorkload {
+
+  @Override
+  public Client client(String node, RandomGenerator random) {
+    return () -> Bodies.of("generate");
+  }
+
+  @Override
+  String promise() {
+    return "all identifiers differ";
+  }
+
+  @Override
+  Optional<String> lacks(Message request, ObjectNode reply) {
+    return unless(reply.hasNonNull("id"), "an 'id' other than null");
+  }
+
+  @Override
+  void check(List<Call> calls, List<String> nodes, Duration budget, Findings findings)
+      throws HistoryException {
+    History history =
+        Calls.history(
+            calls,
+            call ->
+                new Calls.Meaning(
+                    "generate", Value.Nil.NIL, Calls.result(call, "id"), call.outcome()));
+    WorkloadChecker.uniqueIds().check(history).violations().forEach(findings::violation);
+  }
+}

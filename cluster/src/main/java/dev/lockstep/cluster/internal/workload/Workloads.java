@@ -1,0 +1,93 @@
+package dev.lockstep.cluster.internal.workload;
+
+import dev.lockstep.cluster.internal.protocol.Workload;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
+import dev.lockstep.history.transaction.IsolationLevel;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The workloads by name. */
+public final class Workloads {
+
+  private static final int MOST_KEYS_OR_STEPS = 10_000;
+
+  private Workloads() {}
+
+  /** Returns the names. */
+  public static List<String> names() {
+    return List.copyOf(all(WorkloadOptions.DEFAULT).keySet());
+  }
+
+  /**
+   * Returns a workload for one run.
+   *
+   * @throws IllegalArgumentException with a sentence for the user, if the name or an option is
+   *     wrong
+   */
+  public static Workload create(String name, WorkloadOptions options) {
+    Workload workload = all(options).get(name);
+    if (workload == null) {
+      throw unknown("workload", name, names().stream());
+    }
+    return workload;
+  }
+
+  private static Map<String, Workload> all(WorkloadOptions options) {
+    KeyPool keys =
+        new KeyPool(
+            inRange("--key-count", options.keyCount().orElse(5), MOST_KEYS_OR_STEPS),
+            inRange(
+                "--max-writes-per-key", options.maxWritesPerKey().orElse(16), Integer.MAX_VALUE));
+    int length = inRange("--max-txn-length", options.maxTxnLength().orElse(4), MOST_KEYS_OR_STEPS);
+    List<IsolationLevel> levels =
+        options.consistencyModels().isEmpty()
+            ? List.of(IsolationLevel.STRICT_SERIALIZABLE)
+            : options.consistencyModels().stream().map(Workloads::level).distinct().toList();
+    Map<String, Workload> all = new LinkedHashMap<>();
+    all.put("echo", new Echo());
+    all.put("unique-ids", new UniqueIds());
+    all.put("broadcast", new Broadcast(topology(options.topology())));
+    all.put("g-set", new GrowOnlySet());
+    all.put("g-counter", new Counter(0));
+    all.put("pn-counter", new Counter(-Counter.MAX_DELTA));
+    all.put("lin-kv", new LinearizableStore(keys));
+    all.put("txn-list-append", new Transactions(Items.LISTS, keys, length, levels));
+    all.put("txn-rw-register", new Transactions(Items.REGISTERS, keys, length, levels));
+    all.put("kafka", new Kafka(keys));
+    return all;
+  }
+
+  private static int inRange(String option, int value, int most) {
+    if (value < 1 || value > most) {
+      throw new IllegalArgumentException(
+          option + " is " + value + "; it must be from 1 to " + most);
+    }
+    return value;
+  }
+
+  private static IsolationLevel level(String word) {
+    return IsolationLevel.of(word)
+        .orElseThrow(
+            () ->
+                unknown(
+                    "consistency model",
+                    word,
+                    Stream.of(IsolationLevel.values()).map(IsolationLevel::word)));
+  }
+
+  private static Topology topology(String word) {
+    return Stream.of(Topology.values())
+        .filter(topology -> topology.word().equals(word))
+        .findFirst()
+        .orElseThrow(
+            () -> unknown("topology", word, Stream.of(Topology.values()).map(Topology::word)));
+  }
+
+  private static IllegalArgumentException unknown(String what, String word, Stream<String> known) {
+    return new IllegalArgumentException(
+        "there is no %s '%s'; choose from %s"
+            .formatted(what, word, String.join(", ", known.toList())));
+  }
+}
