@@ -1,0 +1,233 @@
+package dev.lockstep.raft.internal.recording;
+
+import dev.lockstep.consensus.raft.Configuration;
+import dev.lockstep.consensus.raft.Disk;
+import dev.lockstep.consensus.raft.Entry;
+import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.consensus.raft.Raft;
+import dev.lockstep.consensus.raft.Role;
+import dev.lockstep.consensus.raft.State;
+import dev.lockstep.consensus.raft.Value;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.core.Step;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The lines of one node's log in the words of {@code RaftService.tla}, in ASCII.
+ *
+ * <p>The header has to list all values and reads. So a value is logged as eight bits of its
+ * checksum, and a read as the first name that no waiting read has.
+ */
+final class EventJson {
+
+  private static final int VALUES = 256;
+  private static final int READS = 64;
+  private static final String HEADER =
+      "{\"lockstep-trace\":1,\"spec\":\"RaftService\",\"protocol\":\"raft-service\",\"constants\":{%s}}\n";
+
+  private static final ClassValue<RecordComponent[]> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+          return type.getRecordComponents();
+        }
+      };
+
+  private final ToIntFunction<Object> checksum;
+  private final Consumer<NodeId> onNewName;
+  private final Map<NodeId, String> names = new HashMap<>();
+  private final Map<Object, Value> reads = new HashMap<>();
+  private final String node;
+
+  /** The name of the node as a segment of a place. */
+  private final String segment;
+
+  EventJson(NodeId node, ToIntFunction<Object> checksum, Consumer<NodeId> onNewName) {
+    this.checksum = checksum;
+    this.onNewName = onNewName;
+    this.node = name(node);
+    this.segment =
+        escape(
+            node.name()
+                .replace("~", "~0")
+                .replace("/", "~1")
+                .replace("(", "~2")
+                .replace(")", "~3"));
+  }
+
+  static String declaration(NodeId server) {
+    return HEADER.formatted("\"Server+\":[\"" + escape(server.name()) + "\"]");
+  }
+
+  String header(Collection<NodeId> founders) {
+    return HEADER.formatted(
+        (founders.isEmpty() ? "" : "\"InitialVoters\":" + value(new TreeSet<>(founders)) + ",")
+            + "\"NoOp\":\"NoOp\",\"Nobody\":\"Nobody\",\"Read\":"
+            + value(numbered("r", READS).toList())
+            + ",\"Value\":"
+            + value(numbered("v", VALUES).toList()));
+  }
+
+  String step(long clock, Step<State, Message> step) {
+    State state = step.state();
+    List<Object> arguments = new ArrayList<>(step.action().arguments());
+    switch (step.action().name()) {
+      case "ClientRequest" -> arguments.set(1, command(arguments.get(1)));
+      case "ClientRead" -> arguments.set(1, beginRead(arguments.get(1)));
+      case "AnswerRead" -> arguments.set(1, Objects.requireNonNull(reads.remove(arguments.get(1))));
+      default -> {}
+    }
+    if (state.role() != Role.LEADER) {
+      reads.clear();
+    }
+    StringBuilder line = begin(clock).append("\"action\":\"").append(step.action().name());
+    append(line.append("\",\"args\":"), arguments);
+    observe(line, state.disk());
+    place(line, ",\"role/", "\":\"").append(state.role().name().toLowerCase(Locale.ROOT));
+    return place(line, "\",\"commitIndex/", "\":")
+        .append(state.commitIndex())
+        .append("}}\n")
+        .toString();
+  }
+
+  String restart(long clock, Disk disk) {
+    StringBuilder line = begin(clock);
+    line.append(
+        "\"steps\":[{\"action\":\"Crash\",\"args\":[%s]},{\"action\":\"Restart\",\"args\":[%s]}]"
+            .formatted(node, node));
+    observe(line, disk);
+    append(place(line, ",\"snapshot/", "\":"), disk.log().snapshot());
+    if (!disk.log().entries().isEmpty()) {
+      place(line, ",\"last(log/", ")/term\":").append(disk.log().lastTerm());
+    }
+    return line.append("}}\n").toString();
+  }
+
+  String loss(long clock, String message) {
+    return begin(clock)
+        .append("\"action\":\"LoseMessage\",\"args\":[")
+        .append(message)
+        .append("]}\n")
+        .toString();
+  }
+
+  String value(Object value) {
+    StringBuilder json = new StringBuilder(128);
+    append(json, value);
+    return json.toString();
+  }
+
+  private StringBuilder begin(long clock) {
+    return new StringBuilder(384)
+        .append("{\"node\":")
+        .append(node)
+        .append(",\"clock\":")
+        .append(clock)
+        .append(',');
+  }
+
+  private void observe(StringBuilder line, Disk disk) {
+    place(line, ",\"state\":{\"currentTerm/", "\":").append(disk.currentTerm());
+    place(line, ",\"votedFor/", "\":").append(name(disk.votedFor()));
+    place(line, ",\"length(log/", ")\":").append(disk.log().entries().size());
+  }
+
+  private StringBuilder place(StringBuilder line, String before, String after) {
+    return line.append(before).append(segment).append(after);
+  }
+
+  private void append(StringBuilder json, Object value) {
+    switch (value) {
+      case NodeId server -> json.append(name(server));
+      case Value named -> json.append('"').append(named.name()).append('"');
+      case Entry entry -> {
+        json.append("{\"term\":").append(entry.term()).append(",\"value\":");
+        boolean own = Value.NO_OP.equals(entry.value()) || entry.value() instanceof Configuration;
+        append(json, own ? entry.value() : command(entry.value()));
+        json.append('}');
+      }
+      case Collection<?> elements -> {
+        json.append('[');
+        String comma = "";
+        for (Object element : elements) {
+          append(json.append(comma), element);
+          comma = ",";
+        }
+        json.append(']');
+      }
+      case Record fields -> appendRecord(json, fields);
+      default -> json.append(value);
+    }
+  }
+
+  private void appendRecord(StringBuilder json, Record value) {
+    json.append('{');
+    if (value instanceof Message) {
+      json.append("\"type\":\"").append(value.getClass().getSimpleName()).append("\",");
+    }
+    try {
+      for (RecordComponent field : COMPONENTS.get(value.getClass())) {
+        append(
+            json.append('"').append(field.getName()).append("\":"),
+            field.getAccessor().invoke(value));
+        json.append(',');
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("a part of " + value + " cannot be read", e);
+    }
+    json.setCharAt(json.length() - 1, '}');
+  }
+
+  private Value command(Object handle) {
+    return new Value("v" + Math.floorMod(checksum.applyAsInt(handle), VALUES));
+  }
+
+  private Value beginRead(Object read) {
+    Value free =
+        numbered("r", READS)
+            .filter(name -> !reads.containsValue(name))
+            .findFirst()
+            .orElseThrow(
+                () -> new IllegalStateException("over " + READS + " batches of reads wait"));
+    reads.put(read, free);
+    return free;
+  }
+
+  private String name(NodeId server) {
+    return names.computeIfAbsent(
+        server,
+        added -> {
+          if (!added.equals(Raft.NOBODY)) {
+            onNewName.accept(added);
+          }
+          return '"' + escape(added.name()) + '"';
+        });
+  }
+
+  private static Stream<Value> numbered(String letter, int count) {
+    return IntStream.range(0, count).mapToObj(n -> new Value(letter + n));
+  }
+
+  private static String escape(String text) {
+    return text.chars()
+        .mapToObj(
+            c ->
+                c < ' ' || c > '~' || c == '"' || c == '\\'
+                    ? "\\u%04x".formatted(c)
+                    : Character.toString(c))
+        .collect(Collectors.joining());
+  }
+}

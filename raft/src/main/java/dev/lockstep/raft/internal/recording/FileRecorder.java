@@ -1,0 +1,130 @@
+package dev.lockstep.raft.internal.recording;
+
+import dev.lockstep.consensus.raft.Disk;
+import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.consensus.raft.State;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.core.Step;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.ToIntFunction;
+
+/**
+ * Records into files. Beside the steps of the core, it logs the loss of each message that its
+ * receiver will not take any more: otherwise the spec's network, and with it the cost of validating
+ * an event, would grow with the run.
+ */
+final class FileRecorder implements Recorder {
+
+  /** Each name has its own remainder, mostly. Events with equal clocks are tried in every order. */
+  private static final int CLOCK_STEP = 997;
+
+  private final NodeId node;
+  private final EventJson json;
+  private final NodeLog log;
+  private final Channels channels;
+  private DiskSummary disk;
+  private long clock;
+
+  FileRecorder(
+      RecordingFolder folder,
+      NodeId node,
+      Collection<NodeId> founders,
+      Disk recovered,
+      ToIntFunction<Object> checksum)
+      throws IOException {
+    this.node = node;
+    json = new EventJson(node, checksum, folder::declare);
+    disk = DiskSummary.of(recovered);
+    log = NodeLog.open(folder, node, json.header(founders), disk);
+    channels = log.channels();
+    clock = log.clock();
+    if (clock > 0) {
+      add(json.restart(tick(), recovered), List.of(), List.of());
+      release(clock);
+    }
+  }
+
+  @Override
+  public boolean admits(Message message, Stamp stamp) {
+    NodeId peer = message.from();
+    if (stamp.equals(Stamp.NONE)) {
+      throw new IllegalStateException(
+          node + " records its run, but " + peer + " does not: let all nodes record, or none");
+    }
+    if (isOrdered(message) && !channels.advance(peer, stamp.clock())) {
+      return false;
+    }
+    clock = Math.max(clock, stamp.clock());
+    for (Sent old : channels.sentUpTo(peer, stamp.seen())) {
+      add(json.loss(tick(), old.json()), List.of(), List.of(old));
+    }
+    return true;
+  }
+
+  @Override
+  public long took(Step<State, Message> step) {
+    tick();
+    disk = DiskSummary.of(step.state().disk());
+    List<Sent> sent = new ArrayList<>();
+    for (Message message : step.messages()) {
+      if (isOrdered(message)) {
+        sent.add(new Sent(message.to(), json.value(message), stamp(message)));
+      }
+    }
+    add(json.step(clock, step), sent, List.of());
+    return clock;
+  }
+
+  @Override
+  public Stamp stamp(Message message) {
+    return new Stamp(clock, isOrdered(message) ? channels.seen(message.to()) : 0);
+  }
+
+  /** Other messages overtake a snapshot while its file is streamed. */
+  private static boolean isOrdered(Message message) {
+    return !(message instanceof Message.InstallSnapshot);
+  }
+
+  private long tick() {
+    clock =
+        (clock / CLOCK_STEP + 1) * CLOCK_STEP + Math.floorMod(node.name().hashCode(), CLOCK_STEP);
+    return clock;
+  }
+
+  private void add(String line, List<Sent> sent, List<Sent> lost) {
+    channels.update(sent, lost);
+    log.add(new Event(clock, disk, line, sent, lost));
+  }
+
+  @Override
+  public void beforeSave() {
+    try {
+      log.writeAhead();
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  @Override
+  public void release(long mark) {
+    try {
+      log.release(mark);
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  private UncheckedIOException failure(IOException cause) {
+    return new UncheckedIOException(
+        "the recording of " + node + " cannot be written: " + cause.getMessage(), cause);
+  }
+
+  @Override
+  public void close() throws IOException {
+    log.close();
+  }
+}

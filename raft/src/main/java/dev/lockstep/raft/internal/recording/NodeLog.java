@@ -1,0 +1,177 @@
+package dev.lockstep.raft.internal.recording;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.lockstep.core.NodeId;
+import java.io.Closeable;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The log of a node, which only grows, and has only steps that no crash may take back.
+ *
+ * <p>In the spec, a step and its save are one. A node takes steps first and saves later, and only
+ * its next start shows how many of the last ones reached the disk. So events wait in a {@link
+ * Journal} until the node says that they are saved, or comes back with their disk. The others had
+ * no effect on anybody, and are left out. Nothing is synced: this survives the end of a process,
+ * and not that of the machine.
+ */
+final class NodeLog implements Closeable {
+
+  /** A process that is killed leaves a write unfinished only at the end of a page. */
+  private static final int PAGE_BYTES = 4096;
+
+  private static final int BYTES_PER_JOURNAL = 1 << 20;
+
+  private final Path journalFile;
+  private final OutputStream log;
+  private final Deque<Event> waiting = new ArrayDeque<>();
+  private final List<Event> unwritten = new ArrayList<>();
+  private final Channels channels = new Channels();
+  private OutputStream journal = OutputStream.nullOutputStream();
+  private Event last;
+  private long length;
+  private long journalOffset;
+
+  private NodeLog(Path logFile, Path journalFile, Journal earlier, DiskSummary disk)
+      throws IOException {
+    this.journalFile = journalFile;
+    last = earlier.events().getFirst();
+    length = earlier.offset();
+    byte[] missing = recover(logFile, earlier, disk);
+    log = new FileOutputStream(logFile.toFile(), true);
+    try {
+      log.write(missing);
+      renewJournal();
+    } catch (IOException e) {
+      log.close();
+      throw e;
+    }
+  }
+
+  /** Opens the log of a node that has recovered {@code disk}. */
+  static NodeLog open(RecordingFolder folder, NodeId node, String header, DiskSummary disk)
+      throws IOException {
+    Path logFile = folder.log(node);
+    Path journalFile = folder.journal(node);
+    if (!Files.exists(logFile)) {
+      if (!disk.equals(DiskSummary.EMPTY)) {
+        throw incomplete(logFile);
+      }
+      Journal first = new Journal(header.length(), List.of(new Channels().summary(0, disk)));
+      RecordingFolder.replace(journalFile, first.bytes());
+      RecordingFolder.replace(logFile, header.getBytes(UTF_8));
+    }
+    Journal earlier =
+        Files.exists(journalFile) ? Journal.read(journalFile) : new Journal(0, List.of());
+    if (earlier.events().isEmpty()) {
+      throw incomplete(logFile);
+    }
+    return new NodeLog(logFile, journalFile, earlier, disk);
+  }
+
+  /** Returns the rest of a torn line, and the lines of steps that were saved and not released. */
+  private byte[] recover(Path logFile, Journal earlier, DiskSummary disk) throws IOException {
+    long size = Files.size(logFile);
+    List<DiskSummary> disks = earlier.events().stream().map(Event::disk).toList();
+    waiting.addAll(earlier.events());
+    StringBuilder lines = new StringBuilder();
+    do {
+      takeNext(lines);
+    } while (length < size && !waiting.isEmpty());
+    if (size < earlier.offset() || size > length || disks.stream().allMatch(disk::isAheadOf)) {
+      throw incomplete(logFile);
+    }
+    // A disk that fits no step from here on has lost something, and the restart will show that.
+    boolean fits = waiting.stream().anyMatch(event -> event.disk().equals(disk));
+    while (fits && !last.disk().equals(disk)) {
+      takeNext(lines);
+    }
+    waiting.clear();
+    return lines.substring((int) (size - earlier.offset())).getBytes(UTF_8);
+  }
+
+  private static IOException incomplete(Path logFile) {
+    return new IOException(
+        logFile
+            + " lacks steps that the node has taken: it ran without recording, the machine lost"
+            + " power, or files were changed. Start all nodes without recording, or record a new"
+            + " cluster in an empty folder");
+  }
+
+  /** Returns the clock of the last line; 0 if there is none. */
+  long clock() {
+    return last.clock();
+  }
+
+  /** Returns a copy of the channels as they are after the last line. */
+  Channels channels() {
+    Event summary = channels.summary(last.clock(), last.disk());
+    Channels copy = new Channels();
+    copy.update(summary.sent(), summary.lost());
+    return copy;
+  }
+
+  void add(Event event) {
+    waiting.add(event);
+    unwritten.add(event);
+  }
+
+  void writeAhead() throws IOException {
+    if (!unwritten.isEmpty()) {
+      journal.write(Journal.encode(unwritten));
+      unwritten.clear();
+    }
+  }
+
+  /** Writes the lines up to a clock. */
+  void release(long clock) throws IOException {
+    StringBuilder lines = new StringBuilder();
+    while (!waiting.isEmpty() && waiting.element().clock() <= clock) {
+      takeNext(lines);
+    }
+    if (!lines.isEmpty()) {
+      writeAhead();
+      log.write(lines.toString().getBytes(UTF_8));
+      if (length - journalOffset > BYTES_PER_JOURNAL) {
+        renewJournal();
+      }
+    }
+  }
+
+  /** A blank line fills the page if the event fits only into the next one. */
+  private void takeNext(StringBuilder lines) {
+    last = waiting.remove();
+    channels.update(last.sent(), last.lost());
+    int room = PAGE_BYTES - (int) (length % PAGE_BYTES);
+    if (last.line().length() > room && last.line().length() <= PAGE_BYTES) {
+      lines.repeat(' ', room - 1).append('\n');
+      length += room;
+    }
+    lines.append(last.line());
+    length += last.line().length();
+  }
+
+  private void renewJournal() throws IOException {
+    List<Event> events = new ArrayList<>(waiting);
+    events.addFirst(channels.summary(last.clock(), last.disk()));
+    journal.close();
+    RecordingFolder.replace(journalFile, new Journal(length, events).bytes());
+    journal = new FileOutputStream(journalFile.toFile(), true);
+    journalOffset = length;
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (log) {
+      journal.close();
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.lockstep.raft.internal.recording;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.lockstep.core.NodeId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.UUID;
+
+/** The files of a recording. Those that are no logs begin with a dot, so that tools skip them. */
+final class RecordingFolder {
+
+  private final Path folder;
+
+  RecordingFolder(Path folder) throws IOException {
+    this.folder = folder;
+    Files.createDirectories(folder.resolve("names"));
+  }
+
+  Path log(NodeId node) {
+    return folder.resolve(fileName(node) + ".ndjson");
+  }
+
+  Path journal(NodeId node) {
+    return folder.resolve("." + fileName(node) + ".journal");
+  }
+
+  /**
+   * Adds a name to the constant {@code Server}, by a log without events. The header of a node's log
+   * is written too early for that, and a server that is added may never start.
+   */
+  void declare(NodeId node) {
+    Path file = folder.resolve("names").resolve(fileName(node) + ".ndjson");
+    try {
+      if (!Files.exists(file)) {
+        replace(file, EventJson.declaration(node).getBytes(UTF_8));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(file + " cannot be written: " + e.getMessage(), e);
+    }
+  }
+
+  /** Writes a file as a whole, also if other processes do so at the same time. */
+  static void replace(Path file, byte[] content) throws IOException {
+    Path unfinished = file.resolveSibling("." + UUID.randomUUID() + ".unfinished");
+    try {
+      Files.write(unfinished, content);
+      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(unfinished);
+    }
+  }
+
+  private static String fileName(NodeId node) {
+    return URLEncoder.encode(node.name(), UTF_8).replace(".", "%2E").replace("*", "%2A");
+  }
+}
