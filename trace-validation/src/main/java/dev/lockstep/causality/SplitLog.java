@@ -21,13 +21,17 @@ final class SplitLog implements TraceSource {
   private final TraceSource whole;
   private final Iterator<TraceEvent> events;
   private final boolean first;
+  private final Optional<TraceException> unread;
 
   /**
    * Creates the log of a node.
    *
    * @param first whether it speaks for the whole log where lines are counted
+   * @param unread why the rest of the whole log could not be translated
    */
-  private SplitLog(TraceSource whole, List<TraceEvent> events, boolean first) {
+  private SplitLog(
+      TraceSource whole, List<TraceEvent> events, boolean first, Optional<TraceException> unread) {
+    this.unread = unread;
     this.whole = whole;
     this.first = first;
     this.events = events.iterator();
@@ -36,17 +40,25 @@ final class SplitLog implements TraceSource {
   /** Reads the rest of the run that {@code whole} is at, and takes its nodes apart. */
   static List<TraceSource> byNode(TraceSource whole) throws TraceException {
     SequencedMap<String, List<TraceEvent>> nodes = new LinkedHashMap<>();
-    Optional<TraceEvent> event = whole.nextEvent();
-    while (event.isPresent()) {
-      nodes
-          .computeIfAbsent(event.get().node().orElse(""), ignored -> new ArrayList<>())
-          .add(event.get());
-      event = whole.nextEvent();
+    Optional<TraceException> unread = Optional.empty();
+    try {
+      Optional<TraceEvent> event = whole.nextEvent();
+      while (event.isPresent()) {
+        nodes
+            .computeIfAbsent(event.get().node().orElse(""), ignored -> new ArrayList<>())
+            .add(event.get());
+        event = whole.nextEvent();
+      }
+    } catch (TraceException e) {
+      if (!e.isInconclusive() || nodes.isEmpty()) {
+        throw e;
+      }
+      unread = Optional.of(e);
     }
     List<TraceSource> logs = new ArrayList<>();
-    nodes
-        .values()
-        .forEach(ofNode -> logs.add(new SplitLog(whole, inOrder(ofNode), logs.isEmpty())));
+    for (List<TraceEvent> ofNode : nodes.values()) {
+      logs.add(new SplitLog(whole, inOrder(ofNode), logs.isEmpty(), unread));
+    }
     return logs.isEmpty() ? List.of(whole) : logs;
   }
 
@@ -76,7 +88,10 @@ final class SplitLog implements TraceSource {
   }
 
   @Override
-  public Optional<TraceEvent> nextEvent() {
+  public Optional<TraceEvent> nextEvent() throws TraceException {
+    if (!events.hasNext() && unread.isPresent()) {
+      throw unread.get();
+    }
     return events.hasNext() ? Optional.of(events.next()) : Optional.empty();
   }
 

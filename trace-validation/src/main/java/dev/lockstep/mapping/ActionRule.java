@@ -47,6 +47,9 @@ record ActionRule(
   /** Nothing that the spec models. */
   record NotModelled() implements Target {}
 
+  /** Something after which the run cannot be judged. */
+  record Inconclusive(String reason) implements Target {}
+
   /** No step; its values say how things are. */
   record Observation() implements Target {}
 

@@ -26,7 +26,8 @@ final class ActionsFile {
           "after",
           "gains",
           "loses",
-          "hidden");
+          "hidden",
+          "inconclusive");
   private static final List<String> STEP_FIELDS = List.of("action", "args");
 
   private final JsonLine json;
@@ -135,6 +136,7 @@ final class ActionsFile {
     private List<Condition> when = List.of();
     private final Called single = new Called();
     private Optional<List<ActionRule.Call>> steps = Optional.empty();
+    private Optional<String> inconclusive = Optional.empty();
     private boolean observe;
     private boolean optional;
     private ActionRule.Shows shows = ActionRule.Shows.AFTER;
@@ -155,6 +157,7 @@ final class ActionsFile {
           json.array(field, index -> calls.add(step()));
           steps = Optional.of(calls);
         }
+        case "inconclusive" -> inconclusive = Optional.of(json.string(field));
         case "observe" -> observe = json.truth(field);
         case "optional" -> optional = json.truth(field);
         case "state" -> shows = shows();
@@ -217,6 +220,14 @@ final class ActionsFile {
     private ActionRule.Target target() throws TraceException {
       Optional<ActionRule.Call> call = single.get();
       int ways = (single.given ? 1 : 0) + (steps.isPresent() ? 1 : 0) + (observe ? 1 : 0);
+      if (inconclusive.isPresent()) {
+        if (ways > 0) {
+          throw json.failAtLast(
+              "an event that is \"inconclusive\" has no \"action\", \"steps\" or \"observe\"",
+              null);
+        }
+        return new ActionRule.Inconclusive(inconclusive.get());
+      }
       if (ways != 1) {
         throw json.failAtLast(
             ways == 0

@@ -65,11 +65,7 @@ record Condition(FieldPath path, List<Reference> oneOf) {
   }
 
   private static boolean isCompound(Json value) {
-    return value instanceof Json.Items
-        || value instanceof Json.Fields
-        || (value instanceof Json.Atom atom
-            && (atom.value() instanceof LoggedValue.Items
-                || atom.value() instanceof LoggedValue.Fields));
+    return value instanceof Json.Items || value instanceof Json.Fields;
   }
 
   private static boolean same(Json one, Json other) {

@@ -1,6 +1,7 @@
 package dev.lockstep.mapping;
 
 import dev.lockstep.catalog.Nearest;
+import dev.lockstep.formats.internal.Json;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceException;
@@ -22,6 +23,7 @@ final class Filling {
   private final Translator translator;
   private final LoggedFields fields;
   private final String what;
+  private final Values values;
   private long repeated = 1;
   private Optional<String> lacking = Optional.empty();
 
@@ -31,6 +33,12 @@ final class Filling {
    * @param what what it gives, for messages
    */
   Filling(Translator translator, LoggedFields fields, String what) {
+    this(translator, fields, what, translator.values());
+  }
+
+  /** Creates a filling that translates the fields by {@code values}. */
+  Filling(Translator translator, LoggedFields fields, String what, Values values) {
+    this.values = values;
     this.translator = translator;
     this.fields = fields;
     this.what = what;
@@ -54,6 +62,17 @@ final class Filling {
     return of(template);
   }
 
+  /** Returns a value as a log could have it, or nothing if the event lacks a field for it. */
+  Optional<LoggedValue> value(Template template) throws TraceException {
+    if (of(template) instanceof ValuePattern.Is known) {
+      return Optional.of(known.value());
+    }
+    if (lacking.isPresent()) {
+      return Optional.empty();
+    }
+    throw fields.fail(what + " cannot be made with \"set\", \"with\", \"contains\" or \"inBag\"");
+  }
+
   ValuePattern of(Template template) throws TraceException {
     return switch (template) {
       case Template.Of of -> field(of);
@@ -62,6 +81,9 @@ final class Filling {
       case Template.Listed listed -> ValuePattern.listed(all(listed.elements()));
       case Template.SetOf set -> set(of(set.array()));
       case Template.Repeat repeat -> repeat(repeat);
+      case Template.Each each -> each(each);
+      case Template.Length length -> length(length.array());
+      case Template.Text text -> text(text.value());
       case Template.RecordOf record -> ValuePattern.record(all(record.fields()));
       case Template.With with -> {
         SortedMap<Place, ValuePattern> parts = all(with.parts());
@@ -81,16 +103,70 @@ final class Filling {
     }
     Optional<LoggedValue> value = translator.find(of.reference(), fields);
     if (value.isEmpty()) {
-      lacking =
-          Optional.of(
-              of.reference() instanceof Reference.Field field
-                  ? field.path().toString()
-                  : Reference.NODE);
-      translator.lacks(of.reference(), what);
-      return ValuePattern.any();
+      return absent(of.reference());
     }
-    return new ValuePattern.Is(
-        translator.values().in(of.values()).value(value.get(), fields.origin()));
+    LoggedValue translated = values.in(of.values()).value(value.get(), fields.origin());
+    if (translated instanceof LoggedValue.Nothing) {
+      translator.checkMissing(
+          "\"" + name(of.reference()) + "\", for " + what + ", is null", fields.origin());
+    }
+    return new ValuePattern.Is(translated);
+  }
+
+  private ValuePattern absent(Reference reference) throws TraceException {
+    translator.checkMissing(
+        "\"" + name(reference) + "\", for " + what + ", is missing", fields.origin());
+    lacking = Optional.of(name(reference));
+    translator.lacks(reference, what);
+    return ValuePattern.any();
+  }
+
+  private static String name(Reference reference) {
+    return reference instanceof Reference.Field field ? field.path().toString() : Reference.NODE;
+  }
+
+  private ValuePattern text(Reference reference) throws TraceException {
+    Optional<Json> value = translator.written(reference, fields);
+    return value.isEmpty()
+        ? absent(reference)
+        : new ValuePattern.Is(
+            new LoggedValue.Text(CanonicalJson.text(value.get(), fields.origin().file())));
+  }
+
+  private ValuePattern length(Reference reference) throws TraceException {
+    Optional<Json> array = translator.written(reference, fields);
+    return array.isEmpty()
+        ? absent(reference)
+        : new ValuePattern.Is(new LoggedValue.Whole(items(array.get(), reference).size()));
+  }
+
+  private ValuePattern each(Template.Each each) throws TraceException {
+    Optional<Json> array = translator.written(each.array(), fields);
+    if (array.isEmpty()) {
+      return absent(each.array());
+    }
+    JsonValues json = new JsonValues(fields.origin().file(), translator);
+    List<Json> items = items(array.get(), each.array());
+    List<ValuePattern> elements = new ArrayList<>();
+    for (Json item : items) {
+      LoggedFields withItem = new ExtendedFields(fields, Template.Each::isInItem, () -> item, json);
+      Filling inner = new Filling(translator, withItem, what, values);
+      inner.repeated = repeated * items.size();
+      elements.add(inner.of(each.element()));
+      lacking = lacking.or(inner::lacking);
+    }
+    return ValuePattern.listed(elements);
+  }
+
+  /** Go, among others, writes an empty array as null. */
+  private List<Json> items(Json array, Reference reference) throws TraceException {
+    if (array instanceof Json.Items items) {
+      return items.values();
+    }
+    if (array.isNull()) {
+      return List.of();
+    }
+    throw fields.fail("\"" + name(reference) + "\", for " + what + ", must be an array");
   }
 
   private List<ValuePattern> all(List<Template> templates) throws TraceException {

@@ -105,6 +105,21 @@ final class JsonValues {
         : Optional.of(logged(found.get(), path.toString()));
   }
 
+  /** Returns {@code value} as a foreign log would have it. */
+  static Json json(LoggedValue value) {
+    return switch (value) {
+      case LoggedValue.Items items ->
+          new Json.Items(
+              items.values().stream().map(JsonValues::json).toList(), LoggedFields.NULL.position());
+      case LoggedValue.Fields fields -> {
+        Map<String, Json> values = new LinkedHashMap<>();
+        fields.values().forEach((name, field) -> values.put(name, json(field)));
+        yield new Json.Fields(values, LoggedFields.NULL.position());
+      }
+      default -> new Json.Atom(value, LoggedFields.NULL.position());
+    };
+  }
+
   private LoggedValue whole(Json number, String what) throws TraceException {
     String text = number.written().orElseThrow();
     try {

@@ -139,6 +139,10 @@ final class LayoutSource implements TraceSource {
   @Override
   public Optional<TraceHeader> nextRun() throws TraceException {
     Optional<TraceHeader> header = nextHeader();
+    if (header.isPresent()) {
+      translator.beginRun();
+      header = Optional.of(withConstants(header.get()));
+    }
     Optional<Prologue> prologue = translator.prologue();
     if (header.isEmpty() || prologue.isEmpty()) {
       return header;
@@ -153,8 +157,23 @@ final class LayoutSource implements TraceSource {
         steps.add(line);
       }
     }
-    pendingEvents.addAll(steps);
+    steps.reversed().forEach(pendingEvents::addFirst);
     return header.map(prologue.get()::addTo);
+  }
+
+  private TraceHeader withConstants(TraceHeader header) throws TraceException {
+    LoggedConstants constants = translator.constants(header);
+    List<LineFields> read = new ArrayList<>();
+    while (constants.goesOn()) {
+      LineFields line = advance().orElse(null);
+      if (line == null) {
+        break;
+      }
+      constants.read(line.text("name").orElse(""), line);
+      read.add(line);
+    }
+    read.reversed().forEach(pendingEvents::addFirst);
+    return constants.header(name());
   }
 
   private Optional<TraceHeader> nextHeader() throws TraceException {
@@ -242,7 +261,7 @@ final class LayoutSource implements TraceSource {
         || startsRun(fields)
         || (!isOther(fields)
             && Condition.all(layout.where(), fields.raw())
-            && (fields.hasPart("name") || unnamed.steps(fields).isPresent()));
+            && (fields.hasPart("name") || endsAtUnnamed() || unnamed.steps(fields).isPresent()));
   }
 
   private Optional<TraceHeader> takeRun() {
@@ -291,11 +310,17 @@ final class LayoutSource implements TraceSource {
         }
       } else if (!Condition.all(layout.where(), fields.raw())) {
         notSelected++;
-      } else if (fields.hasPart("name") || unnamedSteps(fields).isPresent()) {
+      } else if (fields.hasPart("name") || endsAtUnnamed() || unnamedSteps(fields).isPresent()) {
         return Optional.of(fields);
       }
     }
     return Optional.empty();
+  }
+
+  private boolean endsAtUnnamed() {
+    return translator.othersInconclusive()
+        && layout.at().containsKey("name")
+        && layout.unnamed().isEmpty();
   }
 
   /** Returns what a line without a name is, and counts it if it is no event. */
@@ -365,6 +390,9 @@ final class LayoutSource implements TraceSource {
     Optional<String> name = line.text("name");
     Meaning meaning;
     if (name.isEmpty()) {
+      if (endsAtUnnamed()) {
+        throw line.inconclusive("this line lacks " + names.field());
+      }
       // A line that was read before the spec was known may turn out to observe nothing.
       Optional<Steps> steps = unnamedSteps(line);
       if (steps.isEmpty()) {

@@ -44,7 +44,12 @@ interface LoggedFields {
 
   /** Returns what {@code reference} stands for as the log has it, which TLC may not have. */
   default Optional<Json> written(Reference reference) throws TraceException {
-    return find(reference).map(value -> new Json.Atom(value, NULL.position()));
+    return find(reference).map(JsonValues::json);
+  }
+
+  /** Returns that the run cannot be judged from this event on. */
+  default TraceException inconclusive(String reason) {
+    return TraceException.inconclusive(origin(), reason);
   }
 
   /** Returns an error in the line of this event. */

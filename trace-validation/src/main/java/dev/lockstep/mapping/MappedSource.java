@@ -82,21 +82,43 @@ final class MappedSource implements TraceSource {
     if (header.isEmpty()) {
       return header;
     }
-    TraceHeader translated = translated(header.get(), source.name(), translator);
+    translator.beginRun();
+    TraceHeader translated = withConstants(translated(header.get(), source.name(), translator));
+    List<TraceEvent> steps = new ArrayList<>();
     Optional<Prologue> prologue = translator.prologue();
     while (prologue.isPresent() && prologue.get().goesOn()) {
-      Optional<TraceEvent> next = source.nextEvent();
+      Optional<TraceEvent> next = advance();
       if (next.isEmpty()) {
         break;
       }
       TraceEvent event = next.get();
-      EventFields fields =
-          new EventFields(event, event.steps().calls().stream().reduce((one, last) -> last));
-      if (!prologue.get().takes(event.action(), event.node(), fields)) {
-        ahead.add(event);
+      if (!prologue.get().takes(event.action(), event.node(), fields(event))) {
+        steps.add(event);
       }
     }
+    steps.reversed().forEach(ahead::addFirst);
     return Optional.of(prologue.map(read -> read.addTo(translated)).orElse(translated));
+  }
+
+  private TraceHeader withConstants(TraceHeader header) throws TraceException {
+    LoggedConstants constants = translator.constants(header);
+    while (constants.goesOn()) {
+      TraceEvent event = source.nextEvent().orElse(null);
+      if (event == null) {
+        break;
+      }
+      constants.read(event.action().orElse(""), fields(event));
+      ahead.add(event);
+    }
+    return constants.header(name());
+  }
+
+  private static EventFields fields(TraceEvent event) {
+    return new EventFields(event, event.steps().calls().stream().reduce((one, last) -> last));
+  }
+
+  private Optional<TraceEvent> advance() throws TraceException {
+    return ahead.isEmpty() ? source.nextEvent() : Optional.of(ahead.remove());
   }
 
   /** Returns a header of trace format v1 in the words of the spec. */
@@ -126,8 +148,7 @@ final class MappedSource implements TraceSource {
   @Override
   public Optional<TraceEvent> nextEvent() throws TraceException {
     while (true) {
-      Optional<TraceEvent> event =
-          ahead.isEmpty() ? source.nextEvent() : Optional.of(ahead.remove());
+      Optional<TraceEvent> event = advance();
       if (event.isEmpty()) {
         return event;
       }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +33,9 @@ public final class Mapping {
 
   private static final String ETCD = "etcd.json";
 
+  private static final Map<String, List<String>> READY =
+      Map.of("raft-wire", List.of("etcd", "maelstrom"));
+
   private final String file;
   private final Parts parts;
 
@@ -40,6 +44,16 @@ public final class Mapping {
     Optional<Layout> layout = Optional.empty();
     SortedMap<String, List<ActionRule>> actions = new TreeMap<>();
     boolean othersNotModelled;
+    boolean othersInconclusive;
+    boolean missingInconclusive;
+
+    /** Whether it comes with Lockstep, so that a field which no event has is no slip. */
+    boolean ready;
+
+    /** By the name of the answer. */
+    final SortedMap<String, JoinRule> joins = new TreeMap<>();
+
+    final SortedMap<String, ConstantRule> constants = new TreeMap<>();
     List<VariableRule> variables = List.of();
     SortedMap<String, LoggedValue> values = new TreeMap<>();
     Optional<LoggedValue> nil = Optional.empty();
@@ -82,22 +96,50 @@ public final class Mapping {
     return new Mapping(file, new MappingFile(file, text).read());
   }
 
+  /**
+   * Returns a mapping that comes with Lockstep, if there is one: {@code raft-wire} has {@code etcd}
+   * and {@code maelstrom}.
+   *
+   * @param protocol the name of the spec in the catalog
+   * @param name the name of the format of the logs
+   * @throws TraceException if it cannot be read
+   */
+  public static Optional<Mapping> ready(String protocol, String name) throws TraceException {
+    if (!readyNames(protocol).contains(name)) {
+      return Optional.empty();
+    }
+    Parts parts = packed("ready/" + protocol + "/" + name + ".json");
+    parts.ready = true;
+    return Optional.of(new Mapping(name, parts));
+  }
+
+  /** Returns the names of the {@linkplain #ready ready mappings} of a spec in the catalog. */
+  public static List<String> readyNames(String protocol) {
+    return READY.getOrDefault(protocol, List.of());
+  }
+
+  private static Parts packed(String file) throws TraceException {
+    try {
+      return new MappingFile(file, PackedFile.text(Mapping.class, file)).read();
+    } catch (IOException e) {
+      throw new TraceException(file, 0, 0, "cannot be read: " + e.getMessage(), e);
+    }
+  }
+
   /** Returns this mapping for logs of etcd's raft library, whose layout is built in. */
   public Mapping forEtcd() throws TraceException {
     if (parts.layout.isPresent()) {
       return this;
     }
-    String text;
-    try {
-      text = PackedFile.text(Mapping.class, ETCD);
-    } catch (IOException e) {
-      throw new TraceException(ETCD, 0, 0, "cannot be read: " + e.getMessage(), e);
-    }
-    Parts preset = new MappingFile(ETCD, text).read();
+    Parts preset = packed(ETCD);
     Parts copy = new Parts();
     copy.layout = preset.layout.map(Layout::asPreset);
     copy.actions = parts.actions;
     copy.othersNotModelled = parts.othersNotModelled;
+    copy.othersInconclusive = parts.othersInconclusive;
+    copy.missingInconclusive = parts.missingInconclusive;
+    copy.joins.putAll(parts.joins);
+    copy.constants.putAll(parts.constants);
     copy.variables = parts.variables;
     copy.values = parts.values;
     copy.nil = parts.nil;

@@ -31,9 +31,13 @@ final class MappingFile {
           "nil",
           "hidden",
           "start",
-          "patterns");
+          "patterns",
+          "joins",
+          "constants",
+          "missing");
 
-  private static final List<String> OTHERS = List.of("error", "not-modelled");
+  private static final List<String> OTHERS = List.of("error", "not-modelled", "inconclusive");
+  private static final List<String> MISSING = List.of("any", "inconclusive");
 
   private final String file;
   private final String text;
@@ -71,7 +75,18 @@ final class MappingFile {
       }
       case "layout" -> parts.layout = Optional.of(LayoutFile.read(json));
       case "actions" -> parts.actions = new ActionsFile(json, parts.check, templates).read();
-      case "others" -> parts.othersNotModelled = oneOf(json, field, OTHERS).equals("not-modelled");
+      case "others" -> {
+        String others = oneOf(json, field, OTHERS);
+        parts.othersNotModelled = others.equals("not-modelled");
+        parts.othersInconclusive = others.equals("inconclusive");
+      }
+      case "missing" ->
+          parts.missingInconclusive = oneOf(json, field, MISSING).equals("inconclusive");
+      case "joins" ->
+          json.object(field, name -> parts.joins.put(name, JoinRule.read(json, name, templates)));
+      case "constants" ->
+          json.object(
+              field, name -> parts.constants.put(name, ConstantRule.read(json, name, templates)));
       case "variables" -> parts.variables = new VariablesFile(json, parts.check).read();
       case "values" -> parts.values = values(json, field, parts.check);
       case "nil" -> parts.nil = Optional.of(nil(json));
@@ -189,7 +204,11 @@ final class MappingFile {
   }
 
   static FieldPath path(JsonLine json, String what) throws TraceException {
-    String text = json.string(what);
+    return parsedPath(json, json.string(what));
+  }
+
+  /** Returns the path that was just read as {@code text}. */
+  static FieldPath parsedPath(JsonLine json, String text) throws TraceException {
     try {
       return FieldPath.parse(text);
     } catch (IllegalArgumentException e) {
@@ -203,12 +222,7 @@ final class MappingFile {
     json.object(
         what,
         name -> {
-          FieldPath path;
-          try {
-            path = FieldPath.parse(name);
-          } catch (IllegalArgumentException e) {
-            throw json.failAtLast(String.valueOf(e.getMessage()), e);
-          }
+          FieldPath path = parsedPath(json, name);
           List<Reference> oneOf = new ArrayList<>();
           if (json.atArray()) {
             json.array(name, index -> oneOf.add(reference(json, name)));

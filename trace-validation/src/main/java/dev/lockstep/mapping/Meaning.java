@@ -24,6 +24,11 @@ record Meaning(Steps steps, ActionRule.Shows shows, List<Claim> claims, TiedStep
     return new Meaning(steps, ActionRule.Shows.AFTER, List.of(), TiedSteps.NONE);
   }
 
+  /** Returns this for an event that may also be no step. */
+  Meaning asOptional() {
+    return new Meaning(new Steps(steps.calls(), Steps.Stuttering.MAYBE), shows, claims, tied);
+  }
+
   /** Says whether the event's values have a part in the verdict. */
   boolean withState() {
     return shows != ActionRule.Shows.NEITHER;

@@ -31,6 +31,18 @@ sealed interface Template {
 
   record Repeat(Template element, Template times) implements Template {}
 
+  /** An array with {@code element} for each element of another, which is the field {@code item}. */
+  record Each(Template element, Reference array) implements Template {
+    static boolean isInItem(FieldPath path) {
+      return path.keys().getFirst().equals("item");
+    }
+  }
+
+  record Length(Reference array) implements Template {}
+
+  /** Any value as one string. */
+  record Text(Reference value) implements Template {}
+
   record RecordOf(SortedMap<String, Template> fields) implements Template {}
 
   record With(SortedMap<Place, Template> parts) implements Template {}

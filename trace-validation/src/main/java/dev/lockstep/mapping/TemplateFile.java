@@ -28,9 +28,12 @@ final class TemplateFile {
           "contains",
           "inBag",
           "cases",
-          "pattern");
+          "pattern",
+          "each",
+          "length",
+          "text");
   private static final List<String> FIELDS =
-      Stream.concat(FORMS.stream(), Stream.of("values", "times", "when")).toList();
+      Stream.concat(FORMS.stream(), Stream.of("values", "times", "when", "of")).toList();
 
   private final JsonLine json;
   private final Mapping.Parts parts;
@@ -102,6 +105,15 @@ final class TemplateFile {
     return new Template.Of(new Reference.Constant(json.value(what)));
   }
 
+  List<Condition> conditions(String what) throws TraceException {
+    List<Condition> conditions = MappingFile.conditions(json, what);
+    for (Condition condition : conditions) {
+      parts.used.add(condition.path());
+      condition.oneOf().forEach(this::uses);
+    }
+    return conditions;
+  }
+
   private Reference reference(String what) throws TraceException {
     String text = json.string(what);
     try {
@@ -129,6 +141,7 @@ final class TemplateFile {
     private final boolean isCase;
     private final SortedMap<String, Template> forms = new TreeMap<>();
     private List<Condition> when = List.of();
+    private Optional<Reference> array = Optional.empty();
     private Optional<Template> times = Optional.empty();
     private Optional<SortedMap<String, LoggedValue>> values = Optional.empty();
 
@@ -154,12 +167,17 @@ final class TemplateFile {
       if (times.isPresent() != forms.containsKey("repeat")) {
         throw json.failAtLast("\"repeat\" and \"times\" belong together", null);
       }
+      if (array.isPresent() != forms.containsKey("each")) {
+        throw json.failAtLast("\"each\" and \"of\" belong together", null);
+      }
       if (values.isPresent() && !forms.containsKey("field")) {
         throw json.failAtLast("\"values\" belongs to \"field\"", null);
       }
       Template form = forms.firstEntry().getValue();
       if (times.isPresent()) {
         form = new Template.Repeat(form, times.get());
+      } else if (array.isPresent()) {
+        form = new Template.Each(form, array.get());
       } else if (values.isPresent() && form instanceof Template.Of field) {
         form = new Template.Of(field.reference(), values.get());
       }
@@ -172,12 +190,9 @@ final class TemplateFile {
           if (!isCase) {
             throw json.failAtLast("\"when\" belongs to one of \"cases\"", null);
           }
-          when = MappingFile.conditions(json, field);
-          for (Condition condition : when) {
-            parts.used.add(condition.path());
-            condition.oneOf().forEach(TemplateFile.this::uses);
-          }
+          when = conditions(field);
         }
+        case "of" -> array = Optional.of(reference(field));
         case "times" -> times = Optional.of(TemplateFile.this.read(field));
         case "values" -> values = Optional.of(MappingFile.values(json, field, parts.check));
         default -> forms.put(field, form(field));
@@ -193,6 +208,14 @@ final class TemplateFile {
       case "not" -> new Template.Not(read(form));
       case "set" -> new Template.SetOf(read(form));
       case "repeat" -> read(form);
+      case "each" -> {
+        int before = parts.used.size();
+        Template element = read(form);
+        parts.used.subList(before, parts.used.size()).removeIf(Template.Each::isInItem);
+        yield element;
+      }
+      case "length" -> new Template.Length(reference(form));
+      case "text" -> new Template.Text(reference(form));
       case "record" -> {
         SortedMap<String, Template> fields = new TreeMap<>();
         json.object(form, name -> fields.put(name, read(name)));

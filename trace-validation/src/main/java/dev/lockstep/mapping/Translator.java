@@ -1,6 +1,7 @@
 package dev.lockstep.mapping;
 
 import dev.lockstep.catalog.Nearest;
+import dev.lockstep.formats.internal.Json;
 import dev.lockstep.formats.internal.Notes;
 import dev.lockstep.trace.Claim;
 import dev.lockstep.trace.LoggedValue;
@@ -9,6 +10,7 @@ import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TiedSteps;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.ValuePattern;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,6 +39,8 @@ final class Translator {
   private final SortedMap<FieldPath, String> lacking = new TreeMap<>();
   private final SortedSet<String> unmapped = new TreeSet<>();
   private final Notes notes = new Notes();
+  private final SortedMap<String, Join> joins = new TreeMap<>();
+  private boolean hadStep;
   private boolean lacksNode;
   private boolean lacksArguments;
 
@@ -81,7 +85,7 @@ final class Translator {
   SortedSet<String> missingFields() {
     SortedSet<String> missing = new TreeSet<>();
     asked.stream()
-        .filter(path -> !found.contains(path))
+        .filter(path -> !parts.ready && !found.contains(path))
         .forEach(path -> missing.add(path.toString()));
     return Collections.unmodifiableSortedSet(missing);
   }
@@ -138,6 +142,22 @@ final class Translator {
             .anyMatch(rule -> !(rule.target() instanceof ActionRule.NotModelled));
   }
 
+  /** Says whether the mapping makes steps of some events of this name. */
+  boolean mayBeStep(String name) {
+    return parts.actions.getOrDefault(name, List.of()).stream()
+        .anyMatch(rule -> rule.target() instanceof ActionRule.Actions);
+  }
+
+  /** Says whether events of this name have a constant; before the first step, they are none. */
+  boolean givesConstant(String name) {
+    return parts.constants.values().stream().anyMatch(rule -> rule.event().equals(name));
+  }
+
+  /** Says whether a run ends at an event that the mapping does not describe. */
+  boolean othersInconclusive() {
+    return parts.othersInconclusive;
+  }
+
   /** Returns the fields from which a first event of any name gives the state before it. */
   List<FieldPath> startFields() {
     return parts.start.filter(rule -> rule.events().isEmpty()).isPresent()
@@ -182,6 +202,11 @@ final class Translator {
         paths.add(field.path());
       }
     }
+    for (JoinRule join : parts.joins.values()) {
+      paths.removeIf(join::gives);
+      paths.addAll(join.key().keySet());
+      paths.addAll(join.key().values());
+    }
     return paths;
   }
 
@@ -191,7 +216,14 @@ final class Translator {
   }
 
   Optional<LoggedValue> find(Reference reference, LoggedFields fields) throws TraceException {
-    Optional<LoggedValue> value = fields.find(reference);
+    return noted(reference, fields.find(reference));
+  }
+
+  Optional<Json> written(Reference reference, LoggedFields fields) throws TraceException {
+    return noted(reference, fields.written(reference));
+  }
+
+  private <T> Optional<T> noted(Reference reference, Optional<T> value) {
     if (reference instanceof Reference.Field field) {
       asked(field.path());
       if (value.isPresent()) {
@@ -203,9 +235,10 @@ final class Translator {
 
   boolean applies(List<Condition> when, LoggedFields fields) throws TraceException {
     for (Condition condition : when) {
-      asked(condition.path());
-      if (fields.written(new Reference.Field(condition.path())).isPresent()) {
-        found(condition.path());
+      // A request is needed only if no other condition decides.
+      if (!(fields instanceof ExtendedFields extended
+          && extended.isAdded().test(condition.path()))) {
+        written(new Reference.Field(condition.path()), fields);
       }
     }
     return Condition.all(when, fields);
@@ -228,13 +261,21 @@ final class Translator {
     lacksArguments = true;
   }
 
+  /** Ends the run for the reason {@code lack}, if the mapping accepts no missing field. */
+  void checkMissing(String lack, Origin origin) throws TraceException {
+    if (parts.missingInconclusive) {
+      throw TraceException.inconclusive(origin, lack);
+    }
+  }
+
   /** Takes note that an argument is unknown, for the reason {@code lack}. */
-  void anyValue(String lack, Origin origin) {
+  void anyValue(String lack, Origin origin) throws TraceException {
+    checkMissing(lack, origin);
     notes.add(lack + ", so any value is accepted", origin.line());
   }
 
   /** Takes note that nothing in the layout gives the argument for {@code parameter}. */
-  void unmapped(String parameter, Origin origin) {
+  void unmapped(String parameter, Origin origin) throws TraceException {
     unmapped.add(parameter);
     anyValue("no field is mapped to the argument " + parameter, origin);
   }
@@ -248,6 +289,17 @@ final class Translator {
     return Objects.requireNonNull(parts.patterns.get(name), name);
   }
 
+  /** Begins a run, whose answers do not belong to the requests of the one before. */
+  void beginRun() {
+    hadStep = false;
+    parts.joins.forEach((answer, rule) -> joins.put(answer, new Join(rule, this)));
+  }
+
+  /** Returns what reads the constants that {@code header} lacks. */
+  LoggedConstants constants(TraceHeader header) {
+    return new LoggedConstants(parts.constants, header, this);
+  }
+
   /** Returns what reads the first events of a run, if the mapping says how. */
   Optional<Prologue> prologue() {
     return parts.start.map(rule -> new Prologue(rule, this));
@@ -255,19 +307,46 @@ final class Translator {
 
   /** Returns what the event {@code name} is in the spec, or nothing if the spec has no such. */
   Optional<Meaning> meaning(String name, LoggedFields fields) throws TraceException {
+    if (!hadStep && givesConstant(name)) {
+      return Optional.empty();
+    }
+    Join answered = joins.get(name);
+    Optional<Meaning> meaning =
+        answered == null
+            ? byRules(name, fields)
+            : answered.meaning(fields, joined -> byRules(name, joined));
+    for (Join join : joins.values()) {
+      join.remember(name, fields);
+    }
+    hadStep |= meaning.isPresent();
+    return meaning;
+  }
+
+  private Optional<Meaning> byRules(String name, LoggedFields fields) throws TraceException {
     Calls calls = new Calls(this, name, fields);
     List<ActionRule> alternatives = parts.actions.get(name);
     if (alternatives == null) {
+      if (parts.othersInconclusive) {
+        throw fields.inconclusive(
+            "the mapping does not know the event " + new LoggedValue.Text(Nearest.shortened(name)));
+      }
       return parts.othersNotModelled && !spec().actions().containsKey(name)
           ? Optional.empty()
           : Optional.of(Meaning.of(Steps.of(calls.asLogged(name))));
     }
     for (ActionRule rule : alternatives) {
       if (applies(rule.when(), fields)) {
+        if (rule.target() instanceof ActionRule.Inconclusive end) {
+          throw fields.inconclusive(end.reason());
+        }
         return rule.target() instanceof ActionRule.NotModelled
             ? Optional.empty()
             : Optional.of(meaning(rule, calls, fields));
       }
+    }
+    if (parts.othersInconclusive) {
+      throw fields.inconclusive(
+          "none of the mapping's alternatives for " + Nearest.shortened(name) + " fits this line");
     }
     if (parts.othersNotModelled) {
       return Optional.empty();

@@ -20,6 +20,8 @@ record Values(
     SortedMap<String, LoggedValue> ofField,
     Optional<LoggedValue> nil) {
 
+  static final Values UNCHANGED = new Values(new TreeMap<>(), new TreeMap<>(), Optional.empty());
+
   Values in(SortedMap<String, LoggedValue> field) {
     return new Values(texts, field, nil);
   }

@@ -14,6 +14,7 @@ public final class TraceException extends Exception {
   private final int line;
   private final int column;
   private final String problem;
+  private final boolean inconclusive;
 
   /**
    * Creates the error.
@@ -24,11 +25,35 @@ public final class TraceException extends Exception {
    */
   public TraceException(
       String file, int line, int column, String message, @Nullable Throwable cause) {
+    this(file, line, column, message, cause, false);
+  }
+
+  private TraceException(
+      String file,
+      int line,
+      int column,
+      String message,
+      @Nullable Throwable cause,
+      boolean inconclusive) {
     super(position(file, line, column) + message, cause);
     this.file = file;
     this.line = line;
     this.column = column;
     this.problem = message;
+    this.inconclusive = inconclusive;
+  }
+
+  /**
+   * Returns that a well-formed run cannot be translated from the event at {@code origin} on. The
+   * validator judges the events before it, and says inconclusive if they hold.
+   */
+  public static TraceException inconclusive(Origin origin, String reason) {
+    return new TraceException(origin.file(), origin.line(), 0, reason, null, true);
+  }
+
+  /** Says whether this was made by {@link #inconclusive(Origin, String)}. */
+  public boolean isInconclusive() {
+    return inconclusive;
   }
 
   /** Returns the message without the position. */

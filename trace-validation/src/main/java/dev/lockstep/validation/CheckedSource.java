@@ -24,6 +24,7 @@ final class CheckedSource implements TraceSource {
   private final Spec spec;
   private final SortedSet<String> observed = new TreeSet<>();
   private boolean anyAction;
+  private Optional<TraceException> unread = Optional.empty();
 
   CheckedSource(TraceSource source, Spec spec) {
     this.source = source;
@@ -42,7 +43,7 @@ final class CheckedSource implements TraceSource {
   @Override
   public Optional<TraceEvent> nextEvent() throws TraceException {
     Activity.enter(Activity.READING);
-    Optional<TraceEvent> next = source.nextEvent();
+    Optional<TraceEvent> next = read();
     Activity.enter("an event was validated");
     if (next.isPresent()) {
       TraceEvent event = next.get();
@@ -57,6 +58,23 @@ final class CheckedSource implements TraceSource {
       anyAction |= !event.steps().calls().isEmpty();
     }
     return next;
+  }
+
+  private Optional<TraceEvent> read() throws TraceException {
+    try {
+      return unread.isPresent() ? Optional.empty() : source.nextEvent();
+    } catch (TraceException e) {
+      if (!e.isInconclusive()) {
+        throw e;
+      }
+      unread = Optional.of(e);
+      return Optional.empty();
+    }
+  }
+
+  /** Returns why the run ended before its last line, if it did. */
+  Optional<TraceException> unread() {
+    return unread;
   }
 
   private void check(int line, Collection<Place> places) throws TraceException {
@@ -149,7 +167,7 @@ final class CheckedSource implements TraceSource {
   /** Reads on in the run until an event has a name, and returns why none does. */
   Optional<String> whyAllNameless() throws TraceException {
     while (source.whyNameless().isPresent()) {
-      if (source.nextEvent().isEmpty()) {
+      if (read().isEmpty()) {
         return source.whyNameless();
       }
     }

@@ -147,7 +147,7 @@ public final class Validator {
                     header,
                     observations.started(header, initialStates))));
       }
-      if (schedule.next(schedule.start()).isEmpty()) {
+      if (schedule.next(schedule.start()).isEmpty() && unread().isEmpty()) {
         throw new TraceException(
             sources.getFirst().name(),
             header.line(),
@@ -159,9 +159,33 @@ public final class Validator {
             null);
       }
       Outcome outcome = search.run(schedule, starts);
-      Validation validation = validation(outcome, stops);
+      // Of several logs, the unread rest of one may have the step that another is waiting for.
+      Validation validation =
+          unread().isPresent() && (sources.size() > 1 || holds(outcome))
+              ? result(Verdict.INCONCLUSIVE, outcome, Optional.empty())
+              : validation(outcome, stops);
       checkMapping(validation.verdict());
       return validation;
+    }
+
+    private static boolean holds(Outcome outcome) {
+      return (outcome.ending() == Outcome.Ending.ACCEPTED
+              || outcome.ending() == Outcome.Ending.STOPPED)
+          && outcome.nodes().stream().anyMatch(node -> node.broken().isEmpty());
+    }
+
+    /** Returns where and why a log could not be translated any further, in a sentence. */
+    private Optional<String> unread() {
+      return sources.stream()
+          .flatMap(source -> source.unread().stream())
+          .findFirst()
+          .map(
+              end ->
+                  "not checked from line "
+                      + end.line()
+                      + (sources.size() > 1 ? " of " + end.file() : "")
+                      + " on: "
+                      + end.problem());
     }
 
     /**
@@ -202,7 +226,7 @@ public final class Validator {
             result(
                 Verdict.VIOLATED, outcome, Optional.of(stops.blocked(outcome, schedule, names())));
         case ACCEPTED, STOPPED ->
-            outcome.nodes().stream().anyMatch(node -> node.broken().isEmpty())
+            holds(outcome)
                 ? result(Verdict.HOLDS, outcome, Optional.empty())
                 : result(Verdict.VIOLATED, outcome, Optional.of(stops.broken(outcome)));
       };
@@ -214,7 +238,7 @@ public final class Validator {
           outcome.matched(),
           verdict == Verdict.VIOLATED ? stop : Optional.empty(),
           verdict == Verdict.VIOLATED ? Optional.empty() : stop,
-          outcome.budget(),
+          verdict == Verdict.INCONCLUSIVE ? outcome.budget().or(this::unread) : outcome.budget(),
           sample(verdict, outcome),
           outcome.nodes().size(),
           outcome.peak(),

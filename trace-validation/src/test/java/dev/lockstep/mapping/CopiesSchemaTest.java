@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchema;
+import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.trace.Schemas;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,8 +16,19 @@ class CopiesSchemaTest {
   void the_mappings_are_in_their_schema() {
     JsonSchema schema = Schemas.read("mapping.schema.json");
 
-    for (String file : List.of("copies.json", "etcd.json", "ewd998.json", "inria.json")) {
+    for (String file :
+        List.of("copies.json", "etcd.json", "ewd998.json", "inria.json", "joins.json")) {
       assertThat(schema.validate(Copies.read(file), InputFormat.JSON)).as(file).isEmpty();
+    }
+  }
+
+  @Test
+  void the_ready_mappings_are_in_their_schema() throws Exception {
+    JsonSchema schema = Schemas.read("mapping.schema.json");
+
+    for (String name : Mapping.readyNames("raft-wire")) {
+      String text = PackedFile.text(Mapping.class, "ready/raft-wire/" + name + ".json");
+      assertThat(schema.validate(text, InputFormat.JSON)).as(name).isEmpty();
     }
   }
 

@@ -20,6 +20,7 @@ import dev.lockstep.trace.TraceSource;
 import dev.lockstep.trace.internal.LogTail;
 import dev.lockstep.validation.RunSpecs;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +71,9 @@ final class TraceOptions {
   @Option(
       names = "--mapping",
       paramLabel = "FILE",
-      description = "A JSON file that maps names and values of the logs to those of the spec.")
+      description =
+          "A JSON file that maps names and values of the logs to those of the spec, or the name of"
+              + " a ready mapping: etcd or maelstrom for raft-wire.")
   Optional<Path> mapping = Optional.empty();
 
   @Option(
@@ -127,6 +130,9 @@ final class TraceOptions {
 
   private @Nullable Mapping names;
 
+  /** The name of the protocol, once {@link #logs} has seen it. */
+  private String protocol = "";
+
   /** Returns the words after the protocol's name, if there is one: the logs. */
   List<String> logs(List<String> words) throws InputException {
     List<String> logs =
@@ -139,6 +145,7 @@ final class TraceOptions {
                   "For example: lockstep validate two-phase-commit run.ndjson. For a spec of your"
                       + " own, write --spec My.tla instead of the protocol.");
     }
+    protocol = own.isGiven() ? "" : words.getFirst();
     return logs;
   }
 
@@ -169,13 +176,31 @@ final class TraceOptions {
   Mapping names() throws InputException {
     if (names == null) {
       try {
-        Mapping read = mapping.isPresent() ? Mapping.read(mapping.get()) : Mapping.NONE;
+        Mapping read = mapping.isPresent() ? mapping(mapping.get()) : Mapping.NONE;
         names = inputFormat == InputFormat.ETCD ? read.forEtcd() : read;
       } catch (TraceException e) {
         throw InputException.of(e);
       }
     }
     return names;
+  }
+
+  /** A ready mapping comes first: a file named etcd or maelstrom is most likely that program. */
+  private Mapping mapping(Path given) throws TraceException, InputException {
+    List<String> ready = Mapping.readyNames(protocol);
+    if (ready.isEmpty() || (Files.exists(given) && !ready.contains(given.toString()))) {
+      return Mapping.read(given);
+    }
+    return Mapping.ready(protocol, given.toString())
+        .orElseThrow(
+            () ->
+                InputException.of(given + ": there is no such mapping file")
+                    .hint(
+                        "The ready mappings of "
+                            + protocol
+                            + " are "
+                            + String.join(", ", ready)
+                            + "."));
   }
 
   /** Returns what a search may use. */

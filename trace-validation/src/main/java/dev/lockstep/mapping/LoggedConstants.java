@@ -1,0 +1,78 @@
+package dev.lockstep.mapping;
+
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceHeader;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Takes the constants that the header of a run lacks from its first events. */
+final class LoggedConstants {
+
+  /** The events wait in memory until the spec can be loaded. */
+  private static final int MAX_EVENTS = 10_000;
+
+  private final SortedMap<String, ConstantRule> open;
+  private final SortedMap<String, LoggedValue> values;
+  private final TraceHeader header;
+  private final Translator translator;
+  private int events;
+  private boolean hadStep;
+
+  LoggedConstants(
+      SortedMap<String, ConstantRule> rules, TraceHeader header, Translator translator) {
+    this.open = new TreeMap<>(rules);
+    this.values = new TreeMap<>(header.constants());
+    this.header = header;
+    this.translator = translator;
+    open.keySet().removeAll(values.keySet());
+  }
+
+  /** Says whether the next event may give a constant. */
+  boolean goesOn() {
+    return !open.isEmpty() && !hadStep && events < MAX_EVENTS;
+  }
+
+  void read(String name, LoggedFields fields) throws TraceException {
+    for (Map.Entry<String, ConstantRule> rule : open.entrySet()) {
+      if (rule.getValue().event().equals(name)) {
+        new Filling(translator, fields, "the constant " + rule.getKey())
+            .value(rule.getValue().value())
+            .ifPresent(value -> values.put(rule.getKey(), value));
+      }
+    }
+    open.keySet().removeAll(values.keySet());
+    events++;
+    hadStep = translator.mayBeStep(name) && !translator.givesConstant(name);
+  }
+
+  /** Returns the header with all constants. Those of the configuration would be of another run. */
+  TraceHeader header(String file) throws TraceException {
+    if (!open.isEmpty()) {
+      throw new TraceException(
+          file,
+          header.line(),
+          0,
+          ("the mapping takes the constant %1$s from the event %2$s, but there is none with it"
+                  + " %3$s. Log from the start of the system, or put this line first: "
+                  + "{\"lockstep-trace\":1,\"spec\":MODULE,\"constants\":{\"%1$s\":VALUE}}")
+              .formatted(
+                  open.firstKey(),
+                  open.firstEntry().getValue().event(),
+                  events < MAX_EVENTS
+                      ? "before the first step"
+                      : "in the first " + MAX_EVENTS + " events"),
+          null);
+    }
+    return new TraceHeader(
+        header.line(),
+        header.spec(),
+        header.protocol(),
+        values,
+        header.seed(),
+        header.run(),
+        header.state(),
+        header.start());
+  }
+}

@@ -1,0 +1,68 @@
+package dev.lockstep.mapping;
+
+import dev.lockstep.trace.LoggedValue;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/**
+ * The latest requests of one join, by their key, in bounded memory.
+ *
+ * <p>An answer does not remove its request, since the request may be delivered again. Nor does a
+ * request replace an earlier one with its key, which may still be answered. For a key it has all
+ * requests or none: with some of them, an answer could be joined to the wrong one.
+ */
+final class Requests {
+
+  static final int MAX_REQUESTS = 250_000;
+  static final int MAX_OF_ONE_KEY = 100;
+  static final int MAX_CHARACTERS = 16_000_000;
+
+  /** The values of {@link JoinRule#fields}, in their order. */
+  record Request(List<LoggedValue> values) {}
+
+  private final SequencedMap<String, List<Request>> byKey = new LinkedHashMap<>();
+  private final ForgottenKeys forgotten = new ForgottenKeys();
+  private int count;
+  private long characters;
+
+  void add(String key, Request request) {
+    List<Request> earlier = withKey(key);
+    if (earlier.contains(request) || isForgotten(key)) {
+      return;
+    }
+    if (earlier.size() == MAX_OF_ONE_KEY) {
+      forget(key);
+      return;
+    }
+    byKey.putLast(key, Stream.concat(earlier.stream(), Stream.of(request)).toList());
+    count++;
+    characters += characters(key, request);
+    while (count > MAX_REQUESTS || characters > MAX_CHARACTERS) {
+      forget(byKey.firstEntry().getKey());
+    }
+  }
+
+  /** Returns all different requests with this key, or none if it {@link #isForgotten}. */
+  List<Request> withKey(String key) {
+    return byKey.getOrDefault(key, List.of());
+  }
+
+  boolean isForgotten(String key) {
+    return !byKey.containsKey(key) && forgotten.mayContain(key);
+  }
+
+  private void forget(String key) {
+    for (Request request : withKey(key)) {
+      count--;
+      characters -= characters(key, request);
+    }
+    byKey.remove(key);
+    forgotten.add(key);
+  }
+
+  private static int characters(String key, Request request) {
+    return key.length() + request.values().toString().length();
+  }
+}
