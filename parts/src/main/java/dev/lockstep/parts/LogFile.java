@@ -1,19 +1,21 @@
 package dev.lockstep.parts;
 
-import static dev.lockstep.parts.LogFormat.CHUNK_BYTES;
-import static dev.lockstep.parts.LogFormat.HEADER_BYTES;
+import static dev.lockstep.parts.internal.LogFormat.CHUNK_BYTES;
+import static dev.lockstep.parts.internal.LogFormat.HEADER_BYTES;
 import static java.util.Objects.requireNonNull;
 
-import dev.lockstep.parts.LogFormat.Cursor;
+import dev.lockstep.parts.internal.ForcibleFile;
+import dev.lockstep.parts.internal.LogFormat;
+import dev.lockstep.parts.internal.LogFormat.Cursor;
+import dev.lockstep.parts.internal.LogLock;
+import dev.lockstep.parts.internal.LogTail;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -52,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogFile implements Closeable {
 
   /** The size of the largest record: 16 MiB. */
-  public static final int MAX_RECORD_BYTES = 16 << 20;
+  public static final int MAX_RECORD_BYTES = LogFormat.MAX_RECORD_BYTES;
 
   /** Is given the records of a log. */
   @FunctionalInterface
@@ -76,16 +78,9 @@ public final class LogFile implements Closeable {
       file.force();
     }
 
-    /** Makes the name of a file last. Java can open a folder only on POSIX. */
+    /** Makes the name of a file last. */
     default void forceFolder(Path file) throws IOException {
-      if (isPosix(file)) {
-        // An interrupt does not close this kind of channel, and its force starts no thread.
-        try (AsynchronousFileChannel folder =
-            AsynchronousFileChannel.open(
-                requireNonNull(file.getParent()), StandardOpenOption.READ)) {
-          folder.force(true);
-        }
-      }
+      ForcibleFile.forceFolder(requireNonNull(file.getParent()));
     }
   }
 
@@ -144,16 +139,16 @@ public final class LogFile implements Closeable {
     this.path = path;
     this.device = device;
     this.owner = owner;
-    this.format = LogFormat.read(path);
+    this.format = LogReading.format(path);
     long size = found.length();
     long endOfRecords = HEADER_BYTES;
     long marked;
-    try (Cursor cursor = new Cursor(path, format, size)) {
+    try (Cursor cursor = LogReading.cursor(path, format, size)) {
       while (cursor.next()) {
         endOfRecords = cursor.offset();
       }
-      if (format.wasSynced(found, cursor.offset())) {
-        throw cursor.damage();
+      if (LogReading.wasSynced(path, format, cursor.offset())) {
+        throw LogReading.damage(path, cursor);
       }
       end = cursor.offset();
       last = cursor.number();
@@ -251,7 +246,7 @@ public final class LogFile implements Closeable {
     try {
       checkUsable();
       until = last;
-      cursor = new Cursor(path, format, end);
+      cursor = LogReading.cursor(path, format, end);
     } finally {
       lock.unlock();
     }
@@ -412,7 +407,7 @@ public final class LogFile implements Closeable {
 
   private void advance(Cursor cursor) throws IOException {
     if (!cursor.next()) {
-      DamagedLogException damage = cursor.damage();
+      DamagedLogException damage = LogReading.damage(path, cursor);
       // What is appended after the damage could never be read.
       fail(damage);
       throw damage;
@@ -420,7 +415,7 @@ public final class LogFile implements Closeable {
   }
 
   private long offsetOf(long number) throws IOException {
-    try (Cursor cursor = new Cursor(path, format, end)) {
+    try (Cursor cursor = LogReading.cursor(path, format, end)) {
       while (cursor.number() < number - 1) {
         advance(cursor);
       }

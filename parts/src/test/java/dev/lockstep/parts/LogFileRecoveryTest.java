@@ -3,6 +3,7 @@ package dev.lockstep.parts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.parts.internal.ForcibleFile;
 import dev.lockstep.transactions.writeaheadlog.Key;
 import dev.lockstep.transactions.writeaheadlog.LogRecord;
 import dev.lockstep.transactions.writeaheadlog.LogRecord.Commit;

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.parts.internal.LogFormat;
+import dev.lockstep.parts.internal.LogWriters;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -165,7 +167,7 @@ class LogFileSecondWriterTest {
 
   /** Writes as earlier versions do: at the offset where they have seen the end. */
   private void syncAsAnother(long offset, String text) throws IOException {
-    LogFormat format = LogFormat.read(file());
+    LogFormat format = LogReading.format(file());
     try (RandomAccessFile other = new RandomAccessFile(file().toFile(), "rw")) {
       other.seek(offset);
       other.write(format.record(offset, bytes(text)));

@@ -1,4 +1,4 @@
-package dev.lockstep.parts;
+package dev.lockstep.parts.internal;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 
 /**
- * Keeps a second opener away from a {@link LogFile}. It locks a file of its own, because the log's
+ * Keeps a second opener away from a {@code LogFile}. It locks a file of its own, because the log's
  * file is replaced when records are dropped. The system releases the lock when the process ends.
  *
  * <p>On POSIX, a process also loses its lock when it closes any descriptor of the file, as a copy
@@ -25,7 +25,7 @@ import java.util.Queue;
  * <p>The lock file is empty while the log is open, and has one byte after it was closed. Not safe
  * for use by several threads.
  */
-final class LogLock implements Closeable {
+public final class LogLock implements Closeable {
 
   /**
    * The one descriptor of each lock file. An opener that is refused by its own process must not
@@ -52,7 +52,7 @@ final class LogLock implements Closeable {
   }
 
   /** Locks the log with this real path. */
-  static LogLock of(Path log) throws IOException {
+  public static LogLock of(Path log) throws IOException {
     Path path = log.resolveSibling(log.getFileName() + ".lock");
     // Before the lock is taken: even a moment would make an owner fail that renews it just then.
     if (Files.exists(log) && !wasClosed(log, path)) {
@@ -125,7 +125,7 @@ final class LogLock implements Closeable {
    *
    * @throws IOException if somebody else has it now
    */
-  void renew() throws IOException {
+  public void renew() throws IOException {
     synchronized (DESCRIPTORS) {
       if (!descriptor.identity().isAt(path)) {
         release();

@@ -1,6 +1,8 @@
-package dev.lockstep.parts;
+package dev.lockstep.parts.internal;
 
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.Path;
@@ -14,13 +16,13 @@ import java.nio.file.StandardOpenOption;
  * the file's own channel, and the file with it. So this class has an asynchronous one beside the
  * file, whose force runs in the calling thread and ignores interrupts.
  */
-sealed class ForcibleFile extends RandomAccessFile permits LogTail {
+public sealed class ForcibleFile extends RandomAccessFile permits LogTail {
 
   // Open before the first write, because Linux may hide a failed write from a later descriptor.
   private final AsynchronousFileChannel beside;
 
   /** Opens the file, or creates it. */
-  ForcibleFile(Path path) throws IOException {
+  public ForcibleFile(Path path) throws IOException {
     super(path.toFile(), "rw");
     try {
       beside = AsynchronousFileChannel.open(path, StandardOpenOption.WRITE);
@@ -31,8 +33,31 @@ sealed class ForcibleFile extends RandomAccessFile permits LogTail {
   }
 
   /** Returns when all that was written, and the length of the file, are on disk. */
-  void force() throws IOException {
+  public void force() throws IOException {
     beside.force(true);
+  }
+
+  /** Makes the names in a folder last. Java can open a folder only on POSIX. */
+  public static void forceFolder(Path folder) throws IOException {
+    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      // An interrupt does not close this kind of channel, and its force starts no thread.
+      try (AsynchronousFileChannel channel =
+          AsynchronousFileChannel.open(folder, StandardOpenOption.READ)) {
+        channel.force(true);
+      }
+    }
+  }
+
+  /** Opens a file for reading from an offset. An interrupt does not close this stream either. */
+  public static InputStream readFrom(Path path, long offset) throws IOException {
+    InputStream in = new FileInputStream(path.toFile());
+    try {
+      in.skipNBytes(offset);
+      return in;
+    } catch (Throwable e) {
+      in.close();
+      throw e;
+    }
   }
 
   @Override

@@ -1,4 +1,4 @@
-package dev.lockstep.parts;
+package dev.lockstep.parts.internal;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * The file of an open {@link LogFile}, which harms no second writer that has got past the lock, and
+ * The file of an open {@code LogFile}, which harms no second writer that has got past the lock, and
  * notices it.
  *
  * <p>The system puts each write at the end of the file, so none overwrites anything. An entry that
@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
  *
  * <p>Not safe for use by several threads, but for {@link #force}.
  */
-final class LogTail extends ForcibleFile {
+public final class LogTail extends ForcibleFile {
 
   private final Path path;
   private final FileIdentity identity;
@@ -28,7 +28,7 @@ final class LogTail extends ForcibleFile {
   private long end;
 
   /** Opens a file that is known to have {@code end} bytes. */
-  LogTail(Path path, long end) throws IOException {
+  public LogTail(Path path, long end) throws IOException {
     super(path);
     this.path = path;
     this.verified = end;
@@ -59,7 +59,7 @@ final class LogTail extends ForcibleFile {
    * Makes sure that the file has its name, and ends with what was written since the last call. If
    * nobody else has it open now, every later opener finds those entries and keeps them.
    */
-  void verify() throws IOException {
+  public void verify() throws IOException {
     if (!identity.isAt(path) || length() != end || !endsAsWritten()) {
       throw changedByAnother(path);
     }
@@ -80,7 +80,7 @@ final class LogTail extends ForcibleFile {
     return found.getValue() == written.getValue();
   }
 
-  static IOException changedByAnother(Path path) {
+  public static IOException changedByAnother(Path path) {
     return new IOException(
         path + " was changed, moved or deleted by somebody else: let only one LogFile use it");
   }

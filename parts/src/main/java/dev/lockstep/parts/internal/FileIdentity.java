@@ -1,4 +1,4 @@
-package dev.lockstep.parts;
+package dev.lockstep.parts.internal;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,20 +1,18 @@
-package dev.lockstep.parts;
+package dev.lockstep.parts.internal;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.BufferedInputStream;
 import java.io.Closeable;
-import java.io.DataInputStream;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * The header of one {@link LogFile}, and the bytes of its entries. Numbers are big-endian.
+ * The header of one {@code LogFile}, and the bytes of its entries. Numbers are big-endian.
  *
  * <pre>
  * header   "LOCKSTEP"  version:4  salt:8  first:8  dropped:8  checksum:4
@@ -31,10 +29,11 @@ import java.util.zip.CRC32C;
  * @param first the number of the first record in the file
  * @param dropped how many bytes of entries have been dropped before it
  */
-record LogFormat(long salt, long first, long dropped) {
+public record LogFormat(long salt, long first, long dropped) {
 
-  static final int HEADER_BYTES = 40;
-  static final int CHUNK_BYTES = 1 << 16;
+  public static final int HEADER_BYTES = 40;
+  public static final int CHUNK_BYTES = 1 << 16;
+  public static final int MAX_RECORD_BYTES = 16 << 20;
 
   private static final byte[] MAGIC = "LOCKSTEP".getBytes(US_ASCII);
   private static final int VERSION = 1;
@@ -42,19 +41,21 @@ record LogFormat(long salt, long first, long dropped) {
   private static final int PREFIX_BYTES = 8;
   private static final int MARK_BYTES = PREFIX_BYTES + Long.BYTES;
 
-  /** Reads the header of a file. */
-  static LogFormat read(Path file) throws IOException {
-    byte[] bytes;
-    try (FileInputStream in = new FileInputStream(file.toFile())) {
-      bytes = in.readNBytes(HEADER_BYTES);
-    }
-    if (bytes.length < HEADER_BYTES
-        || !Arrays.equals(bytes, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-      throw new DamagedLogException(
-          file,
-          0,
-          "it does not begin with the header of a log; for a new log, name a file that does not"
-              + " exist");
+  /** Returns whether these bytes look like a header, of whatever version. */
+  public static boolean isHeader(byte[] bytes) {
+    return bytes.length == HEADER_BYTES
+        && Arrays.equals(bytes, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
+  }
+
+  /**
+   * Reads a header; empty if it is none, or its checksum is wrong.
+   *
+   * @param file for the message
+   * @throws IOException if it has another version
+   */
+  public static Optional<LogFormat> parse(byte[] bytes, String file) throws IOException {
+    if (!isHeader(bytes)) {
+      return Optional.empty();
     }
     ByteBuffer header = ByteBuffer.wrap(bytes).position(MAGIC.length);
     int version = header.getInt();
@@ -68,14 +69,10 @@ record LogFormat(long salt, long first, long dropped) {
               + ": use the library that wrote it, or restore a damaged file from a copy");
     }
     LogFormat format = new LogFormat(header.getLong(), header.getLong(), header.getLong());
-    if (!Arrays.equals(bytes, format.header())) {
-      throw new DamagedLogException(
-          file, 0, "the checksum of the header is wrong; restore the file from a copy");
-    }
-    return format;
+    return Arrays.equals(bytes, format.header()) ? Optional.of(format) : Optional.empty();
   }
 
-  byte[] header() {
+  public byte[] header() {
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
     header.put(MAGIC).putInt(VERSION).putLong(salt).putLong(first).putLong(dropped);
     CRC32C crc = new CRC32C();
@@ -84,12 +81,12 @@ record LogFormat(long salt, long first, long dropped) {
   }
 
   /** Returns the entry for a record that will stand at {@code offset}. */
-  byte[] record(long offset, byte[] record) {
+  public byte[] record(long offset, byte[] record) {
     return entry(offset, record.length, record);
   }
 
   /** Returns the mark that will stand at {@code offset}, for all bytes before {@code synced}. */
-  byte[] mark(long offset, long synced) {
+  public byte[] mark(long offset, long synced) {
     return entry(offset, MARK, ByteBuffer.allocate(Long.BYTES).putLong(synced + dropped).array());
   }
 
@@ -112,14 +109,15 @@ record LogFormat(long salt, long first, long dropped) {
   /**
    * Says whether a mark after {@code bad} shows that this offset had been synced. The length of a
    * bad entry cannot be trusted, so every offset is tried.
+   *
+   * @param rest the file from {@code bad} to its end
    */
-  boolean wasSynced(RandomAccessFile file, long bad) throws IOException {
-    long size = file.length();
-    ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES + MARK_BYTES - 1);
-    for (long start = bad; start < size; start += CHUNK_BYTES) {
-      int count = (int) Math.min(chunk.capacity(), size - start);
-      file.seek(start);
-      file.readFully(chunk.array(), 0, count);
+  public boolean wasSynced(InputStream rest, long bad) throws IOException {
+    int overlap = MARK_BYTES - 1;
+    ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES + overlap);
+    int kept = 0;
+    for (long start = bad; ; start += CHUNK_BYTES) {
+      int count = kept + rest.readNBytes(chunk.array(), kept, chunk.capacity() - kept);
       for (int i = 0; i + MARK_BYTES <= count; i++) {
         if (chunk.getInt(i) == MARK
             && chunk.getLong(i + PREFIX_BYTES) - dropped > bad
@@ -128,38 +126,40 @@ record LogFormat(long salt, long first, long dropped) {
           return true;
         }
       }
+      if (count < chunk.capacity()) {
+        return false;
+      }
+      System.arraycopy(chunk.array(), CHUNK_BYTES, chunk.array(), 0, overlap);
+      kept = overlap;
     }
-    return false;
   }
 
   /** Reads the records of a file in order. Not safe for use by several threads. */
-  static final class Cursor implements Closeable {
+  public static final class Cursor implements Closeable {
 
-    private final Path file;
     private final LogFormat format;
     private final long limit;
-    private final DataInputStream in;
-    private long offset = HEADER_BYTES;
+    private final InputStream in;
+    private long offset;
     private long marked = HEADER_BYTES;
     private long number;
     private byte[] record = new byte[0];
 
-    /** Opens a file, of which it reads no entry beyond the offset {@code limit}. */
-    Cursor(Path file, LogFormat format, long limit) throws IOException {
-      this.file = file;
+    /**
+     * Reads no entry beyond the offset {@code limit}.
+     *
+     * @param in the file from {@code offset}, where an entry begins
+     */
+    public Cursor(InputStream in, LogFormat format, long offset, long limit) {
       this.format = format;
+      this.offset = offset;
       this.limit = limit;
       this.number = format.first() - 1;
-      this.in =
-          new DataInputStream(
-              new BufferedInputStream(new FileInputStream(file.toFile()), CHUNK_BYTES));
+      this.in = new BufferedInputStream(in, Math.clamp(limit - offset, 1, CHUNK_BYTES));
     }
 
     /** Moves to the next record. After false, it stands at the limit or at a bad entry for good. */
-    boolean next() throws IOException {
-      if (offset == HEADER_BYTES) {
-        in.skipBytes(HEADER_BYTES);
-      }
+    public boolean next() throws IOException {
       while (limit - offset >= PREFIX_BYTES) {
         byte[] prefix = in.readNBytes(PREFIX_BYTES);
         if (prefix.length < PREFIX_BYTES) {
@@ -167,8 +167,7 @@ record LogFormat(long salt, long first, long dropped) {
         }
         int length = ByteBuffer.wrap(prefix).getInt();
         int count = length == MARK ? Long.BYTES : length;
-        if (count < 0
-            || count > Math.min(LogFile.MAX_RECORD_BYTES, limit - offset - PREFIX_BYTES)) {
+        if (count < 0 || count > Math.min(MAX_RECORD_BYTES, limit - offset - PREFIX_BYTES)) {
           return false;
         }
         byte[] body = new byte[count];
@@ -188,35 +187,23 @@ record LogFormat(long salt, long first, long dropped) {
       return false;
     }
 
-    /** Returns the number of the latest record that was read. */
-    long number() {
+    /** Returns the number of the latest record that was read, if it began after the header. */
+    public long number() {
       return number;
     }
 
-    byte[] record() {
+    public byte[] record() {
       return record;
     }
 
     /** Returns the offset after the latest good entry. */
-    long offset() {
+    public long offset() {
       return offset;
     }
 
     /** Returns the offset before which all was synced, according to the marks so far. */
-    long marked() {
+    public long marked() {
       return marked;
-    }
-
-    /** Returns the error for the bad entry at which it stands. */
-    DamagedLogException damage() {
-      return new DamagedLogException(
-          file,
-          offset,
-          "this entry is damaged, and no crash explains that; restore the file from a copy, or cut"
-              + " it to "
-              + offset
-              + " bytes to give up all records from number "
-              + (number + 1));
     }
 
     @Override

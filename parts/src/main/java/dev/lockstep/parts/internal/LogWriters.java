@@ -1,4 +1,4 @@
-package dev.lockstep.parts;
+package dev.lockstep.parts.internal;
 
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -17,11 +17,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Finds the process that has a {@link LogFile} open, whether or not it still has the lock, and
+ * Finds the process that has a {@code LogFile} open, whether or not it still has the lock, and
  * whatever its version. It sees what Linux shows in {@code /proc}: not other containers, and
  * usually not other users. Against those that it misses, there is {@link LogTail}.
  */
-final class LogWriters {
+public final class LogWriters {
 
   private static final Path PROCESSES = Path.of("/proc");
 
@@ -51,7 +51,7 @@ final class LogWriters {
    *
    * @param lock its lock file, which an opener touches
    */
-  static synchronized OptionalLong find(Path log, Path lock) throws IOException {
+  public static synchronized OptionalLong find(Path log, Path lock) throws IOException {
     FileIdentity identity = FileIdentity.of(log);
     long began = System.nanoTime();
     if (began - reliableUntil < 0
@@ -78,7 +78,7 @@ final class LogWriters {
   }
 
   /** Returns how often all processes were searched. */
-  static synchronized long searches() {
+  public static synchronized long searches() {
     return searches;
   }
 
