@@ -88,6 +88,7 @@
     <postgresql.version>42.7.13</postgresql.version>
     <micrometer.version>1.18.0</micrometer.version>
     <hikaricp.version>7.1.0</hikaricp.version>
+    <netty.version>4.2.21.Final</netty.version>
     <slf4j.version>2.0.18</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
@@ -310,6 +311,16 @@
         <groupId>org.eclipse.xtext</groupId>
         <artifactId>org.eclipse.xtext.xbase.lib</artifactId>
         <version>${xtext.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-handler</artifactId>
+        <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-pkitesting</artifactId>
+        <version>${netty.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

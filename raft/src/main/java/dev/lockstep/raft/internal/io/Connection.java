@@ -12,6 +12,14 @@ public interface Connection {
   /** Returns how many bytes of sent frames are still in this process. */
   long queuedBytes();
 
+  /**
+   * Returns whether the other end may speak as this node: with TLS, only if its certificate says
+   * so. Known once a frame has arrived.
+   */
+  default boolean mayBe(String node) {
+    return true;
+  }
+
   /** Closes it, if it is open. Frames that are still queued may be lost. */
   void close();
 }

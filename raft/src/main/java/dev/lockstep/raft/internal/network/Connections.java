@@ -1,0 +1,76 @@
+package dev.lockstep.raft.internal.network;
+
+import dev.lockstep.raft.internal.io.Receiver;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The open connections of a transport, and what they share. Used on the loop only. */
+final class Connections {
+
+  /** So that clients cannot use up the file descriptors, which the disk needs too. */
+  static final int MAX_OPEN = 4096;
+
+  private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
+  private static final int TICKS_BETWEEN_WARNINGS = 10;
+
+  private final Executor loop;
+  private final Security security;
+  private final Handshake handshake;
+  private final Set<NettyConnection> open = new HashSet<>();
+  private int ticksUntilWarning;
+
+  Connections(Executor loop, Security security, Handshake handshake) {
+    this.loop = loop;
+    this.security = security;
+    this.handshake = handshake;
+  }
+
+  Executor loop() {
+    return loop;
+  }
+
+  Security security() {
+    return security;
+  }
+
+  Handshake handshake() {
+    return handshake;
+  }
+
+  NettyConnection add(Receiver receiver, boolean accepted) {
+    NettyConnection connection = new NettyConnection(this, receiver, accepted);
+    open.add(connection);
+    if (accepted && open.size() > MAX_OPEN) {
+      connection.refuse(MAX_OPEN + " connections are open: let threads share a client");
+    }
+    return connection;
+  }
+
+  void remove(NettyConnection connection) {
+    open.remove(connection);
+  }
+
+  /** Is called once a second. */
+  void tick() {
+    ticksUntilWarning = Math.max(0, ticksUntilWarning - 1);
+    List.copyOf(open).forEach(NettyConnection::tick);
+  }
+
+  /** Whoever is refused tries again and again, and must not fill the log. */
+  void warn(String reason) {
+    if (ticksUntilWarning == 0) {
+      ticksUntilWarning = TICKS_BETWEEN_WARNINGS;
+      LOG.warn("A connection was refused: {}", reason);
+    } else {
+      LOG.debug("A connection was refused: {}", reason);
+    }
+  }
+
+  void close() {
+    List.copyOf(open).forEach(NettyConnection::close);
+  }
+}

@@ -1,0 +1,72 @@
+package dev.lockstep.raft.internal.network;
+
+import static dev.lockstep.raft.internal.network.FrameReader.HEADER_BYTES;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/**
+ * Frames that wait to be sent. They leave in buffers of a limited size, many small frames in one
+ * and a large frame in many, so that a backlog takes no direct memory.
+ */
+final class FrameQueue {
+
+  private static final int BUFFER_BYTES = 1 << 16;
+
+  private final Queue<byte[]> pieces = new ArrayDeque<>();
+  private int takenOfFirst;
+  private long bytes;
+
+  static byte[] header(byte[] frame) {
+    return header(frame.length, FrameReader.checksum(frame));
+  }
+
+  private static byte[] header(int length, int checksum) {
+    return ByteBuffer.allocate(HEADER_BYTES).putInt(length).putInt(checksum).array();
+  }
+
+  void add(byte[] frame) {
+    addPiece(header(frame));
+    addPiece(frame);
+  }
+
+  void addKeepAlive() {
+    addPiece(header(FrameReader.KEEP_ALIVE, 0));
+  }
+
+  private void addPiece(byte[] piece) {
+    pieces.add(piece);
+    bytes += piece.length;
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  /** Removes the next bytes of the stream. */
+  ByteBuf take(ByteBufAllocator allocator) {
+    int size = (int) Math.min(bytes, BUFFER_BYTES);
+    ByteBuf buffer = allocator.ioBuffer(size);
+    while (buffer.readableBytes() < size) {
+      byte[] piece = pieces.element();
+      int count = Math.min(piece.length - takenOfFirst, size - buffer.readableBytes());
+      buffer.writeBytes(piece, takenOfFirst, count);
+      takenOfFirst += count;
+      if (takenOfFirst == piece.length) {
+        pieces.remove();
+        takenOfFirst = 0;
+      }
+    }
+    bytes -= size;
+    return buffer;
+  }
+
+  void clear() {
+    pieces.clear();
+    takenOfFirst = 0;
+    bytes = 0;
+  }
+}

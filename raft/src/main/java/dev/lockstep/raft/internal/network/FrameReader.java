@@ -1,0 +1,75 @@
+package dev.lockstep.raft.internal.network;
+
+import dev.lockstep.raft.internal.io.Transport;
+import io.netty.buffer.ByteBuf;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Cuts a stream into frames: {@code length:4 checksum:4 bytes}. Bytes go straight into the array of
+ * their frame, so a large one is copied once and takes no direct memory.
+ */
+final class FrameReader {
+
+  static final int HEADER_BYTES = 2 * Integer.BYTES;
+
+  /** The length in a header that stands alone, to show that its sender is alive. */
+  static final int KEEP_ALIVE = -1;
+
+  private final ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
+  private @Nullable ByteBuffer body;
+  private boolean first = true;
+
+  /** TCP's own checksum lets errors through, which the log would then keep for ever. */
+  static int checksum(byte[] frame) {
+    CRC32C crc = new CRC32C();
+    crc.update(frame);
+    return (int) crc.getValue();
+  }
+
+  /** Returns the next frame, or null when the input is used up. */
+  byte @Nullable [] next(ByteBuf in) throws IOException {
+    while (body == null) {
+      if (!fill(header, in)) {
+        return null;
+      }
+      int length = header.clear().getInt(0);
+      if (length != KEEP_ALIVE || first) {
+        checkLength(length);
+        body = ByteBuffer.allocate(length);
+      }
+    }
+    if (!fill(body, in)) {
+      return null;
+    }
+    byte[] frame = body.array();
+    if (checksum(frame) != header.getInt(Integer.BYTES)) {
+      throw new IOException(first ? Handshake.FOREIGN : "a frame has a wrong checksum");
+    }
+    body = null;
+    first = false;
+    return frame;
+  }
+
+  private void checkLength(int length) throws IOException {
+    long bytes = Integer.toUnsignedLong(length);
+    if (first && bytes > Handshake.MAX_BYTES) {
+      throw new IOException(Handshake.FOREIGN);
+    }
+    if (bytes > Transport.MAX_FRAME_BYTES) {
+      throw new IOException(tooLarge(bytes));
+    }
+  }
+
+  static String tooLarge(long bytes) {
+    return "a frame has at most " + Transport.MAX_FRAME_BYTES + " bytes, but this one has " + bytes;
+  }
+
+  private static boolean fill(ByteBuffer target, ByteBuf in) {
+    int count = Math.min(target.remaining(), in.readableBytes());
+    in.readBytes(target.array(), target.arrayOffset() + target.position(), count);
+    return !target.position(target.position() + count).hasRemaining();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.lockstep.raft.internal.network;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** The first frame in each direction: {@code "LOCKRAFT" version:4 accepted:1 cluster}. */
+final class Handshake {
+
+  static final int MAX_BYTES = 1024;
+  static final String FOREIGN =
+      "the other end does not speak the protocol of lockstep-raft, or only one end uses TLS";
+
+  private static final long MAGIC = ByteBuffer.wrap("LOCKRAFT".getBytes(US_ASCII)).getLong();
+  private static final int VERSION = 1;
+  private static final int FIXED_BYTES = Long.BYTES + Integer.BYTES + 1;
+
+  private final String clusterId;
+
+  Handshake(String clusterId) {
+    if (clusterId.getBytes(UTF_8).length > MAX_BYTES - FIXED_BYTES) {
+      throw new IllegalArgumentException(
+          "the id of a cluster has at most " + (MAX_BYTES - FIXED_BYTES) + " bytes");
+    }
+    this.clusterId = clusterId;
+  }
+
+  byte[] frame(boolean accepted) {
+    byte[] cluster = clusterId.getBytes(UTF_8);
+    ByteBuffer frame = ByteBuffer.allocate(FIXED_BYTES + cluster.length);
+    return frame.putLong(MAGIC).putInt(VERSION).put((byte) (accepted ? 1 : 0)).put(cluster).array();
+  }
+
+  /** Checks the frame of the other end; {@code accepted} is about this one. */
+  void check(byte[] frame, boolean accepted) throws IOException {
+    ByteBuffer in = ByteBuffer.wrap(frame);
+    if (frame.length < FIXED_BYTES || in.getLong() != MAGIC) {
+      throw new IOException(FOREIGN);
+    }
+    int version = in.getInt();
+    if (version != VERSION) {
+      throw new IOException(
+          "the other end speaks version %s of the protocol, and this one %s: use matching libraries"
+              .formatted(version, VERSION));
+    }
+    // TCP connects a socket to itself if it dials a free local port and is given the same one.
+    if ((in.get() != 0) == accepted) {
+      throw new IOException("the connection leads back to itself");
+    }
+    String other = UTF_8.decode(in).toString();
+    if (!other.equals(clusterId)) {
+      throw new IOException(
+          "the other end is of the cluster \"%s\", and this one of \"%s\": check ids and addresses"
+              .formatted(other.replaceAll("\\p{C}", "?"), clusterId));
+    }
+  }
+}

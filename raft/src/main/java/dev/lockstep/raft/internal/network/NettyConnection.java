@@ -1,0 +1,225 @@
+package dev.lockstep.raft.internal.network;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lockstep.raft.internal.io.Connection;
+import dev.lockstep.raft.internal.io.Receiver;
+import dev.lockstep.raft.internal.io.Transport;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.NotSslRecordException;
+import java.io.IOException;
+import java.util.Set;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** One connection, from before it has a channel until it ends. Used on the loop only. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failure of the channel ends the connection.
+final class NettyConnection extends ChannelInboundHandlerAdapter implements Connection {
+
+  /** Counted in ticks and not by the clock, so that a pause of this process blames nobody else. */
+  static final int SILENT_TICKS = 10;
+
+  /** With more than this to send, an accepted connection reads no further requests. */
+  static final int BACKLOG_BYTES = 2 * Transport.MAX_FRAME_BYTES;
+
+  private final Connections all;
+  private final Receiver receiver;
+  private final boolean accepted;
+  private final FrameReader reader = new FrameReader();
+  private final FrameQueue queue = new FrameQueue();
+  private @Nullable Channel channel;
+  private Set<String> certifiedNodes = Set.of();
+  private long bytesInChannel;
+  private int silentTicks;
+  private boolean established;
+  private boolean flushDue;
+  private boolean closed;
+
+  NettyConnection(Connections all, Receiver receiver, boolean accepted) {
+    this.all = all;
+    this.receiver = receiver;
+    this.accepted = accepted;
+  }
+
+  void attach(Channel fresh) {
+    channel = fresh;
+    fresh.pipeline().addLast(this);
+    try {
+      all.security().secure(fresh, accepted);
+    } catch (RuntimeException e) {
+      refuse("the SSLContext cannot be used for TLS 1.3: " + e.getMessage());
+    }
+    if (closed) {
+      fresh.close();
+    }
+  }
+
+  @Override
+  public void send(byte[] frame) {
+    if (frame.length > Transport.MAX_FRAME_BYTES) {
+      throw new IllegalArgumentException(FrameReader.tooLarge(frame.length));
+    }
+    if (!closed) {
+      queue.add(frame);
+      flushSoon();
+      throttle();
+    }
+  }
+
+  @Override
+  public long queuedBytes() {
+    return closed ? 0 : queue.bytes() + bytesInChannel;
+  }
+
+  @Override
+  public boolean mayBe(String node) {
+    return all.security().tls() == null || certifiedNodes.contains(node);
+  }
+
+  @Override
+  public void close() {
+    // The last frame often says why.
+    flush();
+    end("closed by this end");
+  }
+
+  /** Is called once a second. */
+  void tick() {
+    if (++silentTicks > SILENT_TICKS) {
+      end((established ? "no sign of life" : "no handshake") + " for " + SILENT_TICKS + " s");
+    } else if (established && queuedBytes() == 0) {
+      queue.addKeepAlive();
+      flushSoon();
+    }
+  }
+
+  void end(String reason) {
+    if (!closed) {
+      closed = true;
+      queue.clear();
+      all.remove(this);
+      all.loop().execute(() -> receiver.closed(this, reason));
+      if (channel != null) {
+        channel.close();
+      }
+    }
+  }
+
+  /** Ends it for a reason that will not pass by itself. */
+  void refuse(String reason) {
+    if (!closed) {
+      all.warn(channel == null ? reason : channel.remoteAddress() + ": " + reason);
+      end(reason);
+    }
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    byte[] frame = all.handshake().frame(accepted);
+    context.writeAndFlush(Unpooled.wrappedBuffer(FrameQueue.header(frame), frame));
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    ByteBuf in = (ByteBuf) message;
+    try {
+      byte[] frame;
+      while (!closed && (frame = reader.next(in)) != null) {
+        if (established) {
+          receiver.received(this, frame);
+        } else {
+          all.handshake().check(frame, accepted);
+          certifiedNodes = all.security().certifiedNodes(context.channel(), accepted);
+          established = true;
+          flushSoon();
+        }
+      }
+      if (established) {
+        silentTicks = 0;
+      }
+    } catch (IOException e) {
+      refuse(String.valueOf(e.getMessage()));
+    } finally {
+      in.release();
+    }
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    if (context.channel().isWritable() && queue.bytes() > 0) {
+      flushSoon();
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    end(
+        established
+            ? "closed by the other end"
+            : "closed by the other end during the handshake; its log may say why");
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
+    Throwable cause = thrown instanceof DecoderException ? thrown.getCause() : thrown;
+    if (cause instanceof NotSslRecordException) {
+      refuse(Handshake.FOREIGN);
+    } else if (cause instanceof SSLException) {
+      refuse("TLS has failed, so check the certificates of both ends: " + cause.getMessage());
+    } else if (cause instanceof IOException) {
+      end(cause.toString());
+    } else {
+      refuse(thrown.toString());
+    }
+  }
+
+  /** What is sent in one turn of the loop shares a system call. */
+  private void flushSoon() {
+    if (!flushDue) {
+      flushDue = true;
+      all.loop().execute(this::flush);
+    }
+  }
+
+  private void flush() {
+    flushDue = false;
+    if (closed || !established) {
+      return;
+    }
+    Channel out = requireNonNull(channel);
+    try {
+      while (queue.bytes() > 0 && out.isWritable()) {
+        ByteBuf buffer = queue.take(out.alloc());
+        int size = buffer.readableBytes();
+        bytesInChannel += size;
+        out.write(buffer).addListener(result -> written(size, result.cause()));
+      }
+      out.flush();
+    } catch (OutOfMemoryError e) {
+      refuse(e.toString());
+    }
+  }
+
+  private void written(int size, @Nullable Throwable failure) {
+    bytesInChannel -= size;
+    if (failure != null) {
+      end(failure.toString());
+    } else if (!requireNonNull(channel).config().isAutoRead()) {
+      // While nothing is read, this is the only sign of life.
+      silentTicks = 0;
+      throttle();
+    }
+  }
+
+  /** Only one end ever stops reading, or each could wait for the other. */
+  private void throttle() {
+    if (accepted) {
+      requireNonNull(channel).config().setAutoRead(queuedBytes() <= BACKLOG_BYTES);
+    }
+  }
+}

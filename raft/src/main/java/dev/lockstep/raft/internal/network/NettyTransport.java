@@ -1,0 +1,124 @@
+package dev.lockstep.raft.internal.network;
+
+import dev.lockstep.raft.internal.io.Connection;
+import dev.lockstep.raft.internal.io.EventLoop;
+import dev.lockstep.raft.internal.io.Receiver;
+import dev.lockstep.raft.internal.io.Transport;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link Transport} over TCP. It has one thread, and others only while names are looked up. */
+@SuppressWarnings("FutureReturnValueIgnored") // A listener has the result.
+public final class NettyTransport implements Transport {
+
+  private final Security security;
+  private final NettyLoop loop;
+  private final Connections connections;
+  private final ExecutorService lookups;
+
+  /**
+   * Starts the loop.
+   *
+   * @param tls with the key of this end and the authorities that it trusts; null for no TLS
+   * @param allowPlaintext whether addresses beyond loopback may be used without TLS
+   */
+  public NettyTransport(
+      String threadName, String clusterId, @Nullable SSLContext tls, boolean allowPlaintext) {
+    Handshake handshake = new Handshake(clusterId);
+    security = new Security(clusterId, tls, allowPlaintext);
+    loop = new NettyLoop(threadName);
+    connections = new Connections(loop, security, handshake);
+    lookups = Executors.newCachedThreadPool(new DefaultThreadFactory(threadName + "-lookup", true));
+    loop.execute(this::tick);
+  }
+
+  private void tick() {
+    loop.schedule(TimeUnit.SECONDS.toNanos(1), this::tick);
+    connections.tick();
+  }
+
+  @Override
+  public EventLoop loop() {
+    return loop;
+  }
+
+  @Override
+  public void listen(String address, Receiver receiver) throws IOException {
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(loop.group())
+            .channel(NioServerSocketChannel.class)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childHandler(attaching(() -> connections.add(receiver, true)))
+            .bind(security.resolve(address))
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      throw new IOException(
+          "cannot listen on %s (%s): choose a free port and an address of this machine"
+              .formatted(address, bound.cause().getMessage()),
+          bound.cause());
+    }
+  }
+
+  @Override
+  public Connection connect(String address, Receiver receiver) {
+    NettyConnection connection = connections.add(receiver, false);
+    lookups.execute(
+        () -> {
+          try {
+            InetSocketAddress resolved = security.resolve(address);
+            loop.execute(() -> dial(resolved, connection));
+          } catch (IOException e) {
+            loop.execute(() -> connection.refuse(String.valueOf(e.getMessage())));
+          }
+        });
+    return connection;
+  }
+
+  private void dial(InetSocketAddress address, NettyConnection connection) {
+    new Bootstrap()
+        .group(loop.group())
+        .channel(NioSocketChannel.class)
+        .disableResolver()
+        .option(ChannelOption.TCP_NODELAY, true)
+        .handler(attaching(() -> connection))
+        .connect(address)
+        .addListener(
+            result -> {
+              if (!result.isSuccess()) {
+                // If no socket could be made, Netty calls this from another thread.
+                loop.execute(() -> connection.end(String.valueOf(result.cause().getMessage())));
+              }
+            });
+  }
+
+  private static ChannelInitializer<Channel> attaching(Supplier<NettyConnection> connection) {
+    return new ChannelInitializer<>() {
+      @Override
+      protected void initChannel(Channel channel) {
+        connection.get().attach(channel);
+      }
+    };
+  }
+
+  @Override
+  public void close() {
+    loop.endAfter(connections::close);
+    lookups.shutdown();
+  }
+}

@@ -1,0 +1,74 @@
+package dev.lockstep.raft.internal.storage;
+
+import dev.lockstep.parts.internal.LogFormat;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+
+/** One record of a segment: {@code kind:1 endsGroup:1 index:8 term:8 data}. */
+final class Change {
+
+  /** The ordinals are a part of the format. */
+  enum Kind {
+    /** Begins a segment, and changes nothing. */
+    START,
+    IDENTITY,
+    VOTE,
+    ENTRY,
+    /** A snapshot replaces the entries up to its index. */
+    SNAPSHOT,
+    /** All entries are gone. */
+    CLEAR
+  }
+
+  private static final List<Kind> KINDS = List.of(Kind.values());
+  private static final int INDEX = 2;
+  private static final int TERM = INDEX + Long.BYTES;
+  private static final int DATA = TERM + Long.BYTES;
+  static final int MAX_DATA_BYTES = LogFormat.MAX_RECORD_BYTES - DATA;
+
+  private final byte[] record;
+
+  Change(byte[] record) {
+    this.record = record;
+  }
+
+  static Change of(Kind kind) {
+    return of(kind, 0, 0, new byte[0]);
+  }
+
+  static Change of(Kind kind, long index, long term, byte[] data) {
+    if (data.length > MAX_DATA_BYTES) {
+      throw new IllegalArgumentException(
+          "the log takes at most " + MAX_DATA_BYTES + " bytes at once, and not " + data.length);
+    }
+    ByteBuffer record = ByteBuffer.allocate(DATA + data.length).put((byte) KINDS.indexOf(kind));
+    return new Change(record.position(INDEX).putLong(index).putLong(term).put(data).array());
+  }
+
+  Kind kind() {
+    return KINDS.get(record[0]);
+  }
+
+  boolean endsGroup() {
+    return record[1] != 0;
+  }
+
+  long index() {
+    return ByteBuffer.wrap(record).getLong(INDEX);
+  }
+
+  long term() {
+    return ByteBuffer.wrap(record).getLong(TERM);
+  }
+
+  byte[] data() {
+    return Arrays.copyOfRange(record, DATA, record.length);
+  }
+
+  void writeTo(RecordWriter writer, boolean endsGroup) throws IOException {
+    record[1] = (byte) (endsGroup ? 1 : 0);
+    writer.append(record);
+  }
+}

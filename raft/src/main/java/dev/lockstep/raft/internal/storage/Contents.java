@@ -1,0 +1,85 @@
+package dev.lockstep.raft.internal.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.lockstep.raft.internal.io.Storage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the synced changes add up to. Of an entry, it keeps only the location. */
+final class Contents {
+
+  private @Nullable Change identity;
+  private @Nullable Change vote;
+  private @Nullable Change snapshot;
+  private final List<Location> entries = new ArrayList<>();
+  private long firstIndex = 1;
+
+  void apply(Change change, Location location) {
+    switch (change.kind()) {
+      case START -> {}
+      case IDENTITY -> identity = change;
+      case VOTE -> vote = change;
+      case ENTRY -> put(change.index(), location);
+      case CLEAR -> entries.clear();
+      case SNAPSHOT -> {
+        snapshot = change;
+        int covered = Math.clamp(change.index() + 1 - firstIndex, 0, entries.size());
+        entries.subList(0, covered).clear();
+        firstIndex = entries.isEmpty() ? change.index() + 1 : firstIndex + covered;
+      }
+    }
+  }
+
+  private void put(long index, Location location) {
+    if (index < firstIndex || index > lastIndex() + 1) {
+      // Only in a replay: the entries before it were in a segment that a later snapshot has freed.
+      firstIndex = index;
+    }
+    entries.subList((int) (index - firstIndex), entries.size()).clear();
+    entries.add(location);
+  }
+
+  long snapshotIndex() {
+    return snapshot == null ? 0 : snapshot.index();
+  }
+
+  long firstIndex() {
+    return firstIndex;
+  }
+
+  long lastIndex() {
+    return firstIndex + entries.size() - 1;
+  }
+
+  Optional<Location> locate(long index) {
+    return index < firstIndex || index > lastIndex()
+        ? Optional.empty()
+        : Optional.of(entries.get((int) (index - firstIndex)));
+  }
+
+  /** Returns the first group of a segment, after which earlier ones matter only for entries. */
+  List<Change> summary() {
+    return Stream.of(Change.of(Change.Kind.START), identity, vote, snapshot)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** Tells all but the entries. */
+  void tell(Storage.Visitor visitor) throws IOException {
+    if (identity != null) {
+      visitor.identity(identity.data());
+    }
+    if (vote != null) {
+      visitor.vote(vote.term(), new String(vote.data(), UTF_8));
+    }
+    if (snapshot != null) {
+      visitor.snapshot(snapshot.index(), snapshot.term(), snapshot.data());
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package dev.lockstep.raft.internal.storage;
+
+import dev.lockstep.parts.internal.LogFormat;
+import dev.lockstep.parts.internal.LogFormat.Cursor;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The segments of which the log consists. Without it, a lost segment at either end would pass for a
+ * shorter log.
+ *
+ * @param salt what tells the files of this folder from those of others
+ * @param first the number of the first segment
+ * @param sizes for each segment, up to where it was synced; only the last one grows beyond that
+ */
+record Manifest(long salt, long first, List<Long> sizes) {
+
+  static final String NAME = "manifest";
+  private static final String DRAFT = NAME + ".new";
+
+  /** Of all files in the folder. */
+  private static final int VERSION = 1;
+
+  Manifest {
+    sizes = List.copyOf(sizes);
+  }
+
+  static Manifest read(Folder folder) throws IOException {
+    LogFormat format = Records.readFormat(folder, NAME);
+    ByteBuffer record;
+    try (Cursor cursor = Records.open(folder, NAME, format, folder.size(NAME))) {
+      record = ByteBuffer.wrap(Records.next(folder, NAME, cursor));
+    }
+    int version = record.getInt();
+    if (version != VERSION) {
+      throw new IOException(
+          "%s has version %s of the format, but this library reads only version %s: use the library that wrote it"
+              .formatted(folder.describe(NAME), version, VERSION));
+    }
+    long first = record.getLong();
+    List<Long> sizes = new ArrayList<>();
+    while (record.hasRemaining()) {
+      sizes.add(record.getLong());
+    }
+    return new Manifest(format.salt(), first, sizes);
+  }
+
+  /** Replaces the manifest on the disk in one step. */
+  void write(Folder folder) throws IOException {
+    ByteBuffer record = ByteBuffer.allocate(Integer.BYTES + Long.BYTES * (1 + sizes.size()));
+    record.putInt(VERSION).putLong(first);
+    sizes.forEach(record::putLong);
+    folder.delete(DRAFT);
+    try (RecordWriter draft = new RecordWriter(folder, DRAFT, Records.format(salt), 0)) {
+      draft.append(record.array());
+      draft.sync();
+    }
+    folder.rename(DRAFT, NAME);
+    folder.sync();
+  }
+
+  long last() {
+    return first + sizes.size() - 1;
+  }
+
+  long size(long segment) {
+    return sizes.get((int) (segment - first));
+  }
+
+  /** Ends the last segment, if there is one, and adds the next. */
+  Manifest withNext(long sizeOfLast, long sizeOfNext) {
+    List<Long> longer = new ArrayList<>(sizes);
+    if (!longer.isEmpty()) {
+      longer.set(longer.size() - 1, sizeOfLast);
+    }
+    longer.add(sizeOfNext);
+    return new Manifest(salt, first, longer);
+  }
+
+  Manifest from(long segment) {
+    return new Manifest(salt, segment, sizes.subList((int) (segment - first), sizes.size()));
+  }
+}

@@ -1,0 +1,50 @@
+package dev.lockstep.raft.internal.storage;
+
+import dev.lockstep.parts.internal.LogFormat;
+import java.io.Closeable;
+import java.io.IOException;
+
+/** Appends {@link Records} to a file. Not safe for use by several threads. */
+final class RecordWriter implements Closeable {
+
+  private final Folder.Appender file;
+  private final LogFormat format;
+  private long size;
+
+  /** Goes on with a file that has {@code size} bytes, or begins one if that is 0. */
+  RecordWriter(Folder folder, String name, LogFormat format, long size) throws IOException {
+    this.file = folder.append(name, size);
+    this.format = format;
+    this.size = size;
+  }
+
+  long size() {
+    return size;
+  }
+
+  void append(byte[] record) throws IOException {
+    if (size == 0) {
+      write(format.header());
+    }
+    write(format.record(size, record));
+  }
+
+  void sync() throws IOException {
+    file.sync();
+  }
+
+  /** Notes in the file that all so far has been synced. */
+  void mark() throws IOException {
+    write(format.mark(size, size));
+  }
+
+  private void write(byte[] bytes) throws IOException {
+    file.append(bytes);
+    size += bytes.length;
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

@@ -1,0 +1,42 @@
+package dev.lockstep.raft.internal.storage;
+
+import static dev.lockstep.parts.internal.LogFormat.HEADER_BYTES;
+
+import dev.lockstep.parts.internal.LogFormat;
+import dev.lockstep.parts.internal.LogFormat.Cursor;
+import java.io.IOException;
+import java.io.InputStream;
+
+/** The files of a folder as sequences of records, in the format of a {@code LogFile}. */
+final class Records {
+
+  private Records() {}
+
+  /** Returns the format of the file with this salt, from which nothing is ever dropped. */
+  static LogFormat format(long salt) {
+    return new LogFormat(salt, 1, 0);
+  }
+
+  static LogFormat readFormat(Folder folder, String name) throws IOException {
+    try (InputStream in = folder.read(name, 0)) {
+      return LogFormat.parse(in.readNBytes(HEADER_BYTES), folder.describe(name))
+          .orElseThrow(() -> DamageException.at(folder, name, 0));
+    }
+  }
+
+  /** Opens a file that has to have this format, to be read up to an offset. */
+  static Cursor open(Folder folder, String name, LogFormat format, long limit) throws IOException {
+    if (!readFormat(folder, name).equals(format)) {
+      throw new DamageException(folder, name, "was written by another node or under another name");
+    }
+    return new Cursor(folder.read(name, HEADER_BYTES), format, HEADER_BYTES, limit);
+  }
+
+  /** Returns the next record, which has to be there. */
+  static byte[] next(Folder folder, String name, Cursor cursor) throws IOException {
+    if (!cursor.next()) {
+      throw DamageException.at(folder, name, cursor.offset());
+    }
+    return cursor.record();
+  }
+}

@@ -1,0 +1,99 @@
+package dev.lockstep.raft.internal.storage;
+
+import static dev.lockstep.parts.internal.LogFormat.CHUNK_BYTES;
+import static dev.lockstep.parts.internal.LogFormat.HEADER_BYTES;
+
+import dev.lockstep.parts.internal.LogFormat;
+import dev.lockstep.parts.internal.LogFormat.Cursor;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** One file of the log, which holds groups of changes. */
+final class Segment {
+
+  @FunctionalInterface
+  interface Visitor {
+    void visit(Change change, Location location) throws IOException;
+  }
+
+  /**
+   * What a scan has found.
+   *
+   * @param synced the offset up to which the file is known to be on disk
+   * @param end the offset after the last whole group
+   */
+  record Extent(long synced, long end) {}
+
+  private final Folder folder;
+  private final long number;
+  private final String name;
+  private final LogFormat format;
+
+  Segment(Folder folder, long salt, long number) {
+    this.folder = folder;
+    this.number = number;
+    this.name = NumberedFile.SEGMENT.name(number);
+    this.format = Records.format(salt + number);
+  }
+
+  /**
+   * Visits the changes of all whole groups.
+   *
+   * @param synced an offset before which a bad record is damage, and not a torn end
+   */
+  Extent scan(long synced, Visitor visitor) throws IOException {
+    long size = folder.size(name);
+    long end = HEADER_BYTES;
+    List<Map.Entry<Change, Location>> group = new ArrayList<>();
+    try (Cursor cursor = Records.open(folder, name, format, size)) {
+      for (long from = end; cursor.next(); from = cursor.offset()) {
+        Change change = new Change(cursor.record());
+        group.add(Map.entry(change, new Location(number, from, cursor.offset())));
+        if (change.endsGroup()) {
+          for (Map.Entry<Change, Location> each : group) {
+            visitor.visit(each.getKey(), each.getValue());
+          }
+          group.clear();
+          end = cursor.offset();
+        }
+      }
+      if (end < synced || (cursor.offset() < size && isMarked(cursor.offset()))) {
+        throw DamageException.at(folder, name, cursor.offset());
+      }
+      return new Extent(Math.max(synced, cursor.marked()), end);
+    }
+  }
+
+  private boolean isMarked(long offset) throws IOException {
+    try (InputStream rest = folder.read(name, offset)) {
+      return format.wasSynced(rest, offset);
+    }
+  }
+
+  /** Cuts off what follows the last whole group, and syncs the rest. */
+  void repair(Extent extent) throws IOException {
+    try (Folder.Editor file = folder.edit(name);
+        InputStream in = folder.read(name, extent.synced())) {
+      file.truncate(extent.end());
+      // After a failed sync, Linux may show bytes that it will never write, unless they are written
+      // once more.
+      for (long at = extent.synced(); at < extent.end(); at += CHUNK_BYTES) {
+        file.write(at, in.readNBytes((int) Math.min(CHUNK_BYTES, extent.end() - at)));
+      }
+      file.sync();
+    }
+  }
+
+  RecordWriter writer(long size) throws IOException {
+    return new RecordWriter(folder, name, format, size);
+  }
+
+  Change read(Location at) throws IOException {
+    try (Cursor cursor = new Cursor(folder.read(name, at.from()), format, at.from(), at.to())) {
+      return new Change(Records.next(folder, name, cursor));
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package dev.lockstep.raft.internal.storage;
+
+import static dev.lockstep.raft.internal.storage.NumberedFile.SEGMENT;
+import static java.util.Objects.requireNonNull;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Groups of changes in a series of segments. Nothing is overwritten: an entry that replaces others
+ * is appended like any change, so that one sync of one file commits a group of any kind.
+ *
+ * <p>A segment is on disk before the {@link Manifest} names it, and is deleted only after the
+ * manifest has ceased to. Not safe for use by several threads.
+ */
+final class SegmentedLog implements Closeable {
+
+  private final Folder folder;
+  private Manifest manifest;
+  private @Nullable RecordWriter writer;
+  private Folder.@Nullable Editor watermark;
+
+  /** The offset after the last group in the last segment. */
+  private long end;
+
+  SegmentedLog(Folder folder, Manifest manifest) {
+    this.folder = folder;
+    this.manifest = manifest;
+  }
+
+  /** Visits all changes without writing anything, and returns the extent of the last segment. */
+  Segment.Extent scan(Segment.Visitor visitor) throws IOException {
+    Watermark known = Watermark.read(folder, manifest.salt());
+    if (known.segment() > manifest.last()) {
+      throw new DamageException(folder, Manifest.NAME, "is older than the log");
+    }
+    Set<Long> present = new HashSet<>(SEGMENT.numbers(folder));
+    Segment.Extent extent = new Segment.Extent(0, 0);
+    for (long number = manifest.first(); number <= manifest.last(); number++) {
+      if (!present.contains(number)) {
+        throw new DamageException(folder, SEGMENT.name(number), "is missing");
+      }
+      long synced = Math.max(manifest.size(number), number == known.segment() ? known.offset() : 0);
+      extent = segment(number).scan(synced, visitor);
+    }
+    return extent;
+  }
+
+  /** Syncs what a scan has found, removes what a crash has left over, and gets ready to append. */
+  void resume(Segment.Extent extent) throws IOException {
+    // The process may have ended between the renaming of the manifest and its sync.
+    folder.sync();
+    for (long number : SEGMENT.numbers(folder)) {
+      if (number < manifest.first() || number > manifest.last()) {
+        folder.delete(SEGMENT.name(number));
+      }
+    }
+    watermark = folder.edit(Watermark.NAME);
+    if (manifest.sizes().isEmpty()) {
+      roll(List.of(Change.of(Change.Kind.START)));
+    } else {
+      Segment last = segment(manifest.last());
+      last.repair(extent);
+      writer = last.writer(extent.end());
+      noteSynced();
+    }
+  }
+
+  long sizeOfLast() {
+    return end;
+  }
+
+  /** Appends a group with one sync, and returns where its changes are. */
+  List<Location> commit(List<Change> group) throws IOException {
+    List<Location> locations = writeAndSync(manifest.last(), group);
+    noteSynced();
+    return locations;
+  }
+
+  /** Begins the next segment with a group that repeats what is known. */
+  void roll(List<Change> summary) throws IOException {
+    if (writer != null) {
+      writer.close();
+    }
+    long next = manifest.last() + 1;
+    writer = segment(next).writer(0);
+    long size = writeAndSync(next, summary).getLast().to();
+    folder.sync();
+    manifest = manifest.withNext(end, size);
+    manifest.write(folder);
+    noteSynced();
+  }
+
+  /** Gives up the segments before one, but never the last, and returns the files to delete. */
+  List<String> dropBefore(long segment) throws IOException {
+    long first = Math.min(segment, manifest.last());
+    List<String> dropped = new ArrayList<>();
+    for (long number = manifest.first(); number < first; number++) {
+      dropped.add(SEGMENT.name(number));
+    }
+    if (!dropped.isEmpty()) {
+      manifest = manifest.from(first);
+      manifest.write(folder);
+    }
+    return dropped;
+  }
+
+  Change read(Location location) throws IOException {
+    return segment(location.segment()).read(location);
+  }
+
+  /** Leaves no doubt about the last group, even if the power fails next. */
+  void syncWatermark() throws IOException {
+    requireNonNull(watermark).sync();
+  }
+
+  private List<Location> writeAndSync(long segment, List<Change> group) throws IOException {
+    RecordWriter out = requireNonNull(writer);
+    List<Location> locations = new ArrayList<>(group.size());
+    for (Change change : group) {
+      long from = out.size();
+      change.writeTo(out, locations.size() == group.size() - 1);
+      locations.add(new Location(segment, from, out.size()));
+    }
+    out.sync();
+    return locations;
+  }
+
+  private void noteSynced() throws IOException {
+    RecordWriter out = requireNonNull(writer);
+    end = out.size();
+    out.mark();
+    new Watermark(manifest.last(), end).write(requireNonNull(watermark), manifest.salt());
+  }
+
+  private Segment segment(long number) {
+    return new Segment(folder, manifest.salt(), number);
+  }
+
+  @Override
+  public void close() throws IOException {
+    Closeable first = writer;
+    Closeable second = watermark;
+    try (first;
+        second) {
+      writer = null;
+      watermark = null;
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package dev.lockstep.raft.internal.storage;
+
+import dev.lockstep.parts.internal.LogFormat.Cursor;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+
+/** The content of a snapshot. A chunk is checked before any of its bytes is given out. */
+final class SnapshotStream extends InputStream {
+
+  private final Folder folder;
+  private final String name;
+  private final Cursor cursor;
+  private final FailStop guard;
+  private ByteBuffer chunk = ByteBuffer.allocate(0);
+  private boolean ended;
+
+  SnapshotStream(Folder folder, String name, Cursor cursor) {
+    this.folder = folder;
+    this.name = name;
+    this.cursor = cursor;
+    this.guard = new FailStop(folder.describe(name));
+  }
+
+  @Override
+  public int read() throws IOException {
+    return hasMore() ? Byte.toUnsignedInt(chunk.get()) : -1;
+  }
+
+  @Override
+  public int read(byte[] bytes, int offset, int length) throws IOException {
+    Objects.checkFromIndexSize(offset, length, bytes.length);
+    if (length > 0 && !hasMore()) {
+      return -1;
+    }
+    int count = Math.min(length, chunk.remaining());
+    chunk.get(bytes, offset, count);
+    return count;
+  }
+
+  /** Is 0 only at the end, for state machines that read while something is available. */
+  @Override
+  public int available() throws IOException {
+    return hasMore() ? chunk.remaining() : 0;
+  }
+
+  private boolean hasMore() throws IOException {
+    if (!chunk.hasRemaining() && !ended) {
+      chunk = ByteBuffer.wrap(guard.get(() -> Records.next(folder, name, cursor)));
+      ended = !chunk.hasRemaining();
+    }
+    return !ended;
+  }
+
+  @Override
+  public void close() throws IOException {
+    cursor.close();
+  }
+}

@@ -1,0 +1,136 @@
+package dev.lockstep.raft.internal.storage;
+
+import static dev.lockstep.parts.internal.LogFormat.CHUNK_BYTES;
+import static dev.lockstep.raft.internal.storage.NumberedFile.SNAPSHOT;
+import static dev.lockstep.raft.internal.storage.NumberedFile.SNAPSHOT_DRAFT;
+
+import dev.lockstep.parts.internal.LogFormat;
+import dev.lockstep.raft.internal.io.Storage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The snapshots in a folder. Each is a file of chunks that ends with an empty one, and gets its
+ * name when it is whole. Safe for use by several threads.
+ */
+final class Snapshots {
+
+  /** A sync of the log may have to wait for what other files have pending, so that stays small. */
+  private static final int SYNC_BYTES = 8 << 20;
+
+  private final Folder folder;
+  private final long salt;
+  private final AtomicLong drafts = new AtomicLong();
+
+  Snapshots(Folder folder, long salt) {
+    this.folder = folder;
+    this.salt = salt;
+  }
+
+  Storage.SnapshotWriter create(long index) throws IOException {
+    return new Draft(index);
+  }
+
+  /** Synchronized, so that size and content are those of the same file. */
+  synchronized InputStream open(long index) throws IOException {
+    String name = SNAPSHOT.name(index);
+    return new SnapshotStream(
+        folder, name, Records.open(folder, name, format(index), folder.size(name)));
+  }
+
+  void checkPresent(long index) throws IOException {
+    if (!SNAPSHOT.numbers(folder).contains(index)) {
+      throw new DamageException(folder, SNAPSHOT.name(index), "is missing");
+    }
+  }
+
+  List<String> before(long index) throws IOException {
+    return SNAPSHOT.numbers(folder).stream().filter(n -> n < index).map(SNAPSHOT::name).toList();
+  }
+
+  /** Deletes all others, and all drafts. */
+  void keepOnly(long index) throws IOException {
+    for (long number : SNAPSHOT_DRAFT.numbers(folder)) {
+      folder.delete(SNAPSHOT_DRAFT.name(number));
+    }
+    for (long number : SNAPSHOT.numbers(folder)) {
+      if (number != index) {
+        folder.delete(SNAPSHOT.name(number));
+      }
+    }
+  }
+
+  private LogFormat format(long index) {
+    return Records.format(salt - index);
+  }
+
+  private final class Draft implements Storage.SnapshotWriter {
+
+    private final long index;
+    private final String name = SNAPSHOT_DRAFT.name(drafts.incrementAndGet());
+    private final FailStop guard = new FailStop(folder.describe(name));
+    private final ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+    private final RecordWriter writer;
+    private long synced;
+    private boolean ended;
+
+    Draft(long index) throws IOException {
+      this.index = index;
+      this.writer = new RecordWriter(folder, name, format(index), 0);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      Objects.checkFromIndexSize(offset, length, bytes.length);
+      for (int done = 0; done < length; ) {
+        int count = Math.min(length - done, CHUNK_BYTES - chunk.size());
+        chunk.write(bytes, offset + done, count);
+        done += count;
+        if (chunk.size() == CHUNK_BYTES) {
+          guard.run(this::writeChunk);
+        }
+      }
+    }
+
+    private void writeChunk() throws IOException {
+      writer.append(chunk.toByteArray());
+      chunk.reset();
+      if (writer.size() - synced >= SYNC_BYTES) {
+        writer.sync();
+        synced = writer.size();
+      }
+    }
+
+    @Override
+    public void finish() throws IOException {
+      guard.run(this::publish);
+      ended = true;
+    }
+
+    private void publish() throws IOException {
+      if (chunk.size() > 0) {
+        writeChunk();
+      }
+      writer.append(new byte[0]);
+      writer.sync();
+      writer.close();
+      synchronized (Snapshots.this) {
+        folder.rename(name, SNAPSHOT.name(index));
+      }
+      folder.sync();
+    }
+
+    @Override
+    public void close() throws IOException {
+      if (!ended) {
+        ended = true;
+        writer.close();
+        folder.delete(name);
+      }
+    }
+  }
+}

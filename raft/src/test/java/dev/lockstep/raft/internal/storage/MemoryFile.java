@@ -1,0 +1,79 @@
+package dev.lockstep.raft.internal.storage;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.random.RandomGenerator;
+
+/** A file of a {@link MemoryFolder}: what a reader sees, and what the disk has. */
+final class MemoryFile {
+
+  private byte[] cached = new byte[0];
+  private byte[] stored = new byte[0];
+  private int size;
+  private int storedSize;
+  private final BitSet dirty = new BitSet();
+
+  int size() {
+    return size;
+  }
+
+  InputStream read(int offset) {
+    return new ByteArrayInputStream(cached, offset, size - offset);
+  }
+
+  void write(int offset, byte[] bytes, int count) {
+    int end = offset + count;
+    if (end > cached.length) {
+      cached = Arrays.copyOf(cached, 2 * end);
+      stored = Arrays.copyOf(stored, 2 * end);
+    }
+    System.arraycopy(bytes, 0, cached, offset, count);
+    dirty.set(offset, end);
+    size = Math.max(size, end);
+  }
+
+  void truncate(int shorter) {
+    dirty.clear(shorter, size);
+    size = shorter;
+  }
+
+  void sync() {
+    for (int from = dirty.nextSetBit(0); from >= 0; from = dirty.nextSetBit(from)) {
+      int to = dirty.nextClearBit(from);
+      System.arraycopy(cached, from, stored, from, to - from);
+      dirty.clear(from, to);
+    }
+    Arrays.fill(stored, size, Math.max(size, storedSize), (byte) 0);
+    storedSize = size;
+  }
+
+  /** As in Linux: the bytes can still be read, but no later sync writes them. */
+  void failSync() {
+    dirty.clear();
+  }
+
+  /** Of what was not synced, it keeps nothing, all, a beginning, or parts with holes between. */
+  void crash(RandomGenerator random) {
+    int low = Math.min(size, storedSize);
+    int high = Math.max(size, storedSize);
+    switch (random.nextInt(4)) {
+      case 0 -> {
+        dirty.clear();
+        size = storedSize;
+      }
+      case 1 -> size = random.nextInt(low, high + 1);
+      case 2 -> {
+        for (int i = 0; i < 3 && !dirty.isEmpty(); i++) {
+          int from = random.nextInt(dirty.nextSetBit(0), dirty.length());
+          dirty.clear(from, from + 1 + random.nextInt(32));
+        }
+      }
+      default -> {}
+    }
+    dirty.clear(size, high);
+    sync();
+    cached = stored.clone();
+  }
+}

@@ -1,0 +1,235 @@
+package dev.lockstep.raft.internal.storage;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * A simulated disk, which loses and tears what was not synced, and fails when it is told to. It can
+ * be opened again after {@link #crash} or {@link #kill}. For one thread.
+ */
+public final class MemoryFolder implements Folder {
+
+  private final Map<String, MemoryFile> files = new TreeMap<>();
+  private final Map<String, MemoryFile> storedFiles = new TreeMap<>();
+  private final List<Consumer<Map<String, MemoryFile>>> unsyncedNames = new ArrayList<>();
+  private long operations;
+  private long failFrom = Long.MAX_VALUE;
+  private long failUntil = Long.MAX_VALUE;
+  private long syncs;
+  private int life;
+
+  /** Lets so many more changes succeed, and all later ones fail. A write fails half-way. */
+  public void failAfter(long changes) {
+    failFrom = operations + changes;
+    failUntil = Long.MAX_VALUE;
+  }
+
+  /** Like {@link #failAfter}, but only one change fails. */
+  public void failOnceAfter(long changes) {
+    failFrom = operations + changes;
+    failUntil = failFrom + 1;
+  }
+
+  /** The process ends: its open files become useless, and what it wrote stays in the cache. */
+  public void kill() {
+    life++;
+    failFrom = Long.MAX_VALUE;
+  }
+
+  /** The power fails. Each change of a name that was not synced is kept or lost by itself. */
+  public void crash(RandomGenerator random) {
+    kill();
+    unsyncedNames.removeIf(change -> random.nextBoolean());
+    storeNames();
+    files.clear();
+    files.putAll(storedFiles);
+    files.values().forEach(file -> file.crash(random));
+  }
+
+  /** Returns how many changes and syncs were tried. */
+  public long operations() {
+    return operations;
+  }
+
+  /** Returns how many syncs have succeeded, of files and of the folder. */
+  public long syncs() {
+    return syncs;
+  }
+
+  /** Returns the content of a file. */
+  public byte[] bytes(String name) throws IOException {
+    return read(name, 0).readAllBytes();
+  }
+
+  /** Replaces a file on the disk, as damage does. */
+  public void put(String name, byte[] bytes) {
+    MemoryFile file = new MemoryFile();
+    file.write(0, bytes, bytes.length);
+    file.sync();
+    files.put(name, file);
+    storedFiles.put(name, file);
+  }
+
+  /** Returns a folder with what can be read here. */
+  public MemoryFolder copy() throws IOException {
+    MemoryFolder copy = new MemoryFolder();
+    for (String name : list()) {
+      copy.put(name, bytes(name));
+    }
+    return copy;
+  }
+
+  @Override
+  public List<String> list() {
+    return List.copyOf(files.keySet());
+  }
+
+  @Override
+  public long size(String name) throws IOException {
+    return file(name).size();
+  }
+
+  @Override
+  public InputStream read(String name, long offset) throws IOException {
+    if (offset > size(name)) {
+      throw new EOFException();
+    }
+    return file(name).read((int) offset);
+  }
+
+  @Override
+  public Appender append(String name, long size) throws IOException {
+    Handle handle = open(name);
+    if (size(name) != size) {
+      throw new AssertionError(name + " has " + size(name) + " bytes, and not " + size);
+    }
+    return handle;
+  }
+
+  @Override
+  public Editor edit(String name) throws IOException {
+    return open(name);
+  }
+
+  @Override
+  public void rename(String from, String to) throws IOException {
+    MemoryFile file = file(from);
+    changeNames(
+        names -> {
+          names.remove(from);
+          names.put(to, file);
+        });
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    changeNames(names -> names.remove(name));
+  }
+
+  @Override
+  public void sync() throws IOException {
+    attempt(() -> {});
+    syncs++;
+    storeNames();
+  }
+
+  @Override
+  public String describe(String name) {
+    return "memory/" + name;
+  }
+
+  @Override
+  public void close() {}
+
+  private Handle open(String name) throws IOException {
+    if (!files.containsKey(name)) {
+      MemoryFile file = new MemoryFile();
+      changeNames(names -> names.put(name, file));
+    }
+    return new Handle(file(name));
+  }
+
+  private MemoryFile file(String name) throws IOException {
+    MemoryFile file = files.get(name);
+    if (file == null) {
+      throw new NoSuchFileException(describe(name));
+    }
+    return file;
+  }
+
+  private void changeNames(Consumer<Map<String, MemoryFile>> change) throws IOException {
+    attempt(() -> {});
+    change.accept(files);
+    unsyncedNames.add(change);
+  }
+
+  private void storeNames() {
+    unsyncedNames.forEach(change -> change.accept(storedFiles));
+    unsyncedNames.clear();
+  }
+
+  private void attempt(Runnable partly) throws IOException {
+    long number = operations++;
+    if (number >= failFrom && number < failUntil) {
+      if (number == failFrom) {
+        partly.run();
+      }
+      throw new IOException("simulated failure of the disk");
+    }
+  }
+
+  private final class Handle implements Appender, Editor {
+
+    private final MemoryFile file;
+    private int openIn = life;
+
+    Handle(MemoryFile file) {
+      this.file = file;
+    }
+
+    @Override
+    public void append(byte[] bytes) throws IOException {
+      write(file.size(), bytes);
+    }
+
+    @Override
+    public void write(long offset, byte[] bytes) throws IOException {
+      begin(() -> file.write((int) offset, bytes, bytes.length / 2));
+      file.write((int) offset, bytes, bytes.length);
+    }
+
+    @Override
+    public void truncate(long size) throws IOException {
+      begin(() -> {});
+      file.truncate((int) size);
+    }
+
+    @Override
+    public void sync() throws IOException {
+      // A disk that fails for good stands for a crash, in which the bytes may still get through.
+      begin(failUntil == Long.MAX_VALUE ? () -> {} : file::failSync);
+      syncs++;
+      file.sync();
+    }
+
+    private void begin(Runnable partly) throws IOException {
+      if (openIn != life) {
+        throw new IOException("the file is closed");
+      }
+      attempt(partly);
+    }
+
+    @Override
+    public void close() {
+      openIn = -1;
+    }
+  }
+}
