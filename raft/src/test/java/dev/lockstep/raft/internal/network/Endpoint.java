@@ -1,0 +1,72 @@
+package dev.lockstep.raft.internal.network;
+
+import dev.lockstep.raft.internal.io.Connection;
+import dev.lockstep.raft.internal.io.Receiver;
+import dev.lockstep.raft.internal.io.Transport;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** A transport on loopback, and what it has heard. If it listens, it echoes. */
+final class Endpoint implements Receiver, AutoCloseable {
+
+  final Transport transport;
+  final BlockingQueue<byte[]> frames = new LinkedBlockingQueue<>();
+  final BlockingQueue<String> reasons = new LinkedBlockingQueue<>();
+
+  /** For which of the nodes a and b the senders of frames may speak. */
+  final Set<String> senders = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean echoes;
+
+  Endpoint(String cluster, @Nullable SSLContext tls) {
+    transport = new NettyTransport("test", cluster, tls, false);
+  }
+
+  String listen() throws IOException {
+    String address;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      address = "localhost:" + free.getLocalPort();
+    }
+    echoes = true;
+    transport.listen(address, this);
+    return address;
+  }
+
+  void send(String address, List<byte[]> outgoing) {
+    transport.loop().execute(() -> outgoing.forEach(transport.connect(address, this)::send));
+  }
+
+  /** Returns why a connection with one frame has ended. */
+  String refusal(String address) throws InterruptedException {
+    send(address, List.of(new byte[1]));
+    return reasons.take();
+  }
+
+  @Override
+  public void received(Connection connection, byte[] frame) {
+    Stream.of("a", "b").filter(connection::mayBe).forEach(senders::add);
+    frames.add(frame);
+    if (echoes) {
+      connection.send(frame);
+    }
+  }
+
+  @Override
+  public void closed(Connection connection, String reason) {
+    reasons.add(reason);
+  }
+
+  @Override
+  public void close() {
+    transport.close();
+  }
+}

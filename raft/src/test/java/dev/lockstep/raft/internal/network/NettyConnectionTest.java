@@ -1,0 +1,177 @@
+package dev.lockstep.raft.internal.network;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.raft.internal.io.Connection;
+import dev.lockstep.raft.internal.io.Receiver;
+import dev.lockstep.raft.internal.io.Transport;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
+/** An accepted connection without a socket or a clock. The bytes are version 1 of the protocol. */
+class NettyConnectionTest implements Receiver {
+
+  private static final String DIALLED = "000000117df0a4924c4f434b52414654000000010073686f70";
+  private static final String ACCEPTED = "0000001145e1cb3e4c4f434b52414654000000010173686f70";
+  private static final String FRAME = "00000002f59dd9c26869";
+  private static final String KEEP_ALIVE = "ffffffff00000000";
+
+  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private final Connections all =
+      new Connections(tasks::add, new Security("shop", null, false), new Handshake("shop"));
+  private final NettyConnection connection = all.add(this, true);
+  private final EmbeddedChannel channel = new EmbeddedChannel(false, false);
+  private final List<String> heard = new ArrayList<>();
+
+  NettyConnectionTest() throws Exception {
+    connection.attach(channel);
+    channel.register();
+    assertThat(written()).containsExactly(ACCEPTED);
+  }
+
+  @Test
+  void frames_may_arrive_byte_by_byte() {
+    String stream = DIALLED + FRAME + KEEP_ALIVE + FRAME;
+    for (int i = 0; i < stream.length(); i += 2) {
+      arrive(stream.substring(i, i + 2));
+    }
+    assertThat(heard).containsExactly("hi", "hi");
+  }
+
+  @Test
+  void the_frames_of_one_turn_leave_in_one_buffer() {
+    arrive(DIALLED);
+    for (int i = 0; i < 100; i++) {
+      connection.send("hi".getBytes(UTF_8));
+    }
+    assertThat(connection.queuedBytes()).isEqualTo(1000);
+    assertThat(written()).containsExactly(FRAME.repeat(100));
+    assertThat(connection.queuedBytes()).isZero();
+  }
+
+  @Test
+  void a_frame_above_the_limit_is_refused_by_its_header() {
+    arrive(DIALLED + "0080000100000000");
+    assertEnded("this one has 8388609");
+  }
+
+  @Test
+  void nothing_is_delivered_from_a_damaged_frame_on() {
+    arrive(DIALLED + FRAME.replace("6869", "6868") + FRAME);
+    assertEnded("wrong checksum");
+  }
+
+  @Test
+  void another_protocol_is_refused() {
+    arrive(HexFormat.of().formatHex("GET / HTTP/1.1".getBytes(UTF_8)));
+    assertEnded("does not speak");
+  }
+
+  @Test
+  void another_version_is_refused() {
+    arrive("00000011494c6f484c4f434b52414654000000020073686f70");
+    assertEnded("version 2");
+  }
+
+  @Test
+  void its_own_handshake_is_refused() {
+    arrive(ACCEPTED);
+    assertEnded("back to itself");
+  }
+
+  @Test
+  void keep_alives_keep_it_open_and_silence_ends_it() {
+    arrive(DIALLED);
+    for (int round = 0; round < 2; round++) {
+      arrive(KEEP_ALIVE);
+      for (int i = 0; i < NettyConnection.SILENT_TICKS; i++) {
+        all.tick();
+        assertThat(written()).containsExactly(KEEP_ALIVE);
+      }
+    }
+    all.tick();
+    assertEnded("no sign of life");
+  }
+
+  @Test
+  void a_handshake_cannot_be_drawn_out() {
+    for (int i = 0; i <= NettyConnection.SILENT_TICKS; i++) {
+      arrive(DIALLED.substring(2 * i, 2 * i + 2));
+      all.tick();
+    }
+    assertEnded("no handshake");
+  }
+
+  @Test
+  void who_takes_no_answers_is_not_read_until_they_do() {
+    arrive(DIALLED);
+    channel.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
+    byte[] answer = new byte[Transport.MAX_FRAME_BYTES];
+    connection.send(answer);
+    assertThat(channel.config().isAutoRead()).isTrue();
+    connection.send(answer);
+    assertThat(written()).isEmpty();
+    assertThat(channel.config().isAutoRead()).isFalse();
+
+    channel.unsafe().outboundBuffer().setUserDefinedWritability(1, true);
+    turn();
+
+    assertThat(channel.releaseOutbound()).isTrue();
+    assertThat(connection.queuedBytes()).isZero();
+    assertThat(channel.config().isAutoRead()).isTrue();
+  }
+
+  @Test
+  void with_too_many_connections_it_accepts_none_but_still_dials() {
+    for (int i = 0; i < Connections.MAX_OPEN; i++) {
+      all.add(this, true);
+    }
+    all.add(this, false);
+    turn();
+    assertThat(heard).singleElement().asString().contains("connections are open");
+  }
+
+  private void assertEnded(String reason) {
+    turn();
+    assertThat(heard).singleElement().asString().contains(reason);
+    assertThat(channel.isOpen()).isFalse();
+  }
+
+  private void arrive(String hex) {
+    channel.writeInbound(Unpooled.wrappedBuffer(HexFormat.of().parseHex(hex)));
+    turn();
+  }
+
+  private List<String> written() {
+    turn();
+    List<String> buffers =
+        channel.outboundMessages().stream().map(out -> ByteBufUtil.hexDump((ByteBuf) out)).toList();
+    channel.releaseOutbound();
+    return buffers;
+  }
+
+  private void turn() {
+    for (channel.runPendingTasks(); !tasks.isEmpty(); channel.runPendingTasks()) {
+      tasks.remove().run();
+    }
+  }
+
+  @Override
+  public void received(Connection from, byte[] frame) {
+    heard.add(new String(frame, UTF_8));
+  }
+
+  @Override
+  public void closed(Connection which, String reason) {
+    heard.add(reason);
+  }
+}

@@ -1,0 +1,94 @@
+package dev.lockstep.raft.internal.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.raft.internal.io.Transport;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class NettyTransportTest {
+
+  private final Endpoint server = new Endpoint("shop", null);
+  private final Endpoint client = new Endpoint("shop", null);
+
+  @AfterEach
+  void close() {
+    client.close();
+    server.close();
+  }
+
+  @Test
+  void frames_of_all_sizes_come_back_in_order() throws Exception {
+    Random random = new Random(1);
+    List<byte[]> sent = new ArrayList<>();
+    for (int i = 0; i < 2000; i++) {
+      sent.add(new byte[i % 700 == 1 ? Transport.MAX_FRAME_BYTES : i % 300]);
+      random.nextBytes(sent.getLast());
+    }
+    client.send(server.listen(), sent);
+
+    for (byte[] frame : sent) {
+      assertThat(Arrays.mismatch(client.frames.take(), frame)).isEqualTo(-1);
+    }
+  }
+
+  @Test
+  void a_server_that_starts_again_gets_its_port_back_and_is_reached() throws Exception {
+    String address = server.listen();
+    client.send(address, List.of(new byte[1]));
+    client.frames.take();
+    try (Endpoint next = new Endpoint("shop", null)) {
+      assertThatThrownBy(() -> next.transport.listen(address, next))
+          .hasMessageContaining("cannot listen on " + address);
+      server.close();
+      assertThat(server.reasons).containsExactly("closed by this end");
+      assertThat(client.reasons.take()).isNotEmpty();
+      assertThat(client.refusal(address)).containsAnyOf("refused", "itself");
+
+      next.transport.listen(address, next);
+      client.send(address, List.of(new byte[2]));
+
+      assertThat(next.frames.take()).hasSize(2);
+    }
+  }
+
+  @Test
+  void both_ends_learn_that_their_clusters_differ() throws Exception {
+    try (Endpoint stranger = new Endpoint("bank", null)) {
+      assertThat(stranger.refusal(server.listen())).contains("\"shop\", and this one of \"bank\"");
+      assertThat(server.reasons.take()).contains("\"bank\", and this one of \"shop\"");
+      assertThat(server.frames).isEmpty();
+    }
+  }
+
+  @Test
+  void a_bad_address_is_explained() throws Exception {
+    for (String address : List.of("127.0.0.1", "127.0.0.1:65536", "127.0.0.1:x", "")) {
+      assertThat(client.refusal(address)).contains("write host:port");
+      assertThatThrownBy(() -> server.transport.listen(address, server))
+          .hasMessageContaining("write host:port");
+    }
+  }
+
+  /** With literals and without a transport, so that not even a broken guard opens a socket. */
+  @Test
+  void an_address_beyond_loopback_needs_tls_or_a_choice() throws Exception {
+    Security byDefault = new Security("shop", null, false);
+    for (String address : List.of("0.0.0.0:1", "[::]:1", "192.0.2.1:1", "[2001:db8::1]:1")) {
+      assertThatThrownBy(() -> byDefault.resolve(address)).hasMessageContaining("allowPlaintext");
+      assertThat(new Security("shop", null, true).resolve(address))
+          .isEqualTo(new Security("shop", SSLContext.getInstance("TLS"), false).resolve(address));
+    }
+    for (String address : List.of("127.0.0.1:1", "127.0.0.2:1", "[::1]:1")) {
+      assertThat(byDefault.resolve(address).getPort()).isOne();
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package dev.lockstep.raft.internal.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.raft.Tls;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class TlsTest {
+
+  private final Path folder;
+  private final Authority authority;
+  private final List<Endpoint> endpoints = new ArrayList<>();
+  private final Endpoint a;
+
+  TlsTest(@TempDir Path folder) throws Exception {
+    this.folder = folder;
+    authority = new Authority(folder);
+    a = endpoint(authority.node("shop", "a"));
+  }
+
+  @AfterEach
+  void close() {
+    endpoints.forEach(Endpoint::close);
+  }
+
+  @Test
+  void a_node_may_speak_only_under_its_own_name() throws Exception {
+    Endpoint b = endpoint(authority.node("shop", "b"));
+    b.send(a.listen(), List.of(new byte[500_000]));
+
+    assertThat(b.frames.take()).hasSize(500_000);
+    assertThat(a.senders).containsExactly("b");
+    assertThat(b.senders).containsExactly("a");
+  }
+
+  @Test
+  void a_client_or_a_node_of_another_cluster_passes_for_no_node() throws Exception {
+    for (SSLContext tls : List.of(authority.client(), authority.node("shop2", "a"))) {
+      Endpoint other = endpoint(tls);
+      other.send(a.listen(), List.of(new byte[1]));
+      assertThat(other.frames.take()).hasSize(1);
+      assertThat(a.senders).isEmpty();
+
+      assertThat(a.refusal(other.listen())).contains("URI:lockstep:shop/NAME");
+      other.reasons.take();
+      assertThat(other.frames).isEmpty();
+    }
+  }
+
+  @Test
+  void without_a_certificate_of_the_authority_no_frame_gets_in_or_out() throws Exception {
+    for (SSLContext tls :
+        Arrays.asList(
+            authority.selfSigned("lockstep:shop/b"), authority.withoutCertificate(), null)) {
+      Endpoint other = endpoint(tls);
+      other.refusal(a.listen());
+      assertThat(a.reasons.take()).contains("TLS");
+      assertThat(a.refusal(other.listen())).contains("TLS");
+      other.reasons.take();
+
+      assertThat(a.frames).isEmpty();
+      assertThat(other.frames).isEmpty();
+    }
+  }
+
+  @Test
+  void a_bad_file_is_named() throws IOException {
+    Path text = Files.writeString(folder.resolve("text"), "no PEM");
+
+    assertThatThrownBy(() -> Tls.fromPem(text, folder.resolve("absent"), text))
+        .hasMessageContaining("cannot read " + folder.resolve("absent"));
+    assertThatThrownBy(() -> Tls.fromPem(text, text, text))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining(text.toString());
+  }
+
+  private Endpoint endpoint(@Nullable SSLContext tls) {
+    endpoints.add(new Endpoint("shop", tls));
+    return endpoints.getLast();
+  }
+}

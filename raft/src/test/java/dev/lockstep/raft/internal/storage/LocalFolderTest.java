@@ -1,0 +1,114 @@
+package dev.lockstep.raft.internal.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.raft.internal.io.Storage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@EnabledOnOs({OS.LINUX, OS.MAC})
+class LocalFolderTest {
+
+  /** Appends until the disk refuses, and prints the last acknowledged index and the error. */
+  static final class Writer {
+    public static void main(String[] arguments) {
+      long acknowledged = 0;
+      try (Storage storage = FileStorage.open(Path.of(arguments[0]))) {
+        storage.recover(new State());
+        for (; acknowledged < 100; acknowledged++) {
+          storage.append(acknowledged + 1, 1, new byte[5000]);
+          storage.sync();
+        }
+      } catch (IOException e) {
+        System.out.println(acknowledged + " " + e.getMessage());
+      }
+    }
+  }
+
+  @Test
+  void a_write_that_the_system_refuses_loses_nothing_acknowledged(@TempDir Path directory)
+      throws Exception {
+    String output = writeInAnotherProcess(directory);
+
+    try (Storage storage = FileStorage.open(directory)) {
+      long last = State.of(storage).lastIndex();
+      assertThat(last).isPositive();
+      assertThat(output).startsWith(last + " cannot use").contains("File too large", "free space");
+      storage.append(last + 1, 1, new byte[7]);
+      storage.sync();
+      assertThat(storage.read(last + 1)).hasSize(7);
+    }
+  }
+
+  @Test
+  void a_folder_has_one_owner(@TempDir Path parent) throws Exception {
+    Path directory = parent.resolve("new/node");
+    try (Storage storage = FileStorage.open(directory)) {
+      storage.recover(new State());
+      assertThatThrownBy(() -> FileStorage.open(directory)).hasMessageContaining("this process");
+      assertThat(writeInAnotherProcess(directory)).startsWith("0 ").contains("another process");
+      storage.saveVote(1, "a");
+      storage.sync();
+    }
+    try (Storage storage = FileStorage.open(directory)) {
+      assertThat(State.of(storage).toString()).contains("1:a");
+    }
+  }
+
+  @Test
+  void nothing_is_acknowledged_into_a_deleted_segment(@TempDir Path directory) throws IOException {
+    try (Storage storage = FileStorage.open(directory)) {
+      storage.recover(new State());
+      Files.delete(directory.resolve(NumberedFile.SEGMENT.name(1)));
+      storage.saveVote(1, "a");
+
+      assertThatThrownBy(storage::sync).hasMessageContaining("deleted by somebody else");
+    }
+  }
+
+  @Test
+  void an_open_snapshot_outlasts_its_file_and_an_interrupt(@TempDir Path directory)
+      throws IOException {
+    try (Storage storage = FileStorage.open(directory)) {
+      storage.recover(new State());
+      State.saveImage(storage, 1);
+      Thread.currentThread().interrupt();
+      try (InputStream old = storage.openSnapshot(1)) {
+        State.saveImage(storage, 2);
+        storage.compact(2, 1, new byte[0], false);
+        storage.sync();
+
+        assertThat(directory.resolve(NumberedFile.SNAPSHOT.name(1))).doesNotExist();
+        assertThat(old.readAllBytes()).isEqualTo(State.image(1));
+      } finally {
+        assertThat(Thread.interrupted()).isTrue();
+      }
+    }
+  }
+
+  private static String writeInAnotherProcess(Path directory) throws Exception {
+    Process process =
+        new ProcessBuilder(
+                "sh",
+                "-c",
+                "ulimit -f 64 && LC_MESSAGES=C exec \"$0\" -XX:-UsePerfData \"$@\"",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Writer.class.getName(),
+                directory.toString())
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    String errors = new String(process.getErrorStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(errors).isZero();
+    return output;
+  }
+}

@@ -1,0 +1,135 @@
+package dev.lockstep.raft.internal.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.raft.internal.io.Storage;
+import java.io.IOException;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class StorageCrashTest {
+
+  private static final long SEED = Long.getLong("seed", 1);
+
+  private enum Fault {
+    POWER,
+    KILL,
+    /** One operation fails, and the node starts again on what is in the cache. */
+    ERROR
+  }
+
+  @Test
+  void a_fault_at_any_operation_leaves_the_acknowledged_groups_and_at_most_one_whole_other() {
+    faultsAtEveryOperation(8);
+  }
+
+  @Test
+  @Tag("long")
+  void the_same_holds_for_many_more_histories() {
+    faultsAtEveryOperation(300);
+  }
+
+  private static void faultsAtEveryOperation(int histories) {
+    for (int history = 0; history < histories; history++) {
+      long seed = SEED + history;
+      Run whole = new Run(seed, "seed " + seed);
+      assertThat(whole.live(12)).isTrue();
+      for (long at = 0; at < whole.folder.operations(); at++) {
+        for (Fault fault : Fault.values()) {
+          Run run = new Run(seed, "seed " + seed + ", " + fault + " at " + at);
+          Random luck = new Random(1000 * seed + at);
+          run.suffer(fault, at, 12, luck);
+          // The second fault often hits the recovery from the first.
+          run.suffer(Fault.values()[luck.nextInt(3)], luck.nextInt(20), 2, luck);
+          assertThat(run.live(1)).as(run.name).isTrue();
+          run.folder.crash(luck);
+          assertThat(run.live(0)).as(run.name).isTrue();
+        }
+      }
+    }
+  }
+
+  private static final class Run {
+
+    final MemoryFolder folder = new MemoryFolder();
+    final String name;
+    private final Random random;
+    private List<String> allowed = List.of(new State().toString());
+
+    Run(long seed, String name) {
+      this.random = new Random(seed);
+      this.name = name;
+    }
+
+    void suffer(Fault fault, long at, int groups, Random luck) {
+      if (fault == Fault.ERROR) {
+        folder.failOnceAfter(at);
+      } else {
+        folder.failAfter(at);
+      }
+      live(groups);
+      if (fault == Fault.POWER) {
+        folder.crash(luck);
+      } else {
+        folder.kill();
+      }
+    }
+
+    /** Recovers and writes; false if the disk has failed. */
+    boolean live(int groups) {
+      try {
+        Storage storage = FileStorage.open(folder, 300);
+        State state = State.of(storage);
+        assertThat(state.toString()).as(name).isIn(allowed);
+        allowed = List.of(state.toString());
+        for (int i = 0; i < groups; i++) {
+          for (int changes = random.nextInt(1, 4); changes > 0; changes--) {
+            change(storage, state);
+          }
+          allowed = List.of(allowed.getFirst(), state.toString());
+          storage.sync();
+          allowed = List.of(allowed.getLast());
+        }
+        state.readBack(storage);
+        return true;
+      } catch (IOException e) {
+        assertThat(e).as(name).hasMessageContaining("simulated failure");
+        return false;
+      }
+    }
+
+    private void change(Storage storage, State state) throws IOException {
+      long term = random.nextInt(1000);
+      byte[] data = ("é" + term).repeat(random.nextInt(4)).getBytes(UTF_8);
+      long some = random.nextLong(state.snapshotIndex + 1, state.lastIndex() + 2);
+      int kind = random.nextInt(12);
+      switch (kind) {
+        case 0 -> {
+          storage.saveIdentity(data);
+          state.identity(data);
+        }
+        case 1 -> {
+          storage.saveVote(term, "ü" + term);
+          state.vote(term, "ü" + term);
+        }
+        case 2, 3 -> {
+          boolean keep = some <= state.lastIndex() && random.nextInt(4) > 0;
+          long index = keep ? some : some + random.nextInt(3);
+          State.saveImage(storage, index);
+          storage.compact(index, term, data, keep);
+          state.snapshot(index, term, data);
+          state.entries.headMap(keep ? index : Long.MAX_VALUE, true).clear();
+        }
+        default -> {
+          long index = kind < 6 ? some : state.lastIndex() + 1;
+          storage.append(index, term, data);
+          state.entries.tailMap(index).clear();
+          state.entry(index, term, data);
+        }
+      }
+    }
+  }
+}
