@@ -64,7 +64,10 @@ class ProtocolCodeTest {
     assertThat(Bindings.all()).hasOnlyElementsOfType(ProtocolCode.class);
     assertThat(Bindings.all().stream().map(Binding::protocol))
         .containsExactlyInAnyOrderElementsOf(
-            Catalog.load().protocols().stream().map(Protocol::name).toList());
+            Catalog.load().protocols().stream()
+                .filter(Protocol::hasCode)
+                .map(Protocol::name)
+                .toList());
     assertThat(ServiceLoader.load(SubjectFactory.class)).isEmpty();
     assertThat(ServiceLoader.load(MutantSet.class)).isEmpty();
   }

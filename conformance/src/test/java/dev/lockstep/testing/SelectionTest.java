@@ -44,7 +44,9 @@ class SelectionTest {
         .allSatisfy(
             protocol -> {
               List<Model> quick = Level.QUICK.models(protocol);
-              assertThat(quick).singleElement().matches(Model::conform);
+              assertThat(quick)
+                  .singleElement()
+                  .matches(model -> model.conform() == protocol.hasCode());
               assertThat(Level.CI.models(protocol)).containsAll(quick);
               assertThat(Level.LONG.models(protocol)).isEqualTo(protocol.models());
             });

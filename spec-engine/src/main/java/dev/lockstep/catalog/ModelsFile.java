@@ -130,12 +130,21 @@ final class ModelsFile {
             new TreeMap<>(words(node, "unbroken")),
             bases.stream().skip(1).toList(),
             optionalText(node, "about").orElse(""),
-            aliases(node));
+            aliases(node),
+            hasCode(node));
     if (!path.equals(protocol.file())) {
       throw new IllegalStateException(
           path + " names itself " + protocol.chapter() + "/" + protocol.name());
     }
     return protocol;
+  }
+
+  private boolean hasCode(JsonNode node) {
+    JsonNode code = node.path("code");
+    if (!code.isMissingNode() && !code.isBoolean()) {
+      throw new IllegalStateException(path + ": \"code\" is true or false, not " + code);
+    }
+    return code.asBoolean(true);
   }
 
   /** One name, or a list of several. */
@@ -168,7 +177,7 @@ final class ModelsFile {
 
   /** An extension cannot define what its base defines already, such as {@code Spec}. */
   private String specification(JsonNode node, List<String> bases) {
-    if (node.has("specification") || bases.isEmpty()) {
+    if (node.has("specification") || bases.isEmpty() || !hasCode(node)) {
       return node.has("specification") ? text(node, "specification") : "Spec";
     }
     throw new IllegalStateException(

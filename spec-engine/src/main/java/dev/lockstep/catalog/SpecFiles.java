@@ -3,8 +3,10 @@ package dev.lockstep.catalog;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.tlc.ConfigValue;
 import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.Wording;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -181,6 +183,11 @@ public final class SpecFiles implements AutoCloseable {
       for (Path file : specs) {
         Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
+    }
+    String reasons = Wording.MODULE + ".tla";
+    if (!protocol.hasCode() && !Files.exists(directory.resolve(reasons))) {
+      Files.writeString(
+          target.resolve(reasons), PackedFile.text(Wording.class, "modules/" + reasons));
     }
     for (Model model :
         Stream.concat(protocol.models().stream(), walks.stream().map(WalkModel::model)).toList()) {

@@ -54,6 +54,11 @@ public interface Spec extends AutoCloseable {
   /** Returns the name of the root module. */
   String module();
 
+  /** Says whether a module of this name is a part of the spec, also by way of others. */
+  default boolean imports(String module) {
+    return false;
+  }
+
   /**
    * Returns what speaks against the spec or its configuration although TLC takes them, a sentence
    * each; what is said comes to stand beside the verdict.

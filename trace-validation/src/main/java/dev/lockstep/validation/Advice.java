@@ -24,6 +24,9 @@ public final class Advice {
       case Reason.UnknownArgument ignored ->
           "log the values of the spec's constants, or translate them with --mapping, or add the"
               + " value to the constant in the configuration.";
+      case Reason.NotEnabled step when step.wording().isPresent() ->
+          "look at what the implementation did at these lines, and whether the log has all events"
+              + " from the start, in their order.";
       case Reason.NotEnabled step when Offer.isIn(step.note()) ->
           "either the implementation took this step too early or with a wrong argument, or an event"
               + " before it is missing from the log, or a constant in the configuration is too"

@@ -22,11 +22,13 @@ final class CheckedSource implements TraceSource {
 
   private final TraceSource source;
   private final Spec spec;
+  private final EventLines lines;
   private final SortedSet<String> observed = new TreeSet<>();
   private boolean anyAction;
   private Optional<TraceException> unread = Optional.empty();
 
-  CheckedSource(TraceSource source, Spec spec) {
+  CheckedSource(TraceSource source, Spec spec, EventLines lines) {
+    this.lines = lines;
     this.source = source;
     this.spec = spec;
   }
@@ -55,6 +57,7 @@ final class CheckedSource implements TraceSource {
         check(event.line(), variable);
       }
       observed.addAll(event.delta().keySet());
+      lines.add(event);
       anyAction |= !event.steps().calls().isEmpty();
     }
     return next;

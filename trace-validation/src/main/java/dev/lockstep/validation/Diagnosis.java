@@ -41,8 +41,10 @@ final class Diagnosis {
   private final Observations observations;
   private final UnknownNames names;
   private final FalseGuards guards;
+  private final EventLines lines;
 
-  Diagnosis(Spec spec, Observations observations) {
+  Diagnosis(Spec spec, Observations observations, EventLines lines) {
+    this.lines = lines;
     this.spec = spec;
     this.observations = observations;
     this.names = new UnknownNames(spec);
@@ -83,7 +85,8 @@ final class Diagnosis {
       return nearestBefore(event, nodes);
     }
     int led = (int) nodes.subList(0, matched).stream().filter(admitted::contains).count();
-    return explainSteps(event, admitted, led, note);
+    Found found = explainSteps(event, admitted, led, note);
+    return new Found(lines.resolve(found.reason(), event), found.node());
   }
 
   /** No state agrees with what the event says about the state before it. */

@@ -33,11 +33,11 @@ final class Explainer {
   private final FalseGuards guards;
   private final Samples samples;
 
-  Explainer(Spec spec, Observations observations, SearchOptions options) {
+  Explainer(Spec spec, Observations observations, SearchOptions options, EventLines lines) {
     this.spec = spec;
     this.samples = new Samples(spec);
     this.search = new Search(spec, observations, options.withPaths());
-    this.diagnosis = new Diagnosis(spec, observations);
+    this.diagnosis = new Diagnosis(spec, observations, lines);
     this.guards = new FalseGuards(spec, new UnknownNames(spec));
   }
 

@@ -9,6 +9,7 @@ import dev.lockstep.search.Search;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.Wording;
 import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.evaluation.CrossChecked;
 import dev.lockstep.trace.Origin;
@@ -40,14 +41,16 @@ final class Stops {
 
   private final Search search;
   private final Diagnosis diagnosis;
+  private final boolean isWorded;
   private final long start = System.nanoTime();
   private Duration budget;
   private boolean hasBegun;
 
   /** Creates what explains a run that begins now, and may take {@code budget} in all. */
-  Stops(Spec spec, Observations observations, Search search, Duration budget) {
+  Stops(Spec spec, Observations observations, Search search, Duration budget, EventLines lines) {
+    this.isWorded = lines.isWorded();
     this.search = search;
-    this.diagnosis = new Diagnosis(CrossChecked.always(spec), observations);
+    this.diagnosis = new Diagnosis(CrossChecked.always(spec), observations, lines);
     this.budget = budget;
   }
 
@@ -167,14 +170,19 @@ final class Stops {
       List<String> exchangeable,
       Validation.Prefix prefix)
       throws SpecException {
+    // With a spec that words its reasons, the verdict depends on the reason.
     Explained explained =
-        TimeLimit.within(timeLeft(), () -> explain(event, number, nodes, exchangeable))
-            .orElseGet(() -> unexplained(event));
+        isWorded
+            ? explain(event, number, nodes, exchangeable)
+            : TimeLimit.within(timeLeft(), () -> explain(event, number, nodes, exchangeable))
+                .orElseGet(() -> unexplained(event));
     Diagnosis.Allowed allowed =
-        TimeLimit.within(
-                Collections.min(List.of(timeLeft(), TIME_FOR_ALLOWED)),
-                () -> diagnosis.allowed(event, explained.led(), nodes))
-            .orElse(new Diagnosis.Allowed(List.of(), true));
+        explained.reason().wording().isPresent()
+            ? new Diagnosis.Allowed(List.of(), true)
+            : TimeLimit.within(
+                    Collections.min(List.of(timeLeft(), TIME_FOR_ALLOWED)),
+                    () -> diagnosis.allowed(event, explained.led(), nodes))
+                .orElse(new Diagnosis.Allowed(List.of(), true));
     Node shown = explained.led().orElse(nodes.getFirst());
     return new Validation.Stop(
         event,
@@ -209,6 +217,13 @@ final class Stops {
             "not as it is logged; the time was up before the reason was found, so raise"
                 + " --budget-seconds"),
         Optional.empty());
+  }
+
+  /** Returns the spec's words, if it cannot judge an event that could come next. */
+  static Optional<String> unsupported(Reason reason) {
+    return reason instanceof Reason.OrderImpossible order
+        ? order.blocked().stream().flatMap(next -> unsupported(next.reason()).stream()).findFirst()
+        : reason.wording().filter(Wording::unsupported).map(Wording::sentence);
   }
 
   /** Says for which other states {@code asked} stand. */

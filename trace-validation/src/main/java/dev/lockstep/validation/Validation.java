@@ -21,7 +21,8 @@ import java.util.SequencedMap;
  * @param stopped where it stopped and why, if the verdict is violated
  * @param furthest where the attempt that came furthest stopped, if the verdict is inconclusive and
  *     that is known
- * @param exhausted the budget that ran out, in a sentence, if the verdict is inconclusive
+ * @param exhausted the budget that ran out, or what cannot be judged, in a sentence, if the verdict
+ *     is inconclusive
  * @param nodes some of the states that the spec can be in after the last event that agrees, with
  *     the ways to them if paths are kept
  * @param stateCount how many such states were found

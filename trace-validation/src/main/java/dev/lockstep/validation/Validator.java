@@ -81,10 +81,11 @@ public final class Validator {
       TraceHeader header,
       Function<List<TraceSource>, Schedule> order)
       throws TraceException, SpecException {
+    EventLines lines = new EventLines(spec);
     List<CheckedSource> checked =
-        sources.stream().map(source -> new CheckedSource(source, spec)).toList();
+        sources.stream().map(source -> new CheckedSource(source, spec, lines)).toList();
     checked.getFirst().check(header);
-    return new Run(checked, header, order.apply(List.copyOf(checked))).validate();
+    return new Run(checked, header, order.apply(List.copyOf(checked)), lines).validate();
   }
 
   /**
@@ -95,9 +96,10 @@ public final class Validator {
    */
   public List<Explanation> explain(TraceSource source, TraceHeader header, long number)
       throws TraceException, SpecException {
-    CheckedSource checked = new CheckedSource(source, spec);
+    EventLines lines = new EventLines(spec);
+    CheckedSource checked = new CheckedSource(source, spec, lines);
     checked.check(header);
-    return new Explainer(spec, observations, options)
+    return new Explainer(spec, observations, options, lines)
         .explain(number, new Line(checked), starts(source, header));
   }
 
@@ -122,10 +124,12 @@ public final class Validator {
     private final List<CheckedSource> sources;
     private final TraceHeader header;
     private final Schedule schedule;
+    private final EventLines lines;
     private final long start = System.nanoTime();
     private boolean strangeStart;
 
-    Run(List<CheckedSource> sources, TraceHeader header, Schedule schedule) {
+    Run(List<CheckedSource> sources, TraceHeader header, Schedule schedule, EventLines lines) {
+      this.lines = lines;
       this.sources = sources;
       this.header = header;
       this.schedule = schedule;
@@ -133,7 +137,7 @@ public final class Validator {
 
     Validation validate() throws TraceException, SpecException {
       Activity.note(Activity::prepared);
-      Stops stops = new Stops(spec, observations, search, options.maxTime());
+      Stops stops = new Stops(spec, observations, search, options.maxTime(), lines);
       List<SpecState> starts = starts(sources.getFirst(), header);
       strangeStart = !header.start().isEmpty() && !new HashSet<>(initialStates).containsAll(starts);
       if (starts.isEmpty()) {
@@ -213,6 +217,7 @@ public final class Validator {
     private Validation validation(Outcome outcome, Stops stops)
         throws TraceException, SpecException {
       if (outcome.ending() == Outcome.Ending.BLOCKED
+          && !lines.isWorded()
           && sources.stream().allMatch(source -> source.whyNameless().isEmpty())) {
         Validation unexplained =
             result(Verdict.VIOLATED, outcome, stops.withoutReason(outcome, schedule, names()));
@@ -222,9 +227,7 @@ public final class Validator {
       return switch (outcome.ending()) {
         case EXHAUSTED ->
             result(Verdict.INCONCLUSIVE, outcome, stops.furthest(outcome, schedule, names()));
-        case BLOCKED ->
-            result(
-                Verdict.VIOLATED, outcome, Optional.of(stops.blocked(outcome, schedule, names())));
+        case BLOCKED -> blocked(outcome, stops.blocked(outcome, schedule, names()));
         case ACCEPTED, STOPPED ->
             holds(outcome)
                 ? result(Verdict.HOLDS, outcome, Optional.empty())
@@ -232,13 +235,28 @@ public final class Validator {
       };
     }
 
+    private Validation blocked(Outcome outcome, Validation.Stop stop) {
+      Optional<String> unsupported = Stops.unsupported(stop.reason());
+      return unsupported.isPresent()
+          ? result(Verdict.INCONCLUSIVE, outcome, Optional.empty(), unsupported)
+          : result(Verdict.VIOLATED, outcome, Optional.of(stop));
+    }
+
     private Validation result(Verdict verdict, Outcome outcome, Optional<Validation.Stop> stop) {
+      return result(verdict, outcome, stop, outcome.budget());
+    }
+
+    private Validation result(
+        Verdict verdict,
+        Outcome outcome,
+        Optional<Validation.Stop> stop,
+        Optional<String> whyInconclusive) {
       return new Validation(
           verdict,
           outcome.matched(),
           verdict == Verdict.VIOLATED ? stop : Optional.empty(),
           verdict == Verdict.VIOLATED ? Optional.empty() : stop,
-          verdict == Verdict.INCONCLUSIVE ? outcome.budget().or(this::unread) : outcome.budget(),
+          verdict == Verdict.INCONCLUSIVE ? whyInconclusive.or(this::unread) : whyInconclusive,
           sample(verdict, outcome),
           outcome.nodes().size(),
           outcome.peak(),

@@ -4,6 +4,7 @@ import dev.lockstep.catalog.Nearest;
 import dev.lockstep.search.Outcome;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class Warnings {
   List<String> of(Verdict verdict, Outcome outcome) {
     List<String> warnings = new ArrayList<>();
     if (verdict == Verdict.HOLDS) {
-      addUnobserved(warnings);
+      addUnobserved(warnings, outcome);
       addUndetermined(warnings, outcome);
       addBrokenInvariants(warnings, outcome);
       addFields(warnings);
@@ -42,7 +43,7 @@ final class Warnings {
     return warnings;
   }
 
-  private void addUnobserved(List<String> warnings) {
+  private void addUnobserved(List<String> warnings, Outcome outcome) {
     SortedSet<String> observed = new TreeSet<>();
     sources.forEach(source -> observed.addAll(source.observed()));
     List<String> never =
@@ -50,7 +51,9 @@ final class Warnings {
             .filter(variable -> !observed.contains(variable))
             .sorted()
             .toList();
-    if (!never.isEmpty()) {
+    // A spec that is written for logs keeps a record of the events, which no program has to show.
+    boolean isRecord = spec.imports(Wording.MODULE) && observed.isEmpty() && outcome.peak() == 1;
+    if (!never.isEmpty() && !isRecord) {
       warnings.add("never observed, so anything goes for: " + String.join(", ", never));
     }
     if (sources.stream().noneMatch(CheckedSource::anyAction)) {

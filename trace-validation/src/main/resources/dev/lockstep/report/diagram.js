@@ -140,7 +140,7 @@ class Words {
       case BROKEN:
         return index === 0 ? "initial state" : this.run.texts[row.c];
       case EXHAUSTED:
-        return "a budget ran out here";
+        return "the verdict ends here";
       default:
         return this.run.texts[row.c];
     }

@@ -156,6 +156,13 @@ public final class SpecEngine implements Spec {
   }
 
   @Override
+  public boolean imports(String module) {
+    lock.checkOpen();
+    return Stream.of(tool.getSpecProcessor().getModuleTbl().getModuleNodes())
+        .anyMatch(node -> node.getName().toString().equals(module));
+  }
+
+  @Override
   public SpecOutline outline() {
     lock.checkOpen();
     return Outliner.outline(tool, diagnosis.modulesForAnyTlc());

@@ -149,10 +149,12 @@ final class ValidationText {
     print(stop.reason());
     if (!initial) {
       printPrefix(stop.prefix());
-      printState(stop, validation);
     }
-    if (!initial && !(stop.reason() instanceof Reason.InvariantBroken)) {
-      printAllowed(stop);
+    if (!initial && stop.reason().wording().isEmpty()) {
+      printState(stop, validation);
+      if (!(stop.reason() instanceof Reason.InvariantBroken)) {
+        printAllowed(stop);
+      }
     }
     lines.accept("  What to do: " + Advice.of(stop.reason()));
   }
@@ -214,6 +216,10 @@ final class ValidationText {
                   .map(nearest -> "    Did you mean " + nearest + "?")
                   .orElseGet(() -> "    Its actions: " + String.join(", ", unknown.known())));
       case Reason.UnknownArgument ignored -> {}
+      case Reason.NotEnabled worded when worded.wording().isPresent() ->
+          worded
+              .conjuncts()
+              .forEach(guard -> lines.accept("    false: " + heading(guard.conjunct())));
       case Reason.NotEnabled notEnabled -> {
         notEnabled.conjuncts().stream()
             .sorted(

@@ -4,6 +4,7 @@ import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Wording;
 import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
 import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope;
@@ -11,6 +12,7 @@ import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
@@ -59,7 +61,8 @@ public final class Explainer {
         (leaf, context, path) -> {
           Instance instance = new Instance(state);
           boolean enabled = instance.examine(leaf, context);
-          explanations.add(new ActionExplanation(path.action(), instance.conjuncts, enabled));
+          explanations.add(
+              new ActionExplanation(path.action(), instance.conjuncts, enabled, instance.wording));
         });
     return List.copyOf(explanations);
   }
@@ -76,6 +79,8 @@ public final class Explainer {
 
     /** The conjuncts about the next state that stand before the guard that is being looked at. */
     private final List<Bound> skipped = new ArrayList<>();
+
+    private Optional<Wording> wording = Optional.empty();
 
     Instance(TLCState state) {
       this.state = state;
@@ -132,8 +137,7 @@ public final class Explainer {
           conjuncts.add(
               truth.val
                   ? descriptions.plain(guard, true, List.of(), held)
-                  : descriptions.falseOne(
-                      guard, List.of(), new GuardScorer(formulas).later(later, held)));
+                  : falseGuard(guard, new GuardScorer(formulas).later(later, held)));
           return truth.val;
         }
       } catch (RuntimeException | StackOverflowError e) {
@@ -144,6 +148,14 @@ public final class Explainer {
       conjuncts.add(
           earlier != null ? earlier : descriptions.plain(guard, false, List.of(problem), held));
       return false;
+    }
+
+    private Conjunct falseGuard(Bound guard, GuardScore progress) {
+      Optional<WordedGuards.Worded> worded = new WordedGuards(formulas).in(guard);
+      wording = worded.map(WordedGuards.Worded::wording);
+      return worded.isPresent()
+          ? descriptions.plain(worded.get().condition(), false, List.of(), progress)
+          : descriptions.falseOne(guard, List.of(), progress);
     }
 
     private GuardScore held() {

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
 import dev.lockstep.tlc.PackedFile;
+import dev.lockstep.tlc.Wording;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.operators.SequenceOperators;
 import dev.lockstep.tlc.engine.internal.operators.SetOperators;
@@ -33,7 +34,7 @@ import tla2sany.semantic.StandardModules;
  */
 public final class BundledModules {
 
-  /** The modules with operators; the others have only the names that proofs use. */
+  /** The modules that are named after the CommunityModules. */
   public static final Set<String> COMMUNITY =
       Set.of("BagsExt", "FiniteSetsExt", "Folds", "Functions", "SequencesExt");
 
@@ -75,7 +76,8 @@ public final class BundledModules {
     if (!packed.containsKey(module)) {
       return Optional.empty();
     }
-    if (hasOperators(module)) {
+    // The conditions that Reasons is given are guards of the spec, so tools must look into it.
+    if (hasOperators(module) && !module.equals(Wording.MODULE)) {
       declareStandard(module);
     }
     return Optional.of(text(module));
@@ -93,7 +95,9 @@ public final class BundledModules {
   }
 
   private static boolean hasOperators(String module) {
-    return COMMUNITY.contains(module) || IN_JAVA.containsKey(module);
+    return COMMUNITY.contains(module)
+        || IN_JAVA.containsKey(module)
+        || module.equals(Wording.MODULE);
   }
 
   /** Returns the modules of the spec that have operators. */

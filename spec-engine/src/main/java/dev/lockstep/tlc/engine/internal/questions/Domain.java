@@ -17,6 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.TLCState;
 import tlc2.util.Context;
@@ -48,6 +49,9 @@ final class Domain {
 
   /** Up to which size it is listed in spite of a sketch; 0 if TLC is to be asked. */
   private volatile int listedUpTo;
+
+  /** Whether the set is the same in all states; null until it is first evaluated by TLC. */
+  private volatile @Nullable Boolean isConstant;
 
   Domain(
       StepTree.Exists quantifier,
@@ -147,9 +151,7 @@ final class Domain {
     LoadedSpec spec = quantifier.program.spec;
     List<Value> found = new ArrayList<>();
     try {
-      var value =
-          (tlc2.value.impl.Value)
-              spec.tool().eval(set, quantifier.context(binding), state.reference().state());
+      var value = evaluate(state, binding);
       if (value instanceof SetEnumValue) {
         listedUpTo = 2 * value.size() + SMALL;
       } else if (value instanceof IntervalValue range && (long) range.high - range.low < SMALL) {
@@ -168,6 +170,22 @@ final class Domain {
       throw EvaluationException.error("the set of a quantifier cannot be listed");
     }
     return found.toArray(new Value[0]);
+  }
+
+  /** A set such as {@code Nat} needs no state, whose conversion costs as much as it is large. */
+  private tlc2.value.impl.Value evaluate(DualState state, @Nullable Binding binding) {
+    var tool = quantifier.program.spec.tool();
+    Context context = quantifier.context(binding);
+    Boolean constant = isConstant;
+    if (constant == null) {
+      // TLC's bound knows what the parameters stand for, but does not look into a LAMBDA.
+      constant =
+          set.getLevel() == LevelConstants.ConstantLevel
+              && tool.getLevelBound(set, context, tool.getId()) == LevelConstants.ConstantLevel;
+      isConstant = constant;
+    }
+    return (tlc2.value.impl.Value)
+        tool.eval(set, context, constant ? TLCState.Empty : state.reference().state());
   }
 
   void bind(Session session, Value element) {

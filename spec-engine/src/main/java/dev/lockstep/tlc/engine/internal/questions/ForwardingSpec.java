@@ -74,6 +74,11 @@ abstract class ForwardingSpec implements Spec {
   }
 
   @Override
+  public boolean imports(String module) {
+    return reference.imports(module);
+  }
+
+  @Override
   public SpecOutline outline() {
     return reference.outline();
   }

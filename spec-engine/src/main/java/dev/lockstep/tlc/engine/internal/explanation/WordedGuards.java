@@ -1,0 +1,117 @@
+package dev.lockstep.tlc.engine.internal.explanation;
+
+import dev.lockstep.tlc.Wording;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
+import dev.lockstep.tlc.engine.internal.syntax.Branch;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import dev.lockstep.value.TlaValue;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.ToolGlobals;
+import tlc2.util.Context;
+
+/** Finds the {@code Require} or {@code Supported} because of which a guard is false. */
+final class WordedGuards {
+
+  /** The two arguments of such an application. */
+  record Worded(Bound condition, Wording wording) {}
+
+  private final FormulaEvaluator formulas;
+
+  WordedGuards(FormulaEvaluator formulas) {
+    this.formulas = formulas;
+  }
+
+  /** Looks into a false formula about the state, as far as one part is to blame for it. */
+  Optional<Worded> in(Bound guard) {
+    try {
+      for (Bound part = guard; part != null; part = falsePart(part)) {
+        if (part.node() instanceof OpApplNode call
+            && call.getArgs().length == 2
+            && call.getOperator() instanceof OpDefNode definition
+            && isGuard(definition.getSource())) {
+          return Optional.of(
+              new Worded(
+                  new Bound(call.getArgs()[0], part.context()),
+                  new Wording(
+                      parts(call.getArgs()[1], part.context()),
+                      definition.getSource().getName().toString().equals("Supported"))));
+        }
+      }
+    } catch (RuntimeException | StackOverflowError e) {
+      // The guard is then explained like any other.
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isGuard(OpDefNode definition) {
+    return List.of("Require", "Supported").contains(definition.getName().toString())
+        && Wording.MODULE.equals(definition.getLocation().source());
+  }
+
+  /** A mistake in the words must not change the verdict. */
+  private List<TlaValue> parts(SemanticNode reason, Context context) {
+    try {
+      TlaValue value = formulas.value(reason, context);
+      return value instanceof TlaValue.SequenceOf parts ? parts.elements() : List.of(value);
+    } catch (RuntimeException | StackOverflowError e) {
+      return List.of(TlaValue.of("the reason at " + reason.getLocation() + " cannot be evaluated"));
+    }
+  }
+
+  private @Nullable Bound falsePart(Bound formula) {
+    Bound opened = formulas.opened(formula);
+    if (opened != null || !(formula.node() instanceof OpApplNode call)) {
+      return opened;
+    }
+    Context context = formula.context();
+    return switch (ReadScope.opcode(call)) {
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> falseConjunct(call, context);
+      case ToolGlobals.OPCODE_implies -> new Bound(call.getArgs()[1], context);
+      case ToolGlobals.OPCODE_ite ->
+          SourceText.of(call.getArgs()[2]).equals("FALSE")
+                  && !formulas.truth(call.getArgs()[0], context)
+              ? new Bound(call.getArgs()[0], context)
+              : takenBranch(call, context);
+      case ToolGlobals.OPCODE_case -> takenBranch(call, context);
+      case ToolGlobals.OPCODE_bf -> falseBinding(call, context);
+      default -> null;
+    };
+  }
+
+  private @Nullable Bound falseConjunct(OpApplNode conjunction, Context context) {
+    for (SemanticNode conjunct : conjunction.getArgs()) {
+      if (!formulas.truth(conjunct, context)) {
+        return new Bound(conjunct, context);
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Bound takenBranch(OpApplNode choice, Context context) {
+    for (Branch branch : Branch.of(choice)) {
+      SemanticNode condition = branch.condition();
+      if (condition == null || formulas.truth(condition, context)) {
+        return new Bound(branch.body(), context);
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Bound falseBinding(OpApplNode quantifier, Context context) {
+    SemanticNode body = quantifier.getArgs()[0];
+    IContextEnumerator bindings = formulas.bindings(quantifier, context);
+    for (Context next = bindings.nextElement(); next != null; next = bindings.nextElement()) {
+      if (!formulas.truth(body, next)) {
+        return new Bound(body, next);
+      }
+    }
+    return null;
+  }
+}
