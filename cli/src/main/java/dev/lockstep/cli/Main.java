@@ -7,6 +7,7 @@ import dev.lockstep.cli.internal.catalog.SiteCommand;
 import dev.lockstep.cli.internal.catalog.VerifyCommand;
 import dev.lockstep.cli.internal.check.CheckCommand;
 import dev.lockstep.cli.internal.check.WorkerCommand;
+import dev.lockstep.cli.internal.cluster.ClusterCommand;
 import dev.lockstep.cli.internal.conform.ConformCommand;
 import dev.lockstep.cli.internal.drive.DriveCommand;
 import dev.lockstep.cli.internal.drive.PathsCommand;
@@ -111,6 +112,7 @@ public final class Main {
           SimulateCommand.class,
           ScenarioCommand.class,
           HistoryCommand.class,
+          ClusterCommand.class,
           MutantsCommand.class,
           VerifyCommand.class,
           ListCommand.class,
@@ -187,6 +189,10 @@ public final class Main {
     if (named.contains(WarmCommand.class)) {
       // The words of its command are not ours to read.
       command.setExpandAtFiles(false).setStopAtPositional(true);
+    }
+    if (named.contains(ClusterCommand.class)) {
+      // An argument such as @options is for the node.
+      command.setExpandAtFiles(false);
     }
     return command;
   }

@@ -17,12 +17,16 @@ public final class PackedFile {
   private PackedFile() {}
 
   /**
-   * Returns the text of a file that is packed beside a class, in UTF-8.
+   * Returns the text of a file that is packed beside a class, in UTF-8. A name that begins with a
+   * slash is absolute.
    *
    * @throws IllegalStateException if it is not there
    */
   public static String text(Class<?> beside, String name) throws IOException {
-    String path = beside.getPackageName().replace('.', '/') + "/" + name;
+    String path =
+        name.startsWith("/")
+            ? name.substring(1)
+            : beside.getPackageName().replace('.', '/') + "/" + name;
     byte[] bytes =
         read(beside.getClassLoader(), path)
             .orElseThrow(() -> new IllegalStateException(path + " is not on the class path"));

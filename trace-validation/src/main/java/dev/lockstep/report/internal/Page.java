@@ -20,9 +20,16 @@ import java.util.stream.Stream;
  * turns into text. The policy in its head lets a browser run this one script and load nothing.
  *
  * @param owner the class beside which {@code page.html}, {@code page.css} and the scripts are
- * @param scripts their names, in the order in which they run
+ * @param scripts their names, in the order in which they run; that of another page begins with a
+ *     slash
+ * @param styles the names of the style sheets, likewise
  */
-public record Page(Class<?> owner, List<String> scripts) {
+public record Page(Class<?> owner, List<String> scripts, List<String> styles) {
+
+  /** Creates a page whose only style sheet is {@code page.css}. */
+  public Page(Class<?> owner, List<String> scripts) {
+    this(owner, scripts, List.of("page.css"));
+  }
 
   /**
    * Writes {@code file} as a whole, or not at all.
@@ -41,7 +48,10 @@ public record Page(Class<?> owner, List<String> scripts) {
   }
 
   private void write(Writer output, String overview, List<String> details) throws IOException {
-    String style = colours() + resource(Page.class, "common.css") + resource(owner, "page.css");
+    String style =
+        colours()
+            + resource(Page.class, "common.css")
+            + styles.stream().map(name -> resource(owner, name)).collect(Collectors.joining());
     String script =
         Stream.concat(
                 Stream.of(resource(Page.class, "common.js")),

@@ -1,6 +1,6 @@
 // Paints what is in view of a timeline. Operations that share a pixel are painted once, so long histories cost little.
 
-const GUTTER = 76;
+const NAMES_WIDTH = 76;
 const AXIS = 22;
 const LANE = 38;
 const BAR = 22;
@@ -74,7 +74,7 @@ class Drawing {
       }
     }
     view.cycle.forEach((operation, index) => this.arrow(operation, view.cycle[(index + 1) % view.cycle.length], index + 1));
-    this.box("ground", 0, 0, GUTTER, this.height);
+    this.box("ground", 0, 0, NAMES_WIDTH, this.height);
     lanes.forEach((lane) => this.processes(lane));
     this.axis(faults);
   }
@@ -100,7 +100,7 @@ class Drawing {
     const marked = view.marked.has(operation);
     const selected = operation === view.selected;
     const [inside, border] = BARS[marked ? "marked" : operation.outcome];
-    const left = Math.max(GUTTER - 8, view.x(operation.from));
+    const left = Math.max(NAMES_WIDTH - 8, view.x(operation.from));
     const width = Math.max(marked || selected ? THIN : 1, Math.min(this.width + 8, view.x(operation.to)) - left);
     const y = view.y(operation.lane);
     if (width < THIN) {
@@ -118,7 +118,7 @@ class Drawing {
   /** Writes into the bar, or behind it if the text does not fit and there is more room. */
   label(operation) {
     const view = this.view;
-    const [left, right] = [Math.max(GUTTER, view.x(operation.from)), Math.min(this.width, view.x(operation.to))];
+    const [left, right] = [Math.max(NAMES_WIDTH, view.x(operation.from)), Math.min(this.width, view.x(operation.to))];
     const next = Math.min(this.width, view.x(operation.nextFrom));
     const label = operation.name ? operation.name + " " + operation.text : operation.text;
     const [start, end] = label.length * this.letter + 8 > right - left && next - right > right - left ? [right, next] : [left, right];
@@ -157,14 +157,14 @@ class Drawing {
     const first = lane[firstUntil(lane, from)] ?? lane.at(-1);
     const last = lane[firstUntil(lane, from + span)] ?? lane.at(-1);
     const name = this.log.processes[first.process] + (last.process === first.process ? "" : ", …");
-    this.text("muted", name, 16, this.view.y(first.lane), GUTTER - 18);
+    this.text("muted", name, 16, this.view.y(first.lane), NAMES_WIDTH - 18);
   }
 
   axis(faults) {
     const view = this.view;
     this.box("ground", 0, 0, this.width, view.top);
     this.box("line", 0, view.top - 1, this.width, 1);
-    this.text("muted", "event", 16, AXIS / 2, GUTTER);
+    this.text("muted", "event", 16, AXIS / 2, NAMES_WIDTH);
     const least = Math.max(1, view.span * 90 / this.width);
     const step = [1, 2, 5, 10].map((factor) => factor * 10 ** Math.floor(Math.log10(least))).find((one) => one >= least);
     for (let position = Math.max(0, Math.ceil(view.from / step) * step); position < view.from + view.span; position += step) {
@@ -172,12 +172,12 @@ class Drawing {
       this.text("muted", figure(position), view.x(position) + 4, AXIS / 2, 90);
     }
     if (this.log.faults.length > 0) {
-      this.text("muted", "nemesis", 16, AXIS * 1.5, GUTTER);
+      this.text("muted", "nemesis", 16, AXIS * 1.5, NAMES_WIDTH);
     }
     const before = this.log.faults.findLast((fault) => fault.position < view.from);
     const start = (index) => index < faults.length ? view.x(faults[index].position) : this.width;
     if (before) {
-      this.text("unsure", "after " + before.name, GUTTER + 5, AXIS * 1.5, start(0) - GUTTER - 8);
+      this.text("unsure", "after " + before.name, NAMES_WIDTH + 5, AXIS * 1.5, start(0) - NAMES_WIDTH - 8);
     }
     faults.forEach((fault, index) => {
       this.box("unsure", start(index) - 1, AXIS + 2, 2, AXIS - 2);

@@ -84,7 +84,7 @@ class Timeline {
   }
 
   x(position) {
-    return GUTTER + (position - this.from) / this.span * this.width;
+    return NAMES_WIDTH + (position - this.from) / this.span * this.width;
   }
 
   y(lane) {
@@ -92,7 +92,7 @@ class Timeline {
   }
 
   positionAt(x) {
-    return this.from + (x - GUTTER) / this.width * this.span;
+    return this.from + (x - NAMES_WIDTH) / this.width * this.span;
   }
 
   laneAt(y) {
@@ -100,7 +100,7 @@ class Timeline {
   }
 
   operationAt({ offsetX, offsetY }) {
-    const lane = offsetY > this.top && offsetX > GUTTER ? this.log.lanes[this.laneAt(offsetY)] ?? [] : [];
+    const lane = offsetY > this.top && offsetX > NAMES_WIDTH ? this.log.lanes[this.laneAt(offsetY)] ?? [] : [];
     const operation = lane[firstUntil(lane, this.positionAt(offsetX - 1))];
     return operation?.from <= this.positionAt(offsetX + 1) ? operation : undefined;
   }
@@ -216,9 +216,9 @@ class Timeline {
   }
 
   draw() {
-    if (this.canvas.clientWidth > GUTTER) {
+    if (this.canvas.clientWidth > NAMES_WIDTH) {
       this.canvas.style.height = this.scroller.clientHeight + "px";
-      this.width = this.canvas.clientWidth - GUTTER;
+      this.width = this.canvas.clientWidth - NAMES_WIDTH;
       this.scrolled = this.scroller.scrollTop;
       new Drawing(this.whole, this).whole();
       new Drawing(this.canvas, this).timeline();

@@ -1,5 +1,6 @@
 package dev.lockstep.cluster.internal.protocol;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.history.Outcome;
 import java.util.Optional;
 
@@ -14,13 +15,15 @@ public record Call(Message request, Optional<Message> reply, boolean isFinal) {
 
   /** Returns what the reply says about the effect of the request. */
   public Outcome outcome() {
-    if (reply.isEmpty()) {
-      return Outcome.PENDING;
-    }
-    if (!reply.get().isError()) {
+    return reply.map(message -> outcomeOf(message.body())).orElse(Outcome.PENDING);
+  }
+
+  /** Returns what the body of a reply says about the effect of its request. */
+  public static Outcome outcomeOf(ObjectNode reply) {
+    if (!reply.path("type").asText().equals("error")) {
       return Outcome.OK;
     }
-    return ErrorCode.of(reply.get().body()).filter(ErrorCode::isDefinite).isPresent()
+    return ErrorCode.of(reply).filter(ErrorCode::isDefinite).isPresent()
         ? Outcome.FAILED
         : Outcome.PENDING;
   }

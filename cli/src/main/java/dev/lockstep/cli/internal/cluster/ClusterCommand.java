@@ -1,0 +1,212 @@
+package dev.lockstep.cli.internal.cluster;
+
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.OpenOption;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cluster.internal.analysis.RunJudge;
+import dev.lockstep.cluster.internal.analysis.SavedRun;
+import dev.lockstep.cluster.internal.protocol.Judgement;
+import dev.lockstep.cluster.internal.protocol.Workload;
+import dev.lockstep.cluster.internal.run.ClusterRun;
+import dev.lockstep.cluster.internal.run.RunSettings;
+import dev.lockstep.cluster.internal.store.Manifest;
+import dev.lockstep.cluster.internal.store.RunFolder;
+import dev.lockstep.tlc.SpecException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Runs the user's nodes under faults, saves the run, and judges what was saved. */
+@Command(
+    name = "cluster",
+    header = "Run your nodes under faults, and check their answers and messages.",
+    customSynopsis = {
+      "lockstep cluster [OPTIONS] -- COMMAND...",
+      "lockstep cluster [OPTIONS] --judge DIR"
+    },
+    description = {
+      "",
+      "Each node is a process that speaks Maelstrom's protocol on standard input and output."
+          + " Lockstep is their network and their clients. docs/cluster.md describes it.",
+      ""
+    },
+    sortOptions = false,
+    footer = {
+      "  lockstep cluster --workload lin-kv --conforms raft-wire -- python3 node.py",
+      "  lockstep cluster -w broadcast --bin ./node --nemesis partition",
+      "  lockstep cluster --judge lockstep-runs/lin-kv-1 --open"
+    })
+public final class ClusterCommand implements Callable<Integer> {
+
+  /** After Ctrl-C, the process has only a few seconds left. */
+  private static final Duration BUDGET_WHEN_INTERRUPTED = Duration.ofSeconds(1);
+
+  @Mixin(name = "running")
+  RunOptions running = new RunOptions();
+
+  @Mixin JudgeOptions judging = new JudgeOptions();
+
+  @Option(
+      names = "--judge",
+      paramLabel = "DIR",
+      description = "Start no nodes, but judge the run that is saved in this folder.")
+  Optional<Path> saved = Optional.empty();
+
+  @Option(
+      names = "--budget-seconds",
+      paramLabel = "N",
+      description =
+          "The time for each verdict; after it, the result is inconclusive (default: 120).")
+  long budgetSeconds = 120;
+
+  @Mixin OpenOption opening = new OpenOption();
+
+  @Mixin Output output;
+
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  @Spec
+  CommandSpec verb;
+
+  private boolean wasInterrupted;
+
+  @Override
+  public Integer call() throws InputException, SpecException, InterruptedException {
+    if (budgetSeconds < 1) {
+      throw InputException.of("--budget-seconds must be positive");
+    }
+    output.phases().end();
+    RunFolder folder = saved.isPresent() ? new RunFolder(saved.get()) : running.folder();
+    try {
+      if (saved.isPresent()) {
+        reopen(folder);
+      } else {
+        run(folder);
+      }
+      return report(judge(new SavedRun(folder, folder.readManifest())));
+    } catch (IOException e) {
+      throw InputException.ofFile(folder.path(), e);
+    }
+  }
+
+  private void run(RunFolder folder) throws InputException, SpecException, IOException {
+    Workload workload = running.workload(running.workload, judging.consistencyModels);
+    Manifest manifest = running.manifest(judging.words());
+    RunSettings settings = running.settings(judging.requiredAvailability().isPresent());
+    judging.check(folder, budget());
+    Files.createDirectories(folder.path());
+    announce(manifest, folder);
+    try (Interruption interruption = Interruption.watch();
+        Progress progress = output.progress();
+        ClusterRun run =
+            new ClusterRun(
+                folder, manifest, settings, workload, new RunProgress(running, output, progress))) {
+      interruption.whenAsked(run::interrupt);
+      run.run();
+      wasInterrupted = interruption.isAsked();
+    }
+  }
+
+  private void reopen(RunFolder folder) throws InputException, SpecException, IOException {
+    for (ArgSpec given : Objects.requireNonNull(verb.mixins().get("running")).args()) {
+      if (verb.commandLine().getParseResult().matchedArgs().contains(given)) {
+        String name = given instanceof OptionSpec option ? option.longestName() : "a COMMAND";
+        throw InputException.of(name + " is for a new run, and does not go with --judge");
+      }
+    }
+    if (!Files.isRegularFile(folder.manifest())) {
+      throw InputException.in(folder.path(), "this is not the folder of a run: it has no run.json");
+    }
+    Manifest manifest = folder.readManifest();
+    judging.inherit(manifest, folder.manifest());
+    judging.check(folder, budget());
+    announce(manifest, folder);
+  }
+
+  private void announce(Manifest manifest, RunFolder folder) {
+    if (!output.isJson()) {
+      output.line(output.style().strong(ClusterResult.title(manifest)) + ", in " + folder.path());
+      output.out().flush();
+    }
+  }
+
+  private ClusterResult judge(SavedRun run) throws InputException {
+    RunJudge judge = new RunJudge(run);
+    String name = run.manifest().workload();
+    Workload workload = running.workload(name, judging.consistencyModels);
+    Optional<Double> availability = judging.requiredAvailability();
+    boolean hasSpec = judging.specName().isPresent();
+    Map<String, Judgement> checks = new LinkedHashMap<>();
+    try (Progress progress = output.progress()) {
+      progress.show("judging the run");
+      checks.put("history", judge.history(workload, budget()));
+      availability.ifPresent(fraction -> checks.put("availability", judge.availability(fraction)));
+      if (hasSpec) {
+        keepForEarlyEnd(new ClusterResult(run, new LinkedHashMap<>(checks), List.of()));
+        output.phases().follow("the messages were checked");
+        checks.put(
+            "messages", judge.judge(() -> MessageCheck.judge(judging, run.folder(), budget())));
+        output.phases().end();
+      }
+    }
+    List<String> warnings = new ArrayList<>();
+    if (run.problems().isEmpty()) {
+      warnings.addAll(judge.warnings(name.equals("lin-kv") && run.manifest().nodes() > 1));
+      checks.values().forEach(check -> warnings.addAll(check.warnings()));
+    }
+    return new ClusterResult(run, checks, warnings);
+  }
+
+  /** A spec that cannot be stopped within its budget must not take the other verdicts with it. */
+  private void keepForEarlyEnd(ClusterResult soFar) {
+    output.phases().found(soFar.verdict());
+    output
+        .phases()
+        .ifEndedEarly(
+            (cause, members) -> {
+              if (output.isJson()) {
+                members.setAll(soFar.document(output).remove(List.of("verdict")));
+              } else {
+                soFar.print(output);
+              }
+            });
+  }
+
+  private int report(ClusterResult result) throws InterruptedException {
+    Path file = result.run().folder().path().resolve("report.html");
+    if (!output.isJson()) {
+      result.print(output);
+    }
+    boolean isWritten =
+        output.save(file, () -> new ClusterPage(result).write(file, result.document(output)));
+    if (output.isJson()) {
+      output.print(result.document(output).put("report", isWritten ? file.toString() : null));
+    } else if (isWritten) {
+      output.line("report: " + file);
+    }
+    if (isWritten) {
+      opening.show(file, output);
+    }
+    return result.verdict().exitCode();
+  }
+
+  private Duration budget() {
+    return wasInterrupted ? BUDGET_WHEN_INTERRUPTED : Duration.ofSeconds(budgetSeconds);
+  }
+}

@@ -1,0 +1,151 @@
+package dev.lockstep.cli.internal.cluster;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cluster.internal.analysis.Latencies;
+import dev.lockstep.cluster.internal.analysis.SavedRun;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.Json;
+import dev.lockstep.cluster.internal.protocol.Message;
+import dev.lockstep.cluster.internal.protocol.Names;
+import dev.lockstep.report.internal.Page;
+import dev.lockstep.report.internal.PageJson;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The HTML report. Its size is bounded: of a long run, it has the parts around the findings. */
+final class ClusterPage {
+
+  private static final String DIAGRAM = "/dev/lockstep/report/";
+  private static final String TIMELINE = "/dev/lockstep/cli/internal/history/";
+  private static final Page PAGE =
+      new Page(
+          ClusterPage.class,
+          List.of(
+              DIAGRAM + "diagram.js",
+              TIMELINE + "log.js",
+              TIMELINE + "drawing.js",
+              TIMELINE + "timeline.js",
+              "messages.js",
+              "latencies.js",
+              "page.js"),
+          List.of(TIMELINE + "page.css", DIAGRAM + "page.css", "page.css"));
+
+  private static final int MESSAGES = 20_000;
+  private static final int CALLS = 50_000;
+  private static final int BODY_CHARACTERS = 400;
+  private static final int STDERR_BYTES = 64 << 10;
+
+  private final ClusterResult result;
+  private final SavedRun run;
+  private final List<Integer> findings;
+
+  ClusterPage(ClusterResult result) {
+    this.result = result;
+    run = result.run();
+    findings =
+        result.checks().values().stream()
+            .flatMap(check -> check.offendingLines().stream().limit(1))
+            .toList();
+  }
+
+  /** Writes the page; {@code overview} is the JSON result, and is added to. */
+  void write(Path file, ObjectNode overview) throws IOException {
+    overview.put("title", ClusterResult.title(run.manifest()));
+    overview.put("program", String.join(" ", run.manifest().command()));
+    result.figures().forEach(overview.putArray("figures")::add);
+    ObjectNode stderr = overview.putObject("stderr");
+    for (String node : Names.nodes(run.manifest().nodes())) {
+      stderr.put(node, run.folder().stderrTail(node, STDERR_BYTES));
+    }
+    overview.putPOJO("events", run.clusterEvents());
+    addCalls(overview.putArray("calls"));
+    ObjectNode traffic = traffic();
+    PAGE.write(
+        file,
+        PageJson.of(json -> json.writeTree(overview)),
+        List.of(PageJson.of(json -> json.writeTree(traffic))));
+  }
+
+  private void addCalls(ArrayNode rows) {
+    List<Call> calls = run.calls();
+    int line = findings.isEmpty() ? 0 : findings.getFirst();
+    int first =
+        windowStart(
+            calls.stream().filter(call -> call.request().line() < line).count(),
+            CALLS,
+            calls.size());
+    for (Call call : calls.subList(first, Math.min(calls.size(), first + CALLS))) {
+      Message request = call.request();
+      rows.addArray()
+          .add(request.src())
+          .add(request.dest())
+          .add(request.line())
+          .add(call.reply().map(Message::line).orElse(0))
+          .add(Output.word(call.outcome()))
+          .add(describe(request) + call.reply().map(reply -> " -> " + describe(reply)).orElse(""))
+          .add(request.timeMicros())
+          .add(call.reply().isPresent() ? Latencies.millis(call) : 0);
+    }
+  }
+
+  private ObjectNode traffic() throws IOException {
+    int all = run.statistics().messages();
+    BitSet shown = new BitSet();
+    for (int line : findings.isEmpty() ? List.of(0) : findings) {
+      int first = 1 + windowStart(line, MESSAGES, all);
+      shown.set(first, first + MESSAGES);
+    }
+    ObjectNode traffic = Json.MAPPER.createObjectNode();
+    ArrayNode sent = traffic.putArray("sent");
+    run.folder()
+        .readMessages(
+            message -> {
+              if (shown.get(message.line())) {
+                sent.addArray()
+                    .add(message.line())
+                    .add(message.timeMicros())
+                    .add(message.src())
+                    .add(message.dest())
+                    .add(shorten(message.type()))
+                    .add(shorten(message.body().toString()));
+              }
+            });
+    ArrayNode events = traffic.putArray("events");
+    run.folder()
+        .readEvents(
+            event -> {
+              if (shown.get(Math.max(0, event.line() == 0 ? event.after() : event.line()))) {
+                events
+                    .addArray()
+                    .add(event.after())
+                    .add(event.timeMicros())
+                    .add(event.name())
+                    .add(event.line())
+                    .add(event.text());
+              }
+            });
+    return traffic;
+  }
+
+  /** Most of a window lies before its finding, as the causes do. */
+  private static int windowStart(long finding, int size, int all) {
+    return Math.clamp(finding - size * 9L / 10, 0, Math.max(0, all - size));
+  }
+
+  private static String describe(Message message) {
+    return shorten(
+        message.body().properties().stream()
+            .filter(member -> !List.of("type", "msg_id", "in_reply_to").contains(member.getKey()))
+            .map(member -> " " + member.getKey() + "=" + member.getValue())
+            .collect(Collectors.joining("", message.type(), "")));
+  }
+
+  private static String shorten(String text) {
+    return text.length() <= BODY_CHARACTERS ? text : text.substring(0, BODY_CHARACTERS) + "…";
+  }
+}

@@ -1,0 +1,111 @@
+package dev.lockstep.cli.internal.cluster;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.cluster.internal.analysis.SavedRun;
+import dev.lockstep.cluster.internal.analysis.Statistics;
+import dev.lockstep.cluster.internal.protocol.Json;
+import dev.lockstep.cluster.internal.protocol.Judgement;
+import dev.lockstep.cluster.internal.store.Manifest;
+import dev.lockstep.tlc.Verdict;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * What was found about a run, as text and as JSON.
+ *
+ * @param checks by name: history, and on request messages and availability
+ */
+record ClusterResult(SavedRun run, Map<String, Judgement> checks, List<String> warnings) {
+
+  Verdict verdict() {
+    return Verdict.worstOf(checks.values().stream().map(ClusterResult::verdictOf).toList());
+  }
+
+  static Verdict verdictOf(Judgement judgement) {
+    return switch (judgement.verdict()) {
+      case HOLDS -> Verdict.HOLDS;
+      case VIOLATED -> Verdict.VIOLATED;
+      case INCONCLUSIVE -> Verdict.INCONCLUSIVE;
+    };
+  }
+
+  static String title(Manifest manifest) {
+    return manifest.workload()
+        + " on "
+        + Output.count(manifest.nodes(), "node")
+        + ", seed "
+        + manifest.seed();
+  }
+
+  List<String> figures() {
+    Statistics all = run.statistics();
+    String faults =
+        all.faults().entrySet().stream()
+            .map(kind -> kind.getKey() + " " + Output.number(kind.getValue()))
+            .collect(Collectors.joining(", "));
+    return List.of(
+        String.format(
+            Locale.ROOT,
+            "%s in %.1f s: %,d ok, %,d failed, %,d unknown",
+            Output.count(all.operations(), "operation"),
+            all.seconds(),
+            all.ok(),
+            all.failed(),
+            all.unknown()),
+        String.format(
+            Locale.ROOT,
+            "%s, %,d of them between servers: %.1f for each operation",
+            Output.count(all.messages(), "message"),
+            all.serverMessages(),
+            all.messagesPerOperation()),
+        faults.isEmpty()
+            ? "no faults"
+            : "faults: " + faults + "; " + Output.count(all.takeovers(), "takeover"));
+  }
+
+  void print(Output output) {
+    TextStyle style = output.style();
+    figures().forEach(line -> output.line("  " + line));
+    run.problems().forEach(problem -> output.line(style.bad("problem: ") + problem));
+    checks.forEach(
+        (name, found) -> {
+          output.line(name + ": " + style.verdict(verdictOf(found)) + ": " + found.summary());
+          found.details().forEach(line -> output.line("  " + line));
+        });
+    warnings.forEach(warning -> output.line(style.unsure("warning: ") + warning));
+    if (verdict() != Verdict.HOLDS) {
+      output.line(style.dim("Lines are those of " + run.folder().messages()));
+    }
+  }
+
+  ObjectNode document(Output output) {
+    Manifest manifest = run.manifest();
+    ObjectNode document =
+        output
+            .document(verdict())
+            .put("workload", manifest.workload())
+            .put("nodes", manifest.nodes())
+            .put("seed", manifest.seed())
+            .put("folder", run.folder().path().toString());
+    checks.forEach(
+        (name, found) -> {
+          ObjectNode check =
+              document
+                  .putObject(name)
+                  .put("verdict", Output.word(found.verdict()))
+                  .put("summary", found.summary());
+          found.details().forEach(check.putArray("details")::add);
+          found.offendingLines().forEach(check.putArray("lines")::add);
+        });
+    run.problems().forEach(document.putArray("problems")::add);
+    warnings.forEach(document.putArray("warnings")::add);
+    Statistics statistics = run.statistics();
+    ObjectNode figures = Json.MAPPER.valueToTree(statistics);
+    return document.set(
+        "statistics", figures.put("messagesPerOperation", statistics.messagesPerOperation()));
+  }
+}

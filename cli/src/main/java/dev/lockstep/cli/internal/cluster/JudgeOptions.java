@@ -1,0 +1,140 @@
+package dev.lockstep.cli.internal.cluster;
+
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.SpecOptions;
+import dev.lockstep.cli.internal.validate.LogCheck;
+import dev.lockstep.cluster.internal.store.Manifest;
+import dev.lockstep.cluster.internal.store.RunFolder;
+import dev.lockstep.tlc.SpecException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that say what a run must satisfy. They are saved with it. */
+final class JudgeOptions {
+
+  @Option(
+      names = "--conforms",
+      paramLabel = "PROTOCOL",
+      description = "Also check the messages against this spec of the catalog, such as raft-wire.")
+  Optional<String> conforms = Optional.empty();
+
+  @Mixin SpecOptions own = new SpecOptions();
+
+  @Option(
+      names = "--mapping",
+      paramLabel = "FILE",
+      description =
+          "Maps messages to the actions of the spec (default: maelstrom, the names of Maelstrom's"
+              + " Raft tutorial).")
+  Optional<Path> mapping = Optional.empty();
+
+  @Option(
+      names = "--constants",
+      paramLabel = "FILE",
+      description = "Values of the spec's constants, as for validate.")
+  Optional<Path> constants = Optional.empty();
+
+  @Option(
+      names = "--consistency-models",
+      paramLabel = "LEVEL",
+      split = ",",
+      description = "What transactions must satisfy (default: strict-serializable).")
+  List<String> consistencyModels = List.of();
+
+  @Option(
+      names = "--availability",
+      paramLabel = "FRACTION",
+      description = "How many requests must be served in time: from 0 to 1, or total.")
+  Optional<String> availability = Optional.empty();
+
+  /** Returns the name of the spec, if the messages are to be checked. */
+  Optional<String> specName() {
+    return conforms.or(() -> own.spec.map(file -> String.valueOf(file.getFileName())));
+  }
+
+  Optional<Double> requiredAvailability() throws InputException {
+    Optional<String> fraction = availability.map(word -> word.equals("total") ? "1" : word);
+    if (fraction.isPresent() && !fraction.get().matches("0|0?\\.[0-9]+|1(\\.0*)?")) {
+      throw InputException.of("--availability must be total, or a number from 0 to 1");
+    }
+    return fraction.map(Double::valueOf);
+  }
+
+  /** Refuses what could otherwise be refused only after the run. */
+  void check(RunFolder folder, Duration budget) throws InputException, SpecException {
+    if (conforms.isPresent() && own.isGiven()) {
+      throw InputException.of("--conforms and --spec exclude each other");
+    }
+    if (own.isGiven() && mapping.isEmpty()) {
+      throw InputException.of("--spec needs a --mapping from messages to its actions");
+    }
+    if (specName().isPresent()) {
+      logCheck(folder, budget).close();
+    } else if (!files().isEmpty()) {
+      throw InputException.of(
+          "--mapping, --constants, --config and --path are for --conforms or --spec");
+    }
+  }
+
+  LogCheck logCheck(RunFolder folder, Duration budget) throws InputException, SpecException {
+    List<String> options = files();
+    if (mapping.isEmpty()) {
+      options.add("--mapping=maelstrom");
+    }
+    options.add("--budget-seconds=" + budget.toSeconds());
+    options.add("--max-line-bytes=" + RunFolder.MAX_LINE_BYTES);
+    return new LogCheck(conforms, options, folder.messages());
+  }
+
+  /** Returns these options as words that mean the same in any working directory. */
+  List<String> words() {
+    List<String> words = files();
+    conforms.ifPresent(name -> words.add("--conforms=" + name));
+    consistencyModels.forEach(name -> words.add("--consistency-models=" + name));
+    availability.ifPresent(fraction -> words.add("--availability=" + fraction));
+    return words;
+  }
+
+  /** Takes what was not given from the options of a saved run. */
+  void inherit(Manifest manifest, Path file) throws InputException {
+    JudgeOptions saved = new JudgeOptions();
+    try {
+      new CommandLine(saved)
+          .setExpandAtFiles(false)
+          .parseArgs(manifest.options().toArray(String[]::new));
+    } catch (CommandLine.ParameterException e) {
+      throw InputException.in(file, "its options are damaged: " + e.getMessage());
+    }
+    if (specName().isEmpty()) {
+      conforms = saved.conforms;
+      own.spec = saved.own.spec;
+      own.config = own.config.or(() -> saved.own.config);
+      own.path = own.path.isEmpty() ? saved.own.path : own.path;
+      mapping = mapping.or(() -> saved.mapping);
+      constants = constants.or(() -> saved.constants);
+    }
+    consistencyModels = consistencyModels.isEmpty() ? saved.consistencyModels : consistencyModels;
+    availability = availability.or(() -> saved.availability);
+  }
+
+  private List<String> files() {
+    List<String> words = new ArrayList<>();
+    own.spec.ifPresent(file -> words.add("--spec=" + file.toAbsolutePath()));
+    own.config.ifPresent(file -> words.add("--config=" + file.toAbsolutePath()));
+    own.path.forEach(file -> words.add("--path=" + file.toAbsolutePath()));
+    constants.ifPresent(file -> words.add("--constants=" + file.toAbsolutePath()));
+    // A bare word may be the name of a ready mapping.
+    mapping.ifPresent(
+        file ->
+            words.add(
+                "--mapping="
+                    + (file.toString().matches("[\\w-]+") ? file : file.toAbsolutePath())));
+    return words;
+  }
+}

@@ -1,0 +1,43 @@
+package dev.lockstep.cli.internal.cluster;
+
+import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cluster.internal.network.Packet;
+import dev.lockstep.cluster.internal.network.RunListener;
+import java.nio.charset.StandardCharsets;
+
+/** Shows a run while it happens. */
+record RunProgress(RunOptions options, Output output, Progress progress) implements RunListener {
+
+  @Override
+  public void sent(Packet packet) {
+    if (options.logSend) {
+      print("send ", packet);
+    }
+  }
+
+  @Override
+  public void delivered(Packet packet) {
+    if (options.logReceive) {
+      print("recv ", packet);
+    }
+  }
+
+  @Override
+  public void logged(String node, String line) {
+    if (options.logStderr) {
+      output.aside(node + ": " + line);
+    }
+  }
+
+  @Override
+  public void progressed(long millis, int messages) {
+    progress.show(
+        (millis < options.timeLimit * 1000 ? "running: " : "recovering: ")
+            + Output.count(messages, "message"));
+  }
+
+  private void print(String prefix, Packet packet) {
+    output.aside(prefix + new String(packet.bytes(), StandardCharsets.UTF_8).strip());
+  }
+}

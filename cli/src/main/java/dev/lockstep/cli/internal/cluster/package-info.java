@@ -1,0 +1,5 @@
+/** The verb {@code cluster}: tests programs that speak Maelstrom's protocol. */
+@NullMarked
+package dev.lockstep.cli.internal.cluster;
+
+import org.jspecify.annotations.NullMarked;

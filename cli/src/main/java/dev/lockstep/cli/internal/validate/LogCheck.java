@@ -1,0 +1,63 @@
+package dev.lockstep.cli.internal.validate;
+
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.corpus.RunReport;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.validation.RunSpecs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/** What {@code validate} does with one log, for another verb. */
+public final class LogCheck implements AutoCloseable {
+
+  private final TraceOptions input = new TraceOptions();
+  private final Path log;
+  private final RunSpecs specs;
+
+  /**
+   * Finds the spec and reads the mapping. The log need not exist yet.
+   *
+   * @param protocol of the catalog; empty if the options have {@code --spec}
+   * @param options as {@code validate} takes them
+   */
+  public LogCheck(Optional<String> protocol, List<String> options, Path log)
+      throws InputException, SpecException {
+    this.log = log;
+    new CommandLine(input).parseArgs(options.toArray(String[]::new));
+    List<String> words = Stream.concat(protocol.stream(), Stream.of(log.toString())).toList();
+    input.logs(words);
+    specs = input.specs(words);
+    try {
+      input.names();
+    } catch (InputException e) {
+      specs.close();
+      throw e;
+    }
+  }
+
+  /** Validates the log. */
+  public LogReport validate() throws InputException, SpecException, IOException {
+    return new LogValidator(specs, input.names(), input.search())
+        .validate(log.toString(), input.log(log, input.names()));
+  }
+
+  /** Returns what {@code validate} prints below the verdict of a run. */
+  public static List<String> explanation(RunReport run) {
+    return ValidationText.plain("", run)
+        .lines()
+        .skip(1)
+        .map(line -> line.replaceFirst("^  ", ""))
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    specs.close();
+  }
+}

@@ -1,0 +1,122 @@
+package dev.lockstep.cluster.internal.analysis;
+
+import dev.lockstep.cluster.internal.network.FaultKind;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.ErrorCode;
+import dev.lockstep.cluster.internal.protocol.Judgement;
+import dev.lockstep.cluster.internal.protocol.Names;
+import dev.lockstep.cluster.internal.protocol.Workload;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Judges a saved run, and lets nothing hold that the run has not put to the test. */
+public final class RunJudge {
+
+  private static final int FEW_SUCCESSES = 50;
+  private static final int FEW_TAKEOVERS = 2;
+
+  /** These are the proper answers of a store that is available. */
+  private static final Set<ErrorCode> ANSWERS =
+      EnumSet.of(
+          ErrorCode.KEY_DOES_NOT_EXIST,
+          ErrorCode.KEY_ALREADY_EXISTS,
+          ErrorCode.PRECONDITION_FAILED);
+
+  private final SavedRun run;
+
+  /** Creates the judge of a run. */
+  public RunJudge(SavedRun run) {
+    this.run = run;
+  }
+
+  /** Judges what the clients saw. */
+  public Judgement history(Workload workload, Duration budget) {
+    return judge(() -> workload.judge(run.calls(), Names.nodes(run.manifest().nodes()), budget));
+  }
+
+  /** Returns the result of a check, unless the state of the run takes its meaning away. */
+  public Judgement judge(Supplier<Judgement> check) {
+    if (run.isDamaged()) {
+      return Judgement.of(HistoryVerdict.INCONCLUSIVE, "the saved run is damaged");
+    }
+    Judgement found = check.get();
+    boolean isComplete = run.problems().isEmpty();
+    if (found.verdict() != HistoryVerdict.HOLDS || (isComplete && run.count(Outcome.OK) > 0)) {
+      return found;
+    }
+    String reason = isComplete ? "no operation succeeded" : "the run is incomplete";
+    return new Judgement(
+        HistoryVerdict.INCONCLUSIVE,
+        "nothing wrong was found, but " + reason,
+        List.of(),
+        List.of(),
+        found.warnings());
+  }
+
+  /** Judges whether at least this fraction of the requests was served before the timeout. */
+  public Judgement availability(double fraction) {
+    List<Call> calls = run.calls();
+    if (!run.problems().isEmpty() || calls.isEmpty()) {
+      return Judgement.of(HistoryVerdict.INCONCLUSIVE, "the run is incomplete or has no requests");
+    }
+    long served = calls.stream().filter(this::isServed).count();
+    return Judgement.of(
+        (double) served / calls.size() >= fraction ? HistoryVerdict.HOLDS : HistoryVerdict.VIOLATED,
+        String.format(
+            Locale.ROOT,
+            "%,d of %,d requests were served in time; the required fraction is %s",
+            served,
+            calls.size(),
+            fraction));
+  }
+
+  private boolean isServed(Call call) {
+    boolean isAnswered =
+        call.outcome() == Outcome.OK
+            || call.reply()
+                .flatMap(reply -> ErrorCode.of(reply.body()))
+                .filter(ANSWERS::contains)
+                .isPresent();
+    return isAnswered && Latencies.millis(call) <= run.manifest().timeoutMillis();
+  }
+
+  /** Returns why the run proves little; {@code expectsLeader} if elections should be part of it. */
+  public List<String> warnings(boolean expectsLeader) {
+    Statistics figures = run.statistics();
+    List<String> gaps = new ArrayList<>();
+    if (figures.ok() < FEW_SUCCESSES || figures.ok() < figures.operations() / 10) {
+      gaps.add(figures.ok() + " of " + figures.operations() + " operations succeeded");
+    }
+    if (figures.faults().isEmpty()) {
+      gaps.add("there was no fault");
+    } else if (expectsLeader && figures.takeovers() < FEW_TAKEOVERS) {
+      gaps.add(
+          "another node took over "
+              + (figures.takeovers() == 0 ? "at no time" : "only once")
+              + ", so logs may never have conflicted");
+    }
+    List<String> warnings = new ArrayList<>();
+    if (!gaps.isEmpty()) {
+      warnings.add("the run exercised little: " + String.join("; ", gaps));
+    }
+    if (expectsLeader
+        && !figures.faults().isEmpty()
+        && !figures.faults().containsKey(FaultKind.KILL.word())) {
+      warnings.add(
+          "no node was killed; by default, that needs nodes that keep files in $LOCKSTEP_NODE_DIR");
+    }
+    if (run.firstStrayReply() > 0) {
+      warnings.add(
+          "messages to clients that answer no open request were ignored, the first at line "
+              + run.firstStrayReply());
+    }
+    return warnings;
+  }
+}

@@ -1,0 +1,211 @@
+package dev.lockstep.cluster.internal.nemesis;
+
+import dev.lockstep.cluster.internal.network.Clients;
+import dev.lockstep.cluster.internal.network.EventLoop;
+import dev.lockstep.cluster.internal.network.FaultKind;
+import dev.lockstep.cluster.internal.network.Links;
+import dev.lockstep.cluster.internal.network.Node;
+import dev.lockstep.cluster.internal.network.Packet;
+import dev.lockstep.cluster.internal.network.Router;
+import dev.lockstep.cluster.internal.store.Journal;
+import dev.lockstep.cluster.internal.store.RunEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The steps of which {@link FaultPattern}s are made. Each is recorded in the journal. */
+final class FaultControl {
+
+  /** Ends a pattern in the middle of a wait. */
+  static final class TimeLimitException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** Enough for election timeouts of 2 to 4 seconds, as in Maelstrom's tutorial. */
+  private static final long MAX_WAIT_MILLIS = 5_000;
+
+  private static final long MIN_WAIT_MILLIS = 1_500;
+  private static final int WAIT_IN_TAKEOVERS = 5;
+
+  private final EventLoop loop;
+  private final Router router;
+  private final Clients clients;
+  private final Journal journal;
+  private final long endMillis;
+  private final List<String> nodes;
+  private final Traffic traffic;
+  private final List<Node> paused = new ArrayList<>();
+  private Consumer<Packet> watcher = packet -> {};
+  private long waitMillis = MAX_WAIT_MILLIS;
+  private boolean hasFault;
+
+  FaultControl(EventLoop loop, Router router, Clients clients, Journal journal, long endMillis) {
+    this.loop = loop;
+    this.router = router;
+    this.clients = clients;
+    this.journal = journal;
+    this.endMillis = endMillis;
+    nodes = router.nodes().stream().map(Node::name).toList();
+    traffic = new Traffic(nodes);
+    router.observe(this::observe);
+  }
+
+  private void observe(Packet packet) {
+    traffic.add(packet);
+    watcher.accept(packet);
+  }
+
+  List<String> nodes() {
+    return nodes;
+  }
+
+  Traffic traffic() {
+    return traffic;
+  }
+
+  Clients clients() {
+    return clients;
+  }
+
+  Links links() {
+    return router.links();
+  }
+
+  void record(FaultKind kind, String text) {
+    hasFault = true;
+    journal.event(kind.word(), text);
+  }
+
+  /** Cuts a group off from the other nodes. Like each cut, it replaces the one before. */
+  void isolate(FaultKind kind, List<String> group) {
+    record(kind, String.join(", ", group) + " cut off from the others");
+    links().cut(packet -> group.contains(packet.from()) != group.contains(packet.to()));
+  }
+
+  /** Leaves only the links of {@code centre}, so that no other node can gather a majority. */
+  void star(String centre, String excluded) {
+    record(FaultKind.PARTITION, excluded + " cut off; the others reach only " + centre);
+    links().cut(packet -> !touches(packet, centre) || touches(packet, excluded));
+  }
+
+  static boolean touches(Packet packet, String node) {
+    return packet.from().equals(node) || packet.to().equals(node);
+  }
+
+  void pause(String node) {
+    record(FaultKind.PAUSE, node);
+    paused.add(router.node(node));
+    router.node(node).setPaused(true);
+  }
+
+  void kill(String node) {
+    record(FaultKind.KILL, node);
+    router.node(node).kill();
+  }
+
+  /** Kills each of {@code victims} as soon as it has sent something to {@code receiver}. */
+  void killAfterAnswer(List<String> victims, String receiver) {
+    List<String> left = new ArrayList<>(victims);
+    while (!left.isEmpty()) {
+      Optional<String> sender =
+          awaitSender(
+              packet ->
+                  left.contains(packet.from())
+                      && packet.to().equals(receiver)
+                      && !packet.isClientRequest());
+      if (sender.isEmpty()) {
+        left.forEach(this::kill);
+        return;
+      }
+      left.remove(sender.get());
+      kill(sender.get());
+    }
+  }
+
+  void restartKilled() {
+    for (Node node : router.nodes()) {
+      if (!node.isUp()) {
+        journal.event(RunEvent.RESTART, node.name());
+        node.start();
+      }
+    }
+  }
+
+  void heal() {
+    paused.forEach(node -> node.setPaused(false));
+    paused.clear();
+    restartKilled();
+    if (hasFault) {
+      journal.event(RunEvent.HEAL, "all nodes run and reach each other");
+      hasFault = false;
+    }
+    links().heal();
+    clients.setSuspended(false);
+  }
+
+  void awaitReady() {
+    List<Node> all = router.nodes();
+    await(() -> all.stream().allMatch(Node::isReady), Long.MAX_VALUE);
+  }
+
+  void awaitSuccesses(int count) {
+    int goal = clients.successes() + count;
+    await(() -> clients.successes() >= goal, waitMillis);
+  }
+
+  /** Waits for a leader outside {@code former}. Its first message has not yet been delivered. */
+  Optional<String> awaitTakeover(List<String> former) {
+    long start = loop.millis();
+    Optional<String> leader =
+        awaitSender(packet -> traffic.isMain(packet) && !former.contains(packet.from()));
+    leader.ifPresent(node -> journal.event(RunEvent.TAKEOVER, node));
+    waitMillis =
+        Math.clamp(
+            Math.max(waitMillis / 2, WAIT_IN_TAKEOVERS * (loop.millis() - start)),
+            MIN_WAIT_MILLIS,
+            MAX_WAIT_MILLIS);
+    return leader;
+  }
+
+  /** Waits until a former leader has noticed that it is none, and leads again. */
+  void awaitReturn(String node) {
+    if (awaitSender(packet -> packet.from().equals(node) && isCandidacy(packet)).isPresent()) {
+      awaitTakeover(nodes.stream().filter(other -> !other.equals(node)).toList());
+    }
+  }
+
+  boolean isCandidacy(Packet packet) {
+    return Traffic.isInitiative(packet) && !traffic.isMain(packet);
+  }
+
+  /** Waits for such a message, and returns its sender before it is delivered. */
+  Optional<String> awaitSender(Predicate<Packet> wanted) {
+    List<String> senders = new ArrayList<>();
+    watcher =
+        packet -> {
+          if (wanted.test(packet)) {
+            senders.add(packet.from());
+          }
+        };
+    try {
+      await(() -> !senders.isEmpty(), waitMillis);
+    } finally {
+      watcher = packet -> {};
+    }
+    return senders.stream().findFirst();
+  }
+
+  void sleep(long millis) {
+    await(() -> false, millis);
+  }
+
+  private void await(BooleanSupplier condition, long maxMillis) {
+    loop.await(condition, Math.min(maxMillis, endMillis - loop.millis()));
+    if (loop.millis() >= endMillis) {
+      throw new TimeLimitException();
+    }
+  }
+}

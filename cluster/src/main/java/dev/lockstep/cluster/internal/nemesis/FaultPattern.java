@@ -1,0 +1,43 @@
+package dev.lockstep.cluster.internal.nemesis;
+
+import dev.lockstep.cluster.internal.network.FaultKind;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The sequences of faults, with the nodes and the kinds of faults that each needs. */
+enum FaultPattern {
+  LEADER_IN_MINORITY(Episode::leaderInMinority, 2, FaultKind.PARTITION),
+  RANDOM_PARTITION(Episode::randomPartition, 2, FaultKind.PARTITION),
+  RAPID_TAKEOVERS(Episode::rapidTakeovers, 3, FaultKind.PARTITION),
+  ALTERNATING_LEADERS(Episode::alternatingLeaders, 3, FaultKind.PARTITION),
+  ONE_WAY_CUT(Episode::oneWayCut, 2, FaultKind.ONE_WAY),
+  LAGGING_FOLLOWERS(Episode::laggingFollowers, 2, FaultKind.LAG),
+  OLD_MESSAGES(Episode::oldMessages, 2, FaultKind.DELAY),
+  OLD_REPLIES(Episode::oldReplies, 3, FaultKind.DELAY, FaultKind.PARTITION),
+  RIVAL_CANDIDATES(Episode::rivalCandidates, 3, FaultKind.DELAY),
+  PAUSED_LEADER(Episode::pausedLeader, 1, FaultKind.PAUSE),
+  KILL_AFTER_ANSWER(Episode::killAfterAnswer, 1, FaultKind.KILL);
+
+  @SuppressWarnings("ImmutableEnumChecker") // A reference to a method.
+  private final Consumer<Episode> steps;
+
+  private final int minNodes;
+
+  @SuppressWarnings("ImmutableEnumChecker") // From List.of.
+  private final List<FaultKind> kinds;
+
+  FaultPattern(Consumer<Episode> steps, int minNodes, FaultKind... kinds) {
+    this.steps = steps;
+    this.minNodes = minNodes;
+    this.kinds = List.of(kinds);
+  }
+
+  boolean isPossible(int nodes, Set<FaultKind> allowed) {
+    return nodes >= minNodes && allowed.containsAll(kinds);
+  }
+
+  void play(Episode episode) {
+    steps.accept(episode);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.lockstep.cluster.internal.nemesis;
+
+import dev.lockstep.cluster.internal.network.Clients;
+import dev.lockstep.cluster.internal.network.EventLoop;
+import dev.lockstep.cluster.internal.network.FaultKind;
+import dev.lockstep.cluster.internal.network.Node;
+import dev.lockstep.cluster.internal.network.Router;
+import dev.lockstep.cluster.internal.store.Journal;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/** Plays all possible patterns of faults in a random order, again and again. */
+public final class Nemesis {
+
+  /** The next fault waits for so many, so that slow nodes get work done, too. */
+  private static final int SUCCESSES_BETWEEN_FAULTS = 10;
+
+  private static final long MIN_CALM_MILLIS = 200;
+
+  private final Router router;
+  private final FaultControl control;
+
+  /** Creates a nemesis whose time begins now. */
+  public Nemesis(EventLoop loop, Router router, Clients clients, Journal journal, long millis) {
+    this.router = router;
+    control = new FaultControl(loop, router, clients, journal, loop.millis() + millis);
+  }
+
+  /** Runs the cluster until the time is up, and ends all faults. */
+  public void run(FaultPlan plan, SplittableRandom random) {
+    router.links().setRandomFaults(plan.kinds());
+    try {
+      while (true) {
+        control.sleep(MIN_CALM_MILLIS);
+        for (FaultPattern pattern : round(random)) {
+          play(pattern, plan, random.split());
+        }
+      }
+    } catch (FaultControl.TimeLimitException e) {
+      router.links().setRandomFaults(Set.of());
+      control.heal();
+    }
+  }
+
+  /** Slow nodes get through few patterns, so the one that makes logs conflict stays first. */
+  static List<FaultPattern> round(RandomGenerator random) {
+    List<FaultPattern> patterns = Arrays.asList(FaultPattern.values());
+    Collections.shuffle(patterns.subList(1, patterns.size()), random);
+    return patterns;
+  }
+
+  private void play(FaultPattern pattern, FaultPlan plan, RandomGenerator random) {
+    Set<FaultKind> allowed = new HashSet<>(plan.kinds());
+    if (plan.killsNeedFiles() && !router.nodes().stream().allMatch(Node::hasFiles)) {
+      allowed.remove(FaultKind.KILL);
+    }
+    if (!pattern.isPossible(control.nodes().size(), allowed)) {
+      return;
+    }
+    long intervalMillis = (long) (plan.intervalMillis() * random.nextDouble(0.5, 1.5));
+    control.awaitReady();
+    control.sleep(Math.max(MIN_CALM_MILLIS, intervalMillis));
+    control.awaitSuccesses(SUCCESSES_BETWEEN_FAULTS);
+    pattern.play(new Episode(control, random, allowed.contains(FaultKind.KILL)));
+    control.sleep(intervalMillis);
+    control.heal();
+  }
+}

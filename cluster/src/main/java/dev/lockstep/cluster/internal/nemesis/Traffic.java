@@ -1,0 +1,72 @@
+package dev.lockstep.cluster.internal.nemesis;
+
+import dev.lockstep.cluster.internal.network.Packet;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Guesses the leader from the messages between nodes. The <i>main type</i> is the one that is sent
+ * to several nodes most often, such as Raft's {@code append_entries}; the leader is its busiest
+ * sender of late. A wrong guess makes faults less pointed, and has no part in a verdict.
+ */
+final class Traffic {
+
+  private static final int MAX_TYPES = 100;
+  private static final int MAX_TYPE_LENGTH = 200;
+  private static final int BROADCAST_WEIGHT = 5;
+  private static final int RECENT_PER_NODE = 3;
+
+  private final List<String> nodes;
+  private final Map<String, Long> weights = new HashMap<>();
+  private final Map<String, Packet> previous = new HashMap<>();
+  private final Deque<String> recentSenders = new ArrayDeque<>();
+  private String mainType = "";
+
+  Traffic(List<String> nodes) {
+    this.nodes = nodes;
+  }
+
+  /** Says whether a node sent this of its own accord. */
+  static boolean isInitiative(Packet packet) {
+    return !packet.isReply() && !packet.isClientRequest();
+  }
+
+  void add(Packet packet) {
+    String type = packet.type();
+    if (!isInitiative(packet)
+        || type.length() > MAX_TYPE_LENGTH
+        || (weights.size() == MAX_TYPES && !weights.containsKey(type))) {
+      return;
+    }
+    Packet before = previous.put(packet.from(), packet);
+    boolean isBroadcast =
+        before != null && before.type().equals(type) && !before.to().equals(packet.to());
+    long weight = weights.merge(type, isBroadcast ? BROADCAST_WEIGHT : 1L, Long::sum);
+    if (weight > weights.getOrDefault(mainType, 0L)) {
+      mainType = type;
+      recentSenders.clear();
+    }
+    if (isMain(packet)) {
+      recentSenders.add(packet.from());
+      if (recentSenders.size() > RECENT_PER_NODE * nodes.size()) {
+        recentSenders.remove();
+      }
+    }
+  }
+
+  boolean isMain(Packet packet) {
+    return isInitiative(packet) && packet.type().equals(mainType);
+  }
+
+  Optional<String> leader() {
+    return recentSenders.stream()
+        .distinct()
+        .max(Comparator.comparingInt(node -> Collections.frequency(recentSenders, node)));
+  }
+}

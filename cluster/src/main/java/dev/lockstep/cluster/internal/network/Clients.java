@@ -1,0 +1,180 @@
+package dev.lockstep.cluster.internal.network;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.Workload;
+import dev.lockstep.history.Outcome;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/**
+ * The clients of a run. They only ask: the history is read from the saved messages, and so includes
+ * the replies for which nobody waited any more.
+ */
+public final class Clients {
+
+  private static final int FINAL_ATTEMPTS = 3;
+
+  /** Requests that are overdue by more than this are not made up for. */
+  private static final double MAX_BACKLOG_MILLIS = 100;
+
+  /** A client of one node. It gets a new name whenever a request may still take effect. */
+  private final class Client {
+    final Node node;
+    final Workload.Client requests;
+    String name = nextName();
+
+    Client(Node node) {
+      this.node = node;
+      requests = workload.client(node.name(), random.split());
+    }
+  }
+
+  private record OpenCall(Client client, ObjectNode request, Consumer<Outcome> then) {}
+
+  private final EventLoop loop;
+  private final Router router;
+  private final Workload workload;
+  private final long timeoutMillis;
+  private final SplittableRandom random;
+  private final List<Client> idle = new ArrayList<>();
+  private final Map<Long, OpenCall> open = new HashMap<>();
+  private int names;
+  private int successes;
+  private boolean isRunning;
+  private boolean isSuspended;
+
+  /** Creates clients that do not ask yet. */
+  public Clients(
+      EventLoop loop,
+      Router router,
+      Workload workload,
+      long timeoutMillis,
+      SplittableRandom random) {
+    this.loop = loop;
+    this.router = router;
+    this.workload = workload;
+    this.timeoutMillis = timeoutMillis;
+    this.random = random;
+    router.onReply(this::receive);
+  }
+
+  /** Spreads so many clients over the nodes, which together make {@code rate} requests a second. */
+  public void start(int concurrency, double rate) {
+    List<Node> nodes = router.nodes();
+    for (int i = 0; i < concurrency; i++) {
+      idle.add(new Client(nodes.get(i % nodes.size())));
+    }
+    isRunning = rate > 0;
+    tick((double) loop.millis(), 1000 / rate);
+  }
+
+  /** Makes no more requests, except for the final ones. */
+  public void stop() {
+    isRunning = false;
+  }
+
+  /** Interrupts the regular requests, or resumes them. */
+  public void setSuspended(boolean suspended) {
+    isSuspended = suspended;
+  }
+
+  /** Has additional clients ask a node once, since its own may all be waiting. */
+  public void ask(String node, int requests) {
+    for (int i = 0; i < requests && isRunning && router.node(node).isReady(); i++) {
+      Client client = new Client(router.node(node));
+      call(client, client.requests.next(), outcome -> {});
+    }
+  }
+
+  /** Begins the final requests at each node. */
+  public void startFinal() {
+    router.nodes().forEach(node -> nextFinal(new Client(node)));
+  }
+
+  /** Says whether no client waits for a reply. */
+  public boolean areIdle() {
+    return open.isEmpty();
+  }
+
+  /** Returns how many requests have succeeded in time. */
+  public int successes() {
+    return successes;
+  }
+
+  private void tick(double dueMillis, double meanGapMillis) {
+    if (!isRunning) {
+      return;
+    }
+    if (!isSuspended && !idle.isEmpty()) {
+      Collections.swap(idle, random.nextInt(idle.size()), idle.size() - 1);
+      if (idle.getLast().node.isReady()) {
+        nextRegular(idle.removeLast());
+      }
+    }
+    double now = loop.micros() / 1000.0;
+    double next =
+        Math.max(dueMillis, now - MAX_BACKLOG_MILLIS) + 2 * meanGapMillis * random.nextDouble();
+    loop.schedule(Math.clamp(next - now, 0.0, Integer.MAX_VALUE), () -> tick(next, meanGapMillis));
+  }
+
+  private void nextRegular(Client client) {
+    call(
+        client,
+        client.requests.next(),
+        outcome -> idle.add(outcome == Outcome.PENDING ? new Client(client.node) : client));
+  }
+
+  private void nextFinal(Client client) {
+    client.requests.nextFinal().ifPresent(request -> attemptFinal(client, request, 1));
+  }
+
+  private void attemptFinal(Client client, ObjectNode request, int attempt) {
+    call(
+        client,
+        request,
+        outcome -> {
+          if (outcome == Outcome.OK) {
+            nextFinal(client);
+          } else if (attempt < FINAL_ATTEMPTS) {
+            client.name = nextName();
+            attemptFinal(client, request, attempt + 1);
+          }
+        });
+  }
+
+  private void call(Client client, ObjectNode request, Consumer<Outcome> then) {
+    long id = router.request(client.name, client.node.name(), request);
+    open.put(id, new OpenCall(client, request, then));
+    loop.schedule((double) timeoutMillis, () -> timeOut(id));
+  }
+
+  private void timeOut(long id) {
+    OpenCall call = open.remove(id);
+    if (call != null) {
+      call.then().accept(Outcome.PENDING);
+    }
+  }
+
+  private void receive(String client, ObjectNode reply) {
+    long id = reply.path("in_reply_to").asLong();
+    OpenCall call = open.get(id);
+    if (call != null && call.client().name.equals(client)) {
+      open.remove(id);
+      Outcome outcome = Call.outcomeOf(reply);
+      successes += outcome == Outcome.OK ? 1 : 0;
+      call.client().requests.answered(call.request(), reply);
+      call.then().accept(outcome);
+    }
+  }
+
+  private String nextName() {
+    names++;
+    return "c" + names;
+  }
+}

@@ -1,0 +1,127 @@
+package dev.lockstep.cluster.internal.network;
+
+import dev.lockstep.cluster.internal.store.Journal;
+import dev.lockstep.cluster.internal.store.RunEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/** The links between nodes, with their present faults. Cuts take effect when a message arrives. */
+public final class Links {
+
+  private static final double LOSS_RATE = 0.01;
+  private static final double DUPLICATE_RATE = 0.05;
+  private static final double DELAY_RATE = 0.03;
+  private static final double MEAN_DELAY_MILLIS = 150;
+
+  private final EventLoop loop;
+  private final Journal journal;
+  private final Latency latency;
+  private final RandomGenerator random;
+  private final Consumer<Packet> receiver;
+  private final List<Packet> held = new ArrayList<>();
+  private Set<FaultKind> randomFaults = Set.of();
+  private Predicate<Packet> isCut = packet -> false;
+  private Predicate<Packet> isHeld = packet -> false;
+  private long bytesInFlight;
+
+  Links(
+      EventLoop loop,
+      Journal journal,
+      Latency latency,
+      RandomGenerator random,
+      Consumer<Packet> receiver) {
+    this.loop = loop;
+    this.journal = journal;
+    this.latency = latency;
+    this.random = random;
+    this.receiver = receiver;
+  }
+
+  /** From now on loses, delays and duplicates single messages, as far as these are among kinds. */
+  public void setRandomFaults(Set<FaultKind> kinds) {
+    randomFaults = kinds;
+  }
+
+  /** From now on drops these messages, instead of those of the previous cut. */
+  public void cut(Predicate<Packet> which) {
+    isCut = which;
+  }
+
+  /** From now on keeps these messages back, even if they are cut. */
+  public void hold(Predicate<Packet> which) {
+    isHeld = which;
+  }
+
+  /** Delivers these of the messages that were kept back, across any cut. */
+  public void release(Predicate<Packet> which) {
+    Map<Boolean, List<Packet>> parts = held.stream().collect(Collectors.partitioningBy(which));
+    held.clear();
+    held.addAll(parts.getOrDefault(false, List.of()));
+    parts.getOrDefault(true, List.of()).forEach(this::deliver);
+  }
+
+  /** Ends the cut, and delivers all that was kept back. */
+  public void heal() {
+    cut(packet -> false);
+    hold(packet -> false);
+    release(packet -> true);
+  }
+
+  long bytesInFlight() {
+    return bytesInFlight;
+  }
+
+  void send(Packet packet) {
+    if (strikes(FaultKind.LOSS, LOSS_RATE, packet)) {
+      journal.event(RunEvent.DROP, packet.line());
+      return;
+    }
+    transmit(packet, strikes(FaultKind.DELAY, DELAY_RATE, packet));
+    // The protocol gives a node no way to tell a copy of a forwarded request from a new request.
+    if (!packet.isClientRequest() && strikes(FaultKind.DUPLICATE, DUPLICATE_RATE, packet)) {
+      transmit(packet, random.nextBoolean());
+    }
+  }
+
+  /** Sends with the latency, but without faults. */
+  void sendReliably(Packet packet) {
+    bytesInFlight += packet.bytes().length;
+    loop.schedule(latency.nextMillis(random), () -> deliver(packet));
+  }
+
+  private boolean strikes(FaultKind kind, double rate, Packet packet) {
+    boolean strikes = randomFaults.contains(kind) && random.nextDouble() < rate;
+    if (strikes) {
+      journal.event(kind.word(), packet.line());
+    }
+    return strikes;
+  }
+
+  private void transmit(Packet packet, boolean isLate) {
+    double extraMillis = isLate ? MEAN_DELAY_MILLIS * random.nextExponential() : 0;
+    bytesInFlight += packet.bytes().length;
+    loop.schedule(latency.nextMillis(random) + extraMillis, () -> arrive(packet));
+  }
+
+  private void arrive(Packet packet) {
+    if (isHeld.test(packet)) {
+      held.add(packet);
+    } else if (isCut.test(packet)) {
+      bytesInFlight -= packet.bytes().length;
+      journal.event(RunEvent.DROP, packet.line());
+    } else {
+      deliver(packet);
+    }
+  }
+
+  private void deliver(Packet packet) {
+    bytesInFlight -= packet.bytes().length;
+    receiver.accept(packet);
+  }
+}

@@ -1,0 +1,277 @@
+package dev.lockstep.cluster.internal.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.process.ErrorLog;
+import dev.lockstep.cluster.internal.process.NodeProcess;
+import dev.lockstep.cluster.internal.protocol.Json;
+import dev.lockstep.cluster.internal.protocol.LineInput;
+import dev.lockstep.cluster.internal.protocol.Names;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A node over all its restarts: initialises each process, and checks what it writes. */
+public final class Node implements Closeable {
+
+  /** A node that has written nothing after so many requests of clients may hang. */
+  private static final int SUSPICIOUS_REQUESTS = 3;
+
+  private static final int MAX_WAITING_BYTES = 32 << 20;
+  private static final long DRAIN_MILLIS = 5_000;
+
+  /**
+   * How a node is started.
+   *
+   * @param folder survives kills
+   * @param setup {@code init} and the workload's requests, each sent when the last is answered
+   * @param timeoutMillis for each of these
+   */
+  public record Launch(
+      List<String> command, Path folder, List<ObjectNode> setup, long timeoutMillis) {}
+
+  private final String name;
+  private final Launch launch;
+  private final ErrorLog errors;
+  private final EventLoop loop;
+  private final Router router;
+  private final Deque<ObjectNode> setup = new ArrayDeque<>();
+  private final Deque<Packet> waiting = new ArrayDeque<>();
+  private @Nullable NodeProcess process;
+  private boolean isUp;
+  private boolean acceptsMessages;
+  private long waitingBytes;
+  private long setupId;
+  private int startedAfter;
+  private int lastLine;
+  private int requestsSinceLastLine;
+
+  /** Creates a node that is down. It closes {@code errors} in the end. */
+  public Node(String name, Launch launch, ErrorLog errors, EventLoop loop, Router router) {
+    this.name = name;
+    this.launch = launch;
+    this.errors = errors;
+    this.loop = loop;
+    this.router = router;
+  }
+
+  /** Returns its name, such as {@code n0}. */
+  public String name() {
+    return name;
+  }
+
+  /** Says whether it has a process. */
+  public boolean isUp() {
+    return isUp;
+  }
+
+  /** Says whether it is up and has answered its setup. */
+  public boolean isReady() {
+    return isUp && setup.isEmpty();
+  }
+
+  /** Says whether it has put anything into its folder. */
+  public boolean hasFiles() {
+    String[] files = launch.folder().toFile().list();
+    return files != null && files.length > 0;
+  }
+
+  /** Says whether clients have asked it several times since it last wrote anything. */
+  public boolean isSilent() {
+    return requestsSinceLastLine >= SUSPICIOUS_REQUESTS;
+  }
+
+  /** Returns the problem of a node that stays silent. */
+  public String describeSilence() {
+    return name
+        + " hangs: it has sent nothing after line "
+        + lastLine
+        + ", in spite of "
+        + requestsSinceLastLine
+        + " requests";
+  }
+
+  int startedAfter() {
+    return startedAfter;
+  }
+
+  /** Starts a process, once the output of the former one is routed. */
+  public void start() {
+    try {
+      if (process != null) {
+        drain();
+        process().close();
+        errors.add("--- killed and restarted by lockstep after line " + router.lines() + " ---");
+      }
+      process = new NodeProcess(launch.command(), launch.folder(), errors, loop, new Reader());
+    } catch (IOException e) {
+      throw problem("cannot be started: " + e.getMessage());
+    }
+    isUp = true;
+    acceptsMessages = false;
+    startedAfter = router.lines();
+    setup.addAll(launch.setup());
+    sendSetup();
+  }
+
+  /** Kills its process without warning. */
+  public void kill() {
+    isUp = false;
+    setup.clear();
+    process().kill();
+  }
+
+  /** Routes what it wrote before it was killed. */
+  public void drain() {
+    if (!loop.await(process()::isDrained, DRAIN_MILLIS + launch.timeoutMillis())) {
+      throw problem("was killed, but a process outside its group keeps its standard output open");
+    }
+  }
+
+  /** Suspends its process, or lets it continue. */
+  public void setPaused(boolean isPaused) {
+    process().setPaused(isPaused);
+  }
+
+  /** Passes a message on, or returns false and has it delivered again when the node is set up. */
+  boolean offer(Packet packet) {
+    if (!acceptsMessages && !packet.from().equals(Names.SETUP_CLIENT)) {
+      waiting.add(packet);
+      waitingBytes += packet.bytes().length;
+      if (waitingBytes > MAX_WAITING_BYTES) {
+        throw problem(
+            "was flooded with 32 MiB while it started, last by "
+                + packet.from()
+                + " at line "
+                + packet.line());
+      }
+      return false;
+    }
+    requestsSinceLastLine += Names.isClient(packet.from()) ? 1 : 0;
+    process().write(packet.bytes());
+    return true;
+  }
+
+  private void sendSetup() {
+    ObjectNode request = setup.element();
+    long id = router.request(Names.SETUP_CLIENT, name, request);
+    int line = router.lines();
+    setupId = id;
+    loop.schedule(
+        (double) launch.timeoutMillis(),
+        () -> {
+          if (setupId == id && !setup.isEmpty()) {
+            throw problem(
+                "hangs: it has not answered "
+                    + request.path("type").asText()
+                    + " (line "
+                    + line
+                    + ") within --init-timeout. Does it end each message with a newline, and"
+                    + " flush?");
+          }
+        });
+  }
+
+  private void send(String src, String dest, ObjectNode body) {
+    router.send(name, src, dest, body);
+    lastLine = router.lines();
+    requestsSinceLastLine = 0;
+    boolean isSetup = dest.equals(Names.SETUP_CLIENT);
+    if (isSetup && !setup.isEmpty()) {
+      continueSetup(body);
+    }
+    // A node that turns to others during its setup may need their answers to finish it.
+    if (!acceptsMessages && (setup.isEmpty() || !isSetup)) {
+      acceptsMessages = true;
+      waitingBytes = 0;
+      while (!waiting.isEmpty()) {
+        router.deliver(waiting.remove());
+      }
+    }
+  }
+
+  private void continueSetup(ObjectNode reply) {
+    long id = reply.path("in_reply_to").asLong();
+    if (id > 0 && id < setupId) {
+      return;
+    }
+    String expected = setup.remove().path("type").asText() + "_ok";
+    if (id != setupId || !reply.path("type").asText().equals(expected)) {
+      throw problem(
+          "should have sent "
+              + expected
+              + " with in_reply_to "
+              + setupId
+              + " at line "
+              + lastLine
+              + ", but sent "
+              + LineInput.excerpt(reply.toString()));
+    }
+    if (!setup.isEmpty()) {
+      sendSetup();
+    }
+  }
+
+  private NodeProcess process() {
+    return Objects.requireNonNull(process, "the node was never started");
+  }
+
+  private RunAbortedException problem(String text) {
+    return new RunAbortedException(name + " " + text);
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (process != null) {
+      process.close();
+    }
+    errors.close();
+  }
+
+  private final class Reader implements NodeProcess.Listener {
+
+    @Override
+    public void wrote(long number, LineInput.Line line) {
+      JsonNode message;
+      try {
+        message = Json.MAPPER.readTree(line.bytes());
+      } catch (IOException | NumberFormatException e) {
+        throw malformed(
+            number, line, "something other than one JSON value (logs belong on standard error)");
+      }
+      if (message.isMissingNode()) {
+        return;
+      }
+      if (!(message.path("body") instanceof ObjectNode body)) {
+        throw malformed(number, line, "a message without an object as its body");
+      }
+      for (String member : List.of("src", "dest")) {
+        if (!router.knows(message.path(member).asText())) {
+          throw malformed(
+              number, line, "a message whose " + member + " is no node, client or service");
+        }
+      }
+      send(message.path("src").asText(), message.path("dest").asText(), body);
+    }
+
+    @Override
+    public void failed(String text) {
+      throw problem(text);
+    }
+
+    private RunAbortedException malformed(long number, LineInput.Line line, String what) {
+      return problem(
+          "wrote "
+              + what
+              + " in line "
+              + number
+              + " of its standard output: "
+              + LineInput.excerpt(line.text()));
+    }
+  }
+}

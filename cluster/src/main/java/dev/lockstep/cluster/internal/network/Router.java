@@ -1,0 +1,177 @@
+package dev.lockstep.cluster.internal.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Json;
+import dev.lockstep.cluster.internal.protocol.Names;
+import dev.lockstep.cluster.internal.protocol.Service;
+import dev.lockstep.cluster.internal.store.Journal;
+import dev.lockstep.cluster.internal.store.RunEvent;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Records each message, and takes it to a node, a service or a client. */
+public final class Router {
+
+  private final Journal journal;
+  private final Map<String, Service> services;
+  private final RunListener listener;
+  private final Links links;
+  private final TrafficLimits limits;
+  private final Map<String, Node> nodes = new LinkedHashMap<>();
+  private final Set<String> requestTypes = new HashSet<>();
+  private BiConsumer<String, ObjectNode> clients = (client, reply) -> {};
+  private Consumer<Packet> observer = packet -> {};
+  private long lastMessageId;
+
+  /** Creates a network without nodes. */
+  public Router(
+      EventLoop loop,
+      Journal journal,
+      Latency latency,
+      int maxMessages,
+      Map<String, Service> services,
+      RandomGenerator random,
+      RunListener listener) {
+    this.journal = journal;
+    this.services = services;
+    this.listener = listener;
+    limits = new TrafficLimits(maxMessages);
+    links = new Links(loop, journal, latency, random, this::deliver);
+  }
+
+  /** Connects a node. */
+  public void add(Node node) {
+    nodes.put(node.name(), node);
+  }
+
+  /** Returns the nodes in the order of their numbers. */
+  public List<Node> nodes() {
+    return List.copyOf(nodes.values());
+  }
+
+  /** Returns the node of that name. */
+  public Node node(String name) {
+    return Objects.requireNonNull(nodes.get(name), name);
+  }
+
+  /** Returns the links between the nodes. */
+  public Links links() {
+    return links;
+  }
+
+  /** Shows each message from one node to another to {@code next}, before it is delivered. */
+  public void observe(Consumer<Packet> next) {
+    observer = next;
+  }
+
+  void onReply(BiConsumer<String, ObjectNode> receiver) {
+    clients = receiver;
+  }
+
+  int lines() {
+    return journal.lines();
+  }
+
+  boolean knows(String name) {
+    return nodes.containsKey(name) || services.containsKey(name) || isAnyClient(name);
+  }
+
+  private static boolean isAnyClient(String name) {
+    return Names.isClient(name) || name.equals(Names.SETUP_CLIENT);
+  }
+
+  /** Sends a client's request, and returns the {@code msg_id} that it was given. */
+  long request(String client, String node, ObjectNode body) {
+    requestTypes.add(body.path("type").asText());
+    long id = ++lastMessageId;
+    send(client, client, node, body.deepCopy().put("msg_id", id));
+    return id;
+  }
+
+  void send(String sender, String src, String dest, ObjectNode body) {
+    Packet packet = record(sender, src, dest, body);
+    if (isAnyClient(dest)) {
+      delivered(packet);
+      clients.accept(dest, body);
+    } else if (isAnyClient(sender)) {
+      deliver(packet);
+    } else if (nodes.containsKey(sender) && nodes.containsKey(dest) && !sender.equals(dest)) {
+      observer.accept(packet);
+      links.send(packet);
+    } else {
+      links.sendReliably(packet);
+    }
+  }
+
+  private Packet record(String sender, String src, String dest, ObjectNode body) {
+    byte[] json = Json.bytes(body);
+    int line = journal.message(sender, src, dest, json);
+    String type = body.path("type").asText();
+    String start =
+        "{\"id\":" + line + ",\"src\":\"" + src + "\",\"dest\":\"" + dest + "\",\"body\":";
+    Packet packet =
+        new Packet(
+            line,
+            sender,
+            dest,
+            type,
+            body.hasNonNull("in_reply_to"),
+            requestTypes.contains(type),
+            Json.line(start, json));
+    listener.sent(packet);
+    limits.count(packet, links.bytesInFlight());
+    return packet;
+  }
+
+  void deliver(Packet packet) {
+    Service service = services.get(packet.to());
+    if (isOfFormerProcess(packet) || (service == null && !node(packet.to()).isUp())) {
+      journal.event(RunEvent.DROP, packet.line());
+    } else if (service != null) {
+      delivered(packet);
+      serve(service, packet);
+    } else if (node(packet.to()).offer(packet)) {
+      delivered(packet);
+    }
+  }
+
+  /**
+   * A restarted node may use its message ids again. So its open calls end with it, as they would
+   * with its connections.
+   */
+  private boolean isOfFormerProcess(Packet packet) {
+    Node caller = nodes.get(packet.isReply() ? packet.to() : packet.from());
+    return caller != null && packet.line() <= caller.startedAfter();
+  }
+
+  private void serve(Service service, Packet packet) {
+    JsonNode message;
+    try {
+      message = Json.MAPPER.readTree(packet.bytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    String caller = message.path("src").asText();
+    ObjectNode request = (ObjectNode) message.path("body");
+    ObjectNode reply = service.handle(caller, request);
+    if (request.has("msg_id")) {
+      reply.set("in_reply_to", request.get("msg_id"));
+    }
+    send(packet.to(), packet.to(), caller, reply);
+  }
+
+  private void delivered(Packet packet) {
+    journal.event(RunEvent.DELIVER, packet.line());
+    listener.delivered(packet);
+  }
+}

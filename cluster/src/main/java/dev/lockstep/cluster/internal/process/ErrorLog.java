@@ -1,0 +1,60 @@
+package dev.lockstep.cluster.internal.process;
+
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.function.Consumer;
+
+/** The standard error of a node over all its restarts. Only the end is kept. Thread-safe. */
+public final class ErrorLog implements Closeable {
+
+  /** A file of this size is renamed, and replaces the one that was renamed before. */
+  private static final int FILE_BYTES = 16 << 20;
+
+  private final Path file;
+  private final Consumer<String> listener;
+  private OutputStream output;
+  private long size;
+  private String lastLine = "";
+  private boolean isClosed;
+
+  /** Creates {@code file}; {@code listener} is also given each line, on any thread. */
+  public ErrorLog(Path file, Consumer<String> listener) throws IOException {
+    this.file = file;
+    this.listener = listener;
+    output = new BufferedOutputStream(Files.newOutputStream(file));
+  }
+
+  /** Adds a line. */
+  public synchronized void add(String line) throws IOException {
+    if (isClosed) {
+      return;
+    }
+    if (size > FILE_BYTES) {
+      output.close();
+      Files.move(file, Path.of(file + ".1"), StandardCopyOption.REPLACE_EXISTING);
+      output = new BufferedOutputStream(Files.newOutputStream(file));
+      size = 0;
+    }
+    byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
+    output.write(bytes);
+    size += bytes.length;
+    lastLine = line.isBlank() ? lastLine : line;
+    listener.accept(line);
+  }
+
+  synchronized String lastLine() {
+    return lastLine;
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    isClosed = true;
+    output.close();
+  }
+}

@@ -1,0 +1,207 @@
+package dev.lockstep.cluster.internal.process;
+
+import dev.lockstep.cluster.internal.protocol.LineInput;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A node from one start to its end. Each pipe has a thread and a bounded buffer, so a node can
+ * neither block the run nor fill its memory.
+ */
+public final class NodeProcess {
+
+  private static final int MAX_LINE_BYTES = 16 << 20;
+  private static final int MAX_UNREAD_BYTES = 32 << 20;
+  private static final int BUFFER_BYTES = 1 << 16;
+  private static final Duration EXIT_TIME = Duration.ofSeconds(2);
+
+  /** Is told what the process does, in the order in which it happens. */
+  public interface Listener {
+
+    /** It wrote a line to standard output; {@code number} counts from 1. */
+    void wrote(long number, LineInput.Line line);
+
+    /** It cannot go on; {@code problem} continues a sentence that begins with its name. */
+    void failed(String problem);
+  }
+
+  private final ProcessGroup group;
+  private final ErrorLog errors;
+  private final Executor executor;
+  private final Listener listener;
+  private final BlockingQueue<byte[]> input = new LinkedBlockingQueue<>();
+  private final AtomicLong unreadBytes = new AtomicLong();
+  private final Semaphore outputBytes = new Semaphore(BUFFER_BYTES);
+  private final Thread inputThread = thread("stdin", this::writeInput);
+  private final Thread outputThread = thread("stdout", this::readOutput);
+  private final Thread errorThread = thread("stderr", this::readErrors);
+  private volatile boolean isKilled;
+  private volatile boolean isDrained;
+
+  /** Starts {@code command}. The listener is called through {@code executor}. */
+  public NodeProcess(
+      List<String> command, Path folder, ErrorLog errors, Executor executor, Listener listener)
+      throws IOException {
+    this.errors = errors;
+    this.executor = executor;
+    this.listener = listener;
+    group =
+        new ProcessGroup(command, Map.of("LOCKSTEP_NODE_DIR", folder.toAbsolutePath().toString()));
+    inputThread.start();
+    errorThread.start();
+    outputThread.start();
+    thread("exit", this::killOrphans).start();
+  }
+
+  /** Queues a line, with its end, for standard input. */
+  public void write(byte[] line) {
+    if (unreadBytes.addAndGet(line.length) > MAX_UNREAD_BYTES) {
+      fail("hangs or is flooded: 32 MiB of its standard input are unread");
+    } else {
+      input.add(line);
+    }
+  }
+
+  /** Suspends the process, or lets it continue. */
+  public void setPaused(boolean isPaused) {
+    try {
+      group.signal(isPaused ? "STOP" : "CONT");
+    } catch (IOException e) {
+      fail("cannot be sent a signal: " + e.getMessage());
+    }
+  }
+
+  /** Kills it. The listener still gets the complete lines that it has written. */
+  public void kill() {
+    isKilled = true;
+    group.kill();
+    inputThread.interrupt();
+  }
+
+  /** Says whether its output has ended, and the listener has been given all of it. */
+  public boolean isDrained() {
+    return isDrained;
+  }
+
+  /** Kills it, discards its further output, and waits for its end. */
+  public void close() {
+    kill();
+    outputThread.interrupt();
+    try {
+      group.awaitExit();
+      errorThread.join(EXIT_TIME);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** They would keep the pipes open. */
+  private void killOrphans() throws InterruptedException {
+    group.leader().waitFor();
+    group.kill();
+  }
+
+  private void writeInput() throws InterruptedException {
+    try (OutputStream pipe = group.leader().getOutputStream()) {
+      while (!isKilled) {
+        byte[] line = input.take();
+        pipe.write(line);
+        unreadBytes.addAndGet(-line.length);
+        if (input.isEmpty()) {
+          pipe.flush();
+        }
+      }
+    } catch (IOException e) {
+      // It has died or hangs. Both are noticed at its output, where more can be said.
+      input.clear();
+    }
+  }
+
+  private void readOutput() throws IOException, InterruptedException {
+    LineInput lines = new LineInput(group.leader().getInputStream(), MAX_LINE_BYTES);
+    long number = 0;
+    for (LineInput.Line line = lines.next(); line != null; line = lines.next()) {
+      number++;
+      if (line.bytes().length > MAX_LINE_BYTES) {
+        fail(
+            "wrote more than 16 MiB in line "
+                + number
+                + " of its standard output: "
+                + LineInput.excerpt(line.text()));
+        return;
+      }
+      if (line.isComplete()) {
+        pass(number, line);
+      }
+    }
+    if (!isKilled) {
+      fail(describeEnd());
+    }
+    executor.execute(() -> isDrained = true);
+  }
+
+  private void pass(long number, LineInput.Line line) throws InterruptedException {
+    int size = Math.min(BUFFER_BYTES, line.bytes().length + 1);
+    outputBytes.acquire(size);
+    executor.execute(
+        () -> {
+          outputBytes.release(size);
+          listener.wrote(number, line);
+        });
+  }
+
+  private String describeEnd() throws InterruptedException {
+    if (!group.leader().waitFor(EXIT_TIME.toMillis(), TimeUnit.MILLISECONDS)) {
+      return "closed its standard output";
+    }
+    errorThread.join(EXIT_TIME);
+    String last = LineInput.excerpt(errors.lastLine());
+    return "exited with code "
+        + group.leader().exitValue()
+        + (last.isEmpty() ? "" : "; its standard error ends with: " + last);
+  }
+
+  private void readErrors() throws IOException {
+    LineInput lines = new LineInput(group.leader().getErrorStream(), BUFFER_BYTES);
+    for (LineInput.Line line = lines.next(); line != null; line = lines.next()) {
+      errors.add(line.text());
+    }
+  }
+
+  private void fail(String problem) {
+    executor.execute(() -> listener.failed(problem));
+  }
+
+  private interface Task {
+    void run() throws IOException, InterruptedException;
+  }
+
+  private Thread thread(String name, Task task) {
+    return Thread.ofPlatform()
+        .daemon()
+        .name("lockstep-node-" + name)
+        .unstarted(() -> run(name, task));
+  }
+
+  private void run(String name, Task task) {
+    try {
+      task.run();
+    } catch (IOException e) {
+      if (!isKilled) {
+        fail("has a " + name + " that cannot be recorded: " + e.getMessage());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

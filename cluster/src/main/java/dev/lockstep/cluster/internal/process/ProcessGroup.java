@@ -1,0 +1,83 @@
+package dev.lockstep.cluster.internal.process;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * A process with all that it starts. Thread-safe.
+ *
+ * <p>Java cannot signal a group, so a shell does. That shell kills the group when its own input
+ * ends, which also happens if this JVM is killed. Neither is in the group of the terminal, so
+ * Ctrl-C does not look like the death of a node.
+ */
+final class ProcessGroup {
+
+  private static final String SIGNAL_SCRIPT =
+      "while read -r signal; do kill -s \"$signal\" -- \"-$1\"; done; kill -s KILL -- \"-$1\"";
+  private static final int EXIT_SECONDS = 5;
+
+  private final Process leader;
+  private final Process shell;
+  private boolean isKilled;
+
+  ProcessGroup(List<String> command, Map<String, String> environment) throws IOException {
+    ProcessBuilder builder = inNewGroup(command);
+    builder.environment().putAll(environment);
+    leader = builder.start();
+    try {
+      shell =
+          inNewGroup(List.of("sh", "-c", SIGNAL_SCRIPT, "sh", Long.toString(leader.pid())))
+              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+    } catch (IOException e) {
+      leader.destroyForcibly();
+      throw e;
+    }
+  }
+
+  private static ProcessBuilder inNewGroup(List<String> command) {
+    // macOS has no setsid.
+    Stream<String> prefix =
+        Programs.exists("setsid")
+            ? Stream.of("setsid")
+            : Stream.of("perl", "-e", "setpgrp; exec {$ARGV[0]} @ARGV or die $!", "--");
+    return new ProcessBuilder(Stream.concat(prefix, command.stream()).toList());
+  }
+
+  Process leader() {
+    return leader;
+  }
+
+  synchronized void signal(String name) throws IOException {
+    if (!isKilled) {
+      shell.getOutputStream().write((name + "\n").getBytes(StandardCharsets.US_ASCII));
+      shell.getOutputStream().flush();
+    }
+  }
+
+  /** Kills the group and descendants that have left it. What they have written stays readable. */
+  synchronized void kill() {
+    if (isKilled) {
+      return;
+    }
+    isKilled = true;
+    List<ProcessHandle> descendants = leader.isAlive() ? leader.descendants().toList() : List.of();
+    leader.toHandle().destroyForcibly();
+    descendants.forEach(ProcessHandle::destroyForcibly);
+    try {
+      shell.getOutputStream().close();
+    } catch (IOException e) {
+      shell.destroyForcibly();
+    }
+  }
+
+  void awaitExit() throws InterruptedException {
+    shell.waitFor(EXIT_SECONDS, TimeUnit.SECONDS);
+    leader.waitFor(EXIT_SECONDS, TimeUnit.SECONDS);
+  }
+}

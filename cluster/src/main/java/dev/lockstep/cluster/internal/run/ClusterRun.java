@@ -1,0 +1,166 @@
+package dev.lockstep.cluster.internal.run;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.nemesis.Nemesis;
+import dev.lockstep.cluster.internal.network.Clients;
+import dev.lockstep.cluster.internal.network.EventLoop;
+import dev.lockstep.cluster.internal.network.Node;
+import dev.lockstep.cluster.internal.network.Router;
+import dev.lockstep.cluster.internal.network.RunAbortedException;
+import dev.lockstep.cluster.internal.network.RunListener;
+import dev.lockstep.cluster.internal.process.ErrorLog;
+import dev.lockstep.cluster.internal.protocol.Json;
+import dev.lockstep.cluster.internal.protocol.Names;
+import dev.lockstep.cluster.internal.protocol.Workload;
+import dev.lockstep.cluster.internal.service.Services;
+import dev.lockstep.cluster.internal.store.Journal;
+import dev.lockstep.cluster.internal.store.Manifest;
+import dev.lockstep.cluster.internal.store.RunFolder;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+
+/** Runs a cluster once, and saves what happens. Only {@link #interrupt} is thread-safe. */
+public final class ClusterRun implements Closeable {
+
+  private static final long PROGRESS_MILLIS = 250;
+
+  /** For replies that the end of the faults has made possible. */
+  private static final long LATE_REPLY_MILLIS = 200;
+
+  private static final long FINAL_REQUESTS_MILLIS = 120_000;
+
+  private final EventLoop loop = new EventLoop();
+  private final RunFolder folder;
+  private final Manifest manifest;
+  private final RunSettings settings;
+  private final Workload workload;
+  private final RunListener listener;
+  private final SplittableRandom random;
+  private final Journal journal;
+  private final Router router;
+  private final Clients clients;
+  private final List<String> problems = new ArrayList<>();
+  private int finalAfter = Integer.MAX_VALUE;
+
+  /** Prepares a run in an empty folder. */
+  public ClusterRun(
+      RunFolder folder,
+      Manifest manifest,
+      RunSettings settings,
+      Workload workload,
+      RunListener listener)
+      throws IOException {
+    this.folder = folder;
+    this.manifest = manifest;
+    this.settings = settings;
+    this.workload = workload;
+    this.listener = listener;
+    random = new SplittableRandom(manifest.seed());
+    journal = new Journal(folder, manifest, loop::micros);
+    router =
+        new Router(
+            loop,
+            journal,
+            settings.latency(),
+            settings.maxMessages(),
+            Services.create(random.nextLong()),
+            random.split(),
+            listener);
+    clients = new Clients(loop, router, workload, manifest.timeoutMillis(), random.split());
+  }
+
+  /**
+   * Runs it. What the nodes do wrong is saved, not thrown.
+   *
+   * @throws IOException if the run cannot be saved
+   */
+  public void run() throws IOException {
+    addNodes();
+    try {
+      showProgress();
+      router.nodes().forEach(Node::start);
+      awaitReady();
+      clients.start(settings.concurrency(), settings.rate());
+      new Nemesis(loop, router, clients, journal, settings.timeLimitMillis())
+          .run(settings.faults(), random.split());
+      clients.stop();
+      finish();
+    } catch (RunAbortedException e) {
+      problems.add(String.valueOf(e.getMessage()));
+    } catch (UncheckedIOException e) {
+      throw Objects.requireNonNull(e.getCause());
+    }
+    journal.end(problems, Math.min(finalAfter, journal.lines()));
+  }
+
+  /** Cuts the run short. */
+  public void interrupt() {
+    loop.execute(
+        () -> {
+          throw RunAbortedException.interrupted();
+        });
+  }
+
+  private void addNodes() throws IOException {
+    List<String> names = Names.nodes(manifest.nodes());
+    for (String name : names) {
+      ObjectNode init = Json.MAPPER.createObjectNode().put("type", "init").put("node_id", name);
+      names.forEach(init.putArray("node_ids")::add);
+      List<ObjectNode> setup = new ArrayList<>(workload.setup(name, names));
+      setup.addFirst(init);
+      Path data = Files.createDirectories(folder.data(name));
+      Node.Launch launch =
+          new Node.Launch(manifest.command(), data, setup, settings.initTimeoutMillis());
+      ErrorLog errors = new ErrorLog(folder.stderr(name), line -> listener.logged(name, line));
+      router.add(new Node(name, launch, errors, loop, router));
+    }
+  }
+
+  /** A node that does not get ready aborts the run by its own timer. */
+  private void awaitReady() {
+    router.nodes().forEach(node -> loop.await(node::isReady, Integer.MAX_VALUE));
+  }
+
+  private void finish() {
+    awaitReady();
+    loop.await(clients::areIdle, Integer.MAX_VALUE);
+    if (workload.hasFinalRequests()) {
+      loop.sleep(settings.recoveryMillis());
+      finalAfter = journal.lines();
+      clients.startFinal();
+      if (!loop.await(clients::areIdle, FINAL_REQUESTS_MILLIS)) {
+        problems.add("the final requests did not end within two minutes");
+      }
+    }
+    loop.sleep(LATE_REPLY_MILLIS);
+    List<Node> nodes = router.nodes();
+    loop.await(() -> nodes.stream().noneMatch(Node::isSilent), settings.initTimeoutMillis());
+    nodes.stream().filter(Node::isSilent).map(Node::describeSilence).forEach(problems::add);
+    nodes.forEach(Node::kill);
+    nodes.forEach(Node::drain);
+  }
+
+  private void showProgress() {
+    listener.progressed(loop.millis(), journal.lines());
+    loop.schedule(PROGRESS_MILLIS, this::showProgress);
+  }
+
+  /** Ends all processes. */
+  @Override
+  public void close() throws IOException {
+    try (journal) {
+      // First, because closing a file may fail.
+      router.nodes().stream().filter(Node::isUp).forEach(Node::kill);
+      for (Node node : router.nodes()) {
+        node.close();
+      }
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package dev.lockstep.cluster.internal.store;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.lockstep.cluster.internal.protocol.Json;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedOutputStream;
+
+/**
+ * Writes a run while it happens. Not thread-safe. Methods that record throw {@link
+ * UncheckedIOException}; the names that they are given must need no escapes in JSON.
+ */
+public final class Journal implements Closeable {
+
+  private final RunFolder folder;
+  private final Manifest manifest;
+  private final LongSupplier clockMicros;
+  private final CheckedOutputStream messages;
+  private final CheckedOutputStream events;
+  private int lines;
+
+  /** Begins a run in an empty folder. */
+  public Journal(RunFolder folder, Manifest manifest, LongSupplier clockMicros) throws IOException {
+    this.folder = folder;
+    this.manifest = manifest;
+    this.clockMicros = clockMicros;
+    messages = create(folder.messages());
+    events = create(folder.events());
+    folder.write(manifest);
+  }
+
+  private static CheckedOutputStream create(Path file) throws IOException {
+    OutputStream output = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
+    return new CheckedOutputStream(new BufferedOutputStream(output, 1 << 16), new CRC32());
+  }
+
+  /** Returns the number of messages so far. */
+  public int lines() {
+    return lines;
+  }
+
+  /** Records a message that {@code sender} sent in the name of {@code src}; returns its line. */
+  public int message(String sender, String src, String dest, byte[] body) {
+    String via = sender.equals(src) ? "" : "\",\"via\":\"" + sender;
+    write(messages, "\"src\":\"" + src + via + "\",\"dest\":\"" + dest + "\",\"body\":", body);
+    return ++lines;
+  }
+
+  /** Records what happened to the message in {@code line}. */
+  public void event(String name, int line) {
+    event(name, "line", Integer.toString(line).getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** Records what happened to the cluster. */
+  public void event(String name, String text) {
+    event(name, "text", Json.bytes(JsonNodeFactory.instance.textNode(text)));
+  }
+
+  private void event(String name, String member, byte[] value) {
+    write(events, "\"after\":" + lines + ",\"event\":\"" + name + "\",\"" + member + "\":", value);
+  }
+
+  private void write(OutputStream file, String members, byte[] last) {
+    try {
+      file.write(Json.line("{\"time\":" + clockMicros.getAsLong() + "," + members, last));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Marks the run as completely saved; see {@link Manifest.End}. */
+  public void end(List<String> problems, int finalAfter) throws IOException {
+    close();
+    folder.write(
+        manifest.endedBy(
+            new Manifest.End(
+                problems,
+                finalAfter,
+                messages.getChecksum().getValue(),
+                events.getChecksum().getValue())));
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (events) {
+      messages.close();
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package dev.lockstep.cluster.internal.store;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Json;
+import dev.lockstep.cluster.internal.protocol.LineInput;
+import dev.lockstep.cluster.internal.protocol.Message;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.zip.CRC32;
+
+/** The files of a run, and how they are read. */
+public record RunFolder(Path path) {
+
+  /** More than a node's longest line takes with all its characters escaped. */
+  public static final int MAX_LINE_BYTES = 64 << 20;
+
+  /** Returns the file with a line for each message that was sent. */
+  public Path messages() {
+    return path.resolve("messages.jsonl");
+  }
+
+  Path events() {
+    return path.resolve("events.jsonl");
+  }
+
+  /** Returns the file of the {@link Manifest}. */
+  public Path manifest() {
+    return path.resolve("run.json");
+  }
+
+  /** Returns the folder that belongs to a node. */
+  public Path data(String node) {
+    return path.resolve("nodes").resolve(node);
+  }
+
+  /** Returns the file with a node's standard error. */
+  public Path stderr(String node) {
+    return path.resolve("nodes").resolve(node + ".log");
+  }
+
+  /** Returns at most so many bytes from the end of a node's standard error. */
+  public String stderrTail(String node, int maxBytes) throws IOException {
+    if (!Files.exists(stderr(node))) {
+      return "";
+    }
+    try (RandomAccessFile file = new RandomAccessFile(stderr(node).toFile(), "r")) {
+      byte[] tail = new byte[(int) Math.min(maxBytes, file.length())];
+      file.seek(file.length() - tail.length);
+      file.readFully(tail);
+      return (tail.length < file.length() ? "…" : "") + new String(tail, StandardCharsets.UTF_8);
+    }
+  }
+
+  /**
+   * Reads the manifest.
+   *
+   * @throws IOException also if it is damaged or of another version
+   */
+  public Manifest readManifest() throws IOException {
+    try (InputStream input = Files.newInputStream(manifest())) {
+      JsonNode json = Json.MAPPER.readTree(input);
+      if (json.path("version").asInt() != Manifest.VERSION) {
+        throw new IOException(
+            "this is not a run of version " + Manifest.VERSION + "; a newer Lockstep may read it");
+      }
+      return Json.MAPPER.treeToValue(json, Manifest.class);
+    } catch (JsonProcessingException e) {
+      throw new IOException("this description of a run is damaged", e);
+    }
+  }
+
+  void write(Manifest content) throws IOException {
+    Path fresh = path.resolve("run.json.new");
+    Files.writeString(
+        fresh, Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(content) + "\n");
+    Files.move(fresh, manifest(), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Reads the messages up to the first damaged line; returns the checksum, or -1 after damage. */
+  public long readMessages(Consumer<Message> consumer) throws IOException {
+    return read(
+        messages(),
+        (line, json) -> {
+          if (json.path("body") instanceof ObjectNode body) {
+            String sender = json.path(json.has("via") ? "via" : "src").asText();
+            consumer.accept(
+                new Message(
+                    line, json.path("time").asLong(), sender, json.path("dest").asText(), body));
+          }
+        });
+  }
+
+  /** Does the same for the events. */
+  public long readEvents(Consumer<RunEvent> consumer) throws IOException {
+    return read(
+        events(),
+        (line, json) ->
+            consumer.accept(
+                new RunEvent(
+                    json.path("time").asLong(),
+                    json.path("after").asInt(),
+                    json.path("event").asText(),
+                    json.path("line").asInt(),
+                    json.path("text").asText())));
+  }
+
+  private static long read(Path file, BiConsumer<Integer, JsonNode> consumer) throws IOException {
+    CRC32 checksum = new CRC32();
+    try (InputStream input = Files.newInputStream(file)) {
+      LineInput lines = new LineInput(input, MAX_LINE_BYTES);
+      int number = 0;
+      for (LineInput.Line line = lines.next(); line != null; line = lines.next()) {
+        consumer.accept(++number, Json.MAPPER.readTree(line.bytes()));
+        checksum.update(line.bytes());
+        checksum.update('\n');
+      }
+    } catch (JsonProcessingException e) {
+      return -1;
+    }
+    return checksum.getValue();
+  }
+}

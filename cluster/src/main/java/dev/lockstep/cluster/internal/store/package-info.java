@@ -1,0 +1,5 @@
+/** The folder of a saved run. docs/cluster.md describes its format. */
+@NullMarked
+package dev.lockstep.cluster.internal.store;
+
+import org.jspecify.annotations.NullMarked;
