@@ -59,7 +59,7 @@ class JoinsTest {
 
   @Test
   void a_request_is_not_answered_in_the_next_run() throws Exception {
-    String header = "{\"lockstep-trace\":1,\"spec\":\"Copies\"}\n";
+    String header = "{\"lockstep-trace\":1,\"spec\":\"Copies\",\"constants\":{}}\n";
 
     assertEnds(
         Copies.report(MAPPING, header + LOG + header + STORED).runs().get(1).validation(),
@@ -141,7 +141,7 @@ class JoinsTest {
         """;
     String log =
         """
-        {"lockstep-trace":1,"spec":"Copies"}
+        {"lockstep-trace":1,"spec":"Copies","constants":{}}
         {"action":"hello","args":["a","b"]}
         {"action":"ask","node":"a","args":[1]}
         {"action":"done","args":[1]}

@@ -1,0 +1,159 @@
+package dev.lockstep.cli.internal.validate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The mappings that come with {@code raft-wire}. The logs have ' for ". */
+class ReadyMappingsTest {
+
+  private static final String INIT = message("c0", "n0", "init", "'node_ids':['n0','n1','n2']");
+  private static final String ENTRY = "[{'term':1,'op':{'key':9007199254740993,'value':1.5}}]";
+  private static final String CONFIRMED =
+      INIT + election(1, 1, 0) + append(2, 1, 1, 0, ENTRY) + answer(2, 1, true);
+
+  private static final String ETCD_OFFERED =
+      event("InitState", "'log':0")
+          + event("BecomeCandidate", "'conf':[['1','2','3'],[]]")
+          + sent("RequestVoteRequest", "MsgVote", 1, 2, "'index':3,'logTerm':1")
+          + sent("RequestVoteResponse", "MsgVoteResp", 2, 1, "'reject':false")
+          + sent(
+              "AppendEntriesRequest",
+              "MsgApp",
+              1,
+              2,
+              "'index':3,'logTerm':1,'entries':1,'commit':3");
+  private static final String ETCD_SNAPSHOT =
+      sent("AppendEntriesRequest", "MsgSnap", 1, 3, "'index':0,'logTerm':0,'entries':4");
+
+  @TempDir Path directory;
+
+  private static String message(String src, String dest, String type, String fields) {
+    return "{'src':'%s','dest':'%s','body':{'type':'%s',%s}}\n".formatted(src, dest, type, fields);
+  }
+
+  private static String election(int term, int lastIndex, int lastTerm) {
+    return message(
+            "n0",
+            "n1",
+            "request_vote",
+            "'msg_id':1,'term':%s,'last_log_index':%s,'last_log_term':%s"
+                .formatted(term, lastIndex, lastTerm))
+        + message(
+            "n1", "n0", "request_vote_res", "'in_reply_to':1,'vote_granted':true,'term':" + term);
+  }
+
+  private static String append(int id, int term, int prevIndex, int prevTerm, String entries) {
+    return message(
+        "n0",
+        "n1",
+        "append_entries",
+        "'msg_id':%s,'term':%s,'prev_log_index':%s,'prev_log_term':%s,'leader_commit':0,'entries':%s"
+            .formatted(id, term, prevIndex, prevTerm, entries));
+  }
+
+  private static String answer(int id, int term, boolean success) {
+    return message(
+        "n1",
+        "n0",
+        "append_entries_res",
+        "'in_reply_to':%s,'term':%s,'success':%s".formatted(id, term, success));
+  }
+
+  private static String event(String name, String fields) {
+    return "{'tag':'trace','event':{'name':'%s','nid':'1',%s}}\n".formatted(name, fields);
+  }
+
+  private static String sent(String name, String type, int from, int to, String fields) {
+    return event(
+        "Send" + name,
+        "'msg':{'type':'%s','term':2,'from':'%s','to':'%s',%s}".formatted(type, from, to, fields));
+  }
+
+  private static String etcdAnswer(int from, boolean reject) {
+    return sent("AppendEntriesResponse", "MsgAppResp", from, 1, "'index':4,'reject':" + reject);
+  }
+
+  private String validate(String mapping, String log) throws IOException {
+    Path file = Files.writeString(directory.resolve("log.jsonl"), log.replace('\'', '"'));
+    CommandRun run = CommandRun.of("validate", "raft-wire", "--mapping", mapping, file.toString());
+    return run.out() + run.err();
+  }
+
+  @Test
+  void a_follower_may_not_lack_what_it_confirmed() throws Exception {
+    assertThat(validate("maelstrom", CONFIRMED + append(3, 1, 2, 1, "null") + answer(3, 1, false)))
+        .contains(": violated", "line 5", "line 7");
+  }
+
+  @Test
+  void a_refusal_may_answer_a_request_from_before_a_restart() throws Exception {
+    String restarted =
+        CONFIRMED
+            + INIT
+            + election(2, 2, 1)
+            + append(2, 2, 2, 1, "[]")
+            + answer(2, 2, true)
+            + append(2, 2, 2, 1, "[]");
+
+    assertThat(validate("maelstrom", restarted + answer(2, 2, false))).contains(": holds");
+  }
+
+  @Test
+  void values_are_compared_however_they_are_written() throws Exception {
+    String same = "[{'op':{'value':15e-1,'from':null,'key':9007199254740993},'term':1}]";
+    String log =
+        CONFIRMED + append(3, 1, 1, 0, same) + append(4, 1, 1, 0, same.replace("993", "992"));
+
+    assertThat(validate("maelstrom", log)).contains(": violated", "(line 7");
+  }
+
+  @Test
+  void what_is_not_understood_does_not_hold() throws Exception {
+    assertThat(validate("maelstrom", CONFIRMED + message("n0", "n1", "catch_up", "'term':1")))
+        .contains(": inconclusive", "line 6", "catch_up");
+    assertThat(validate("maelstrom", INIT + message("n0", "n1", "write", "'key':1")))
+        .contains("no events");
+  }
+
+  @Test
+  void a_log_without_its_start_is_refused() throws Exception {
+    assertThat(validate("maelstrom", election(1, 1, 0) + INIT))
+        .contains("the constant Server from the event init");
+  }
+
+  @Test
+  void etcd_holds_with_a_snapshot_up_to_a_change_of_members() throws Exception {
+    String log =
+        ETCD_OFFERED
+            + etcdAnswer(2, false)
+            + ETCD_SNAPSHOT
+            + etcdAnswer(3, false)
+            + event("ChangeConf", "'log':4");
+
+    assertThat(validate("etcd", log)).contains(": inconclusive (6 events matched", "members");
+  }
+
+  @Test
+  void etcd_may_not_send_a_snapshot_of_what_is_not_committed() throws Exception {
+    assertThat(validate("etcd", ETCD_OFFERED + ETCD_SNAPSHOT)).contains(": violated", "(line 6");
+  }
+
+  @Test
+  void etcd_is_not_blamed_for_an_answer_that_a_crash_kept_it_from_sending() throws Exception {
+    String log =
+        ETCD_OFFERED + etcdAnswer(2, false) + event("InitState", "'log':3") + etcdAnswer(2, true);
+
+    assertThat(validate("etcd", log)).contains(": inconclusive", "from line 7");
+  }
+
+  @Test
+  void an_unknown_name_leads_to_the_known_ones() throws Exception {
+    assertThat(validate("malstrom", INIT)).contains("no such mapping file", "etcd, maelstrom");
+  }
+}
