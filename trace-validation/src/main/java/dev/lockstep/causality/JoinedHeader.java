@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What the headers of several logs say together. */
 final class JoinedHeader {
@@ -30,7 +31,7 @@ final class JoinedHeader {
         headers.getFirst().line(),
         one("spec", TraceHeader::spec),
         one("protocol", TraceHeader::protocol),
-        all("constant ", TraceHeader::constants, JoinedHeader::sameConstant),
+        constants(),
         one("seed", TraceHeader::seed),
         one("run", TraceHeader::run),
         all("initial value of ", TraceHeader::state, LoggedValue::equals),
@@ -38,6 +39,39 @@ final class JoinedHeader {
             "first value of ",
             TraceHeader::start,
             (one, other) -> unordered(one).equals(unordered(other))));
+  }
+
+  /** A constant {@code Name+} has elements of the set {@code Name}, to which each log may add. */
+  private SortedMap<String, LoggedValue> constants() throws TraceException {
+    SortedMap<String, LoggedValue> joined =
+        all("constant ", header -> constants(header, false), JoinedHeader::sameConstant);
+    for (int log = 0; log < headers.size(); log++) {
+      for (Map.Entry<String, LoggedValue> part : constants(headers.get(log), true).entrySet()) {
+        String name = part.getKey().substring(0, part.getKey().length() - 1);
+        if (!(part.getValue() instanceof LoggedValue.Items more)
+            || !(joined.getOrDefault(name, more) instanceof LoggedValue.Items known)) {
+          throw new TraceException(
+              sources.get(log).name(),
+              headers.get(log).line(),
+              0,
+              part.getKey() + " adds elements to the set " + name + ", so both must be arrays",
+              null);
+        }
+        joined.put(
+            name,
+            new LoggedValue.Items(
+                Stream.concat(known.values().stream(), more.values().stream())
+                    .distinct()
+                    .toList()));
+      }
+    }
+    return joined;
+  }
+
+  private static Map<String, LoggedValue> constants(TraceHeader header, boolean parts) {
+    Map<String, LoggedValue> some = new TreeMap<>(header.constants());
+    some.keySet().removeIf(name -> name.endsWith("+") != parts);
+    return some;
   }
 
   private <V> Optional<V> one(String name, Function<TraceHeader, Optional<V>> field)

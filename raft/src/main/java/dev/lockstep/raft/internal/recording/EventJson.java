@@ -1,5 +1,7 @@
 package dev.lockstep.raft.internal.recording;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.lockstep.consensus.raft.Configuration;
 import dev.lockstep.consensus.raft.Disk;
 import dev.lockstep.consensus.raft.Entry;
@@ -11,6 +13,7 @@ import dev.lockstep.consensus.raft.Value;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
 import java.lang.reflect.RecordComponent;
+import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,7 +24,6 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -59,17 +61,11 @@ final class EventJson {
     this.checksum = checksum;
     this.onNewName = onNewName;
     this.node = name(node);
-    this.segment =
-        escape(
-            node.name()
-                .replace("~", "~0")
-                .replace("/", "~1")
-                .replace("(", "~2")
-                .replace(")", "~3"));
+    this.segment = text(node);
   }
 
   static String declaration(NodeId server) {
-    return HEADER.formatted("\"Server+\":[\"" + escape(server.name()) + "\"]");
+    return HEADER.formatted("\"Server+\":[\"" + text(server) + "\"]");
   }
 
   String header(Collection<NodeId> founders) {
@@ -213,7 +209,7 @@ final class EventJson {
           if (!added.equals(Raft.NOBODY)) {
             onNewName.accept(added);
           }
-          return '"' + escape(added.name()) + '"';
+          return '"' + text(added) + '"';
         });
   }
 
@@ -221,13 +217,10 @@ final class EventJson {
     return IntStream.range(0, count).mapToObj(n -> new Value(letter + n));
   }
 
-  private static String escape(String text) {
-    return text.chars()
-        .mapToObj(
-            c ->
-                c < ' ' || c > '~' || c == '"' || c == '\\'
-                    ? "\\u%04x".formatted(c)
-                    : Character.toString(c))
-        .collect(Collectors.joining());
+  /** With the mark, each name is a string in the spec. Otherwise some would be model values. */
+  private static String text(NodeId server) {
+    return server.equals(Raft.NOBODY)
+        ? server.name()
+        : "@" + URLEncoder.encode(server.name(), UTF_8);
   }
 }

@@ -1,0 +1,158 @@
+package dev.lockstep.conformance.consensus;
+
+import static dev.lockstep.conformance.internal.Steps.withState;
+
+import dev.lockstep.conformance.Constants;
+import dev.lockstep.conformance.consensus.RaftServiceCode.Server;
+import dev.lockstep.consensus.raft.Input;
+import dev.lockstep.consensus.raft.Log;
+import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.consensus.raft.PreVote.Touch;
+import dev.lockstep.consensus.raft.RaftService;
+import dev.lockstep.consensus.raft.ReadIndex;
+import dev.lockstep.consensus.raft.Role;
+import dev.lockstep.consensus.raft.Snapshot;
+import dev.lockstep.consensus.raft.State;
+import dev.lockstep.consensus.raft.Transfer.Target;
+import dev.lockstep.core.Action;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.core.Step;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.mutants.Mutants;
+import java.util.List;
+import java.util.Optional;
+
+/** Wrong versions of a service, in each of which one extension overlooks another. */
+final class RaftServiceMutants {
+
+  /** What a wrong server does, in terms of the right one. */
+  private interface Fault {
+    Optional<Step<State, Message>> step(RaftService right, State state, Input input);
+  }
+
+  private RaftServiceMutants() {}
+
+  static List<Mutant<Message>> of(RaftServiceCode code) {
+    Mutants<Message> mutants = Mutants.of(code::cluster);
+    transfers(mutants);
+    members(mutants);
+    snapshots(mutants);
+    return mutants.all();
+  }
+
+  private static void transfers(Mutants<Message> mutants) {
+    add(
+        mutants,
+        "sticky-votes",
+        "whoever has a leader ignores the request for votes of a transfer, too",
+        (right, state, input) ->
+            input instanceof Input.Received(Message.RequestVote ignored)
+                    && (state.role() == Role.LEADER || state.extra(Touch.class).heard())
+                ? Optional.empty()
+                : right.step(state, input));
+    add(
+        mutants,
+        "sticky-target",
+        "the target of a transfer does not stand while it hears its leader",
+        (right, state, input) ->
+            input instanceof Input.Received(Message.TimeoutNow ignored)
+                    && state.extra(Touch.class).heard()
+                ? Optional.empty()
+                : right.step(state, input));
+    add(
+        mutants,
+        "changes-in-transfer",
+        "a leader that hands over still removes servers",
+        (right, state, input) ->
+            input instanceof Input.RemoveServer
+                ? right
+                    .step(with(state, Target.NONE), input)
+                    .map(step -> withState(step, with(step.state(), state.extra(Target.class))))
+                : right.step(state, input));
+  }
+
+  private static void members(Mutants<Message> mutants) {
+    add(
+        mutants,
+        "retired-stays",
+        "a removed leader stays as long as it hears a quorum",
+        (right, state, input) ->
+            input instanceof Input.StepDown
+                    && right.step(state, new Input.CheckQuorum()).isPresent()
+                ? Optional.empty()
+                : right.step(state, input));
+    add(
+        mutants,
+        "reads-by-contact",
+        "a leader takes those whom it has heard lately for having confirmed a read",
+        (right, state, input) -> {
+          ReadIndex.Reads reads = state.extra(ReadIndex.Reads.class);
+          if (input instanceof Input.AnswerRead(Object read)
+              && right.step(state, new Input.CheckQuorum()).isPresent()) {
+            Action action = Action.of("AnswerRead", right.i(), read, state.commitIndex());
+            return reads
+                .find(read)
+                .map(found -> new Step<>(action, with(state, reads.without(found)), List.of()));
+          }
+          return right.step(state, input);
+        });
+    mutants.add(
+        "newcomer-founds",
+        "a new server takes itself for the only voter until it gets a configuration",
+        constants ->
+            RaftServiceCode.cluster(
+                constants,
+                (i, all) ->
+                    all.nodes("InitialVoters").contains(i)
+                        ? new Server(i, all)
+                        : new Server(i, all, List.of(i))));
+  }
+
+  private static void snapshots(Mutants<Message> mutants) {
+    mutants.never(
+        "refusal-is-silence",
+        "a follower that waits for a snapshot does not count in check quorum",
+        "NoteContact");
+    mutants.replace(
+        "snapshot-unheard",
+        "a snapshot does not count as word from the leader",
+        Server.class,
+        "RcvInstallSnapshot",
+        step -> withState(step, with(step.state(), Touch.NONE)));
+    mutants.replace(
+        "forgets-voters",
+        "a snapshot is only a handle, without the configuration",
+        Server.class,
+        "Compact",
+        step -> {
+          Log log = step.state().log();
+          Snapshot bare = new Snapshot(log.snapshot().index(), log.snapshot().term(), List.of());
+          return withState(step, step.state().with(log.compact(bare)));
+        });
+  }
+
+  /** Replaces what the extension remembers whose memory is of the same class. */
+  private static State with(State state, Object extra) {
+    return state.withExtras(
+        state.extras().stream()
+            .map(old -> extra.getClass().isInstance(old) ? extra : old)
+            .toList());
+  }
+
+  private static void add(Mutants<Message> mutants, String id, String about, Fault fault) {
+    mutants.add(
+        id,
+        about,
+        constants -> RaftServiceCode.cluster(constants, (i, all) -> wrong(i, all, fault)));
+  }
+
+  private static Server wrong(NodeId i, Constants constants, Fault fault) {
+    Server right = new Server(i, constants);
+    return new Server(i, constants) {
+      @Override
+      public Optional<Step<State, Message>> step(State state, Input input) {
+        return fault.step(right, state, input);
+      }
+    };
+  }
+}

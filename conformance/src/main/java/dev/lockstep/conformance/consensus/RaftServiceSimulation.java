@@ -1,0 +1,99 @@
+package dev.lockstep.conformance.consensus;
+
+import dev.lockstep.conformance.NodeStatus;
+import dev.lockstep.conformance.World;
+import dev.lockstep.conformance.consensus.raftprevote.RaftPreVoteBinding;
+import dev.lockstep.conformance.consensus.raftreadindex.ReadHistory;
+import dev.lockstep.conformance.consensus.raftreadindex.ReadIndexBinding;
+import dev.lockstep.conformance.consensus.rafttransfer.RaftTransferBinding;
+import dev.lockstep.consensus.raft.Input;
+import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.consensus.raft.Raft;
+import dev.lockstep.consensus.raft.ReadIndex;
+import dev.lockstep.consensus.raft.Role;
+import dev.lockstep.consensus.raft.State;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.simulation.Property;
+import dev.lockstep.simulation.Simulated;
+import dev.lockstep.simulation.Subject;
+import dev.lockstep.trace.Place;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Simulates a service with the timers and the properties of its extensions. */
+final class RaftServiceSimulation {
+
+  /** These speak of what the service does differently, or of logs without snapshots. */
+  private static final Set<String> GIVEN_UP =
+      Set.of(
+          "PreVotedByQuorum",
+          "ContentWithLeader",
+          "StepsDownInNeed",
+          "GoesOnInContact",
+          "LinearizableReads");
+
+  private RaftServiceSimulation() {}
+
+  static Subject<Message> subject(RaftServiceCode code, int size) {
+    Subject<Message> log = new RaftMembershipSnapshotCode().subject(size);
+    Subject<Message> elections = new RaftPreVoteBinding().subject(size);
+    Subject<Message> reads = new ReadIndexBinding().subject(size);
+    Subject<Message> transfers = new RaftTransferBinding().subject(size);
+    Map<String, Object> constants = new TreeMap<>(log.constants());
+    constants.putAll(reads.constants());
+    constants.remove("ImageSize");
+    Map<Class<?>, Subject<Message>> timers = new LinkedHashMap<>();
+    Stream.of(
+            Input.Compact.class,
+            Input.SendChunk.class,
+            Input.AddLearner.class,
+            Input.PromoteLearner.class,
+            Input.RemoveServer.class)
+        .forEach(input -> timers.put(input, log));
+    Stream.of(Input.Read.class, Input.ConfirmReads.class, Input.AnswerRead.class, Input.Apply.class)
+        .forEach(input -> timers.put(input, reads));
+    Stream.of(
+            Input.TransferLeadership.class, Input.SendTimeoutNow.class, Input.AbandonTransfer.class)
+        .forEach(input -> timers.put(input, transfers));
+    List<String> logged =
+        code.variables().keySet().stream().filter(name -> !name.equals("msgs")).toList();
+    return Simulated.of(code, constants, log.bounds())
+        .waiting(
+            input -> timers.getOrDefault(input.getClass(), elections).timer(Raft.NOBODY, input))
+        .waitingAnew((input, step) -> elections.restarts(Raft.NOBODY, input, step))
+        .checking(properties(List.of(log, elections, reads, transfers)))
+        .logging(node -> logged.stream().map(name -> Place.of(name, node.name())).toList())
+        .until("EveryoneCatchesUp", log::isDone)
+        .withOutcomes(log.outcomes(), log::outcome);
+  }
+
+  private static List<Property<Message>> properties(List<Subject<Message>> parts) {
+    Map<String, Property<Message>> all = new LinkedHashMap<>();
+    parts.forEach(part -> part.properties().forEach(one -> all.putIfAbsent(one.name(), one)));
+    all.keySet().removeAll(GIVEN_UP);
+    all.put(
+        "LinearizableReads",
+        Property.step("LinearizableReads", RaftServiceSimulation::linearizableReads));
+    return List.copyOf(all.values());
+  }
+
+  /** A leader that has a read no more, and leads on, has answered it with all that is committed. */
+  private static boolean linearizableReads(World<Message> before, World<Message> after) {
+    for (NodeId i : before.nodes()) {
+      if (before.used() instanceof ReadHistory history
+          && before.status(i) instanceof NodeStatus.Up(State was)
+          && after.status(i) instanceof NodeStatus.Up(State is)
+          && is.role() == Role.LEADER
+          && was.extra(ReadIndex.Reads.class).waiting().stream()
+              .filter(read -> !is.extra(ReadIndex.Reads.class).waiting().contains(read))
+              .anyMatch(read -> was.commitIndex() < history.floor(i, read.read()))) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

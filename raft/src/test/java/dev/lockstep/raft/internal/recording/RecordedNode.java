@@ -1,0 +1,87 @@
+package dev.lockstep.raft.internal.recording;
+
+import dev.lockstep.consensus.raft.Disk;
+import dev.lockstep.consensus.raft.Input;
+import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.consensus.raft.RaftService;
+import dev.lockstep.consensus.raft.State;
+import dev.lockstep.core.NodeId;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A core with a recorder, whose steps are saved and released when a test says so. */
+final class RecordedNode implements Closeable {
+
+  record Packet(Message message, Stamp stamp) {}
+
+  final RaftService core;
+  State state;
+  Disk disk;
+
+  private final Path folder;
+  private final List<NodeId> founders;
+  private final List<Packet> held = new ArrayList<>();
+  private Recorder recorder;
+  private long mark;
+
+  RecordedNode(Path folder, NodeId name, List<NodeId> founders) throws IOException {
+    this.folder = folder;
+    this.founders = founders;
+    core = new RaftService(name, founders);
+    state = core.initial();
+    disk = state.disk();
+    recorder = Recorder.open(folder, name, founders, disk, Object::hashCode);
+  }
+
+  /** Takes a step for each input that is enabled. */
+  void give(Input... inputs) {
+    for (Input input : inputs) {
+      core.step(state, input)
+          .ifPresent(
+              step -> {
+                state = step.state();
+                mark = recorder.took(step);
+                step.messages().forEach(m -> held.add(new Packet(m, recorder.stamp(m))));
+              });
+    }
+  }
+
+  void receive(Packet packet) {
+    if (recorder.admits(packet.message(), packet.stamp())) {
+      give(new Input.Received(packet.message()));
+    }
+  }
+
+  void beginSave() {
+    recorder.beforeSave();
+  }
+
+  void save() {
+    beginSave();
+    disk = state.disk();
+  }
+
+  List<Packet> release() {
+    recorder.release(mark);
+    List<Packet> packets = List.copyOf(held);
+    held.clear();
+    return packets;
+  }
+
+  /** Closing writes nothing, so the files are those of a process that is killed. */
+  void crashAndRestart() throws IOException {
+    close();
+    held.clear();
+    mark = 0;
+    state = core.restart(disk).state();
+    recorder = Recorder.open(folder, core.i(), founders, disk, Object::hashCode);
+  }
+
+  @Override
+  public void close() throws IOException {
+    recorder.close();
+  }
+}

@@ -1,0 +1,59 @@
+------------------------ MODULE RaftServiceInvariants -----------------------
+(***************************************************************************)
+(* The auxiliary invariants of Raft and of the five extensions, as far as  *)
+(* they apply together.  They fail in the step that is wrong.              *)
+(***************************************************************************)
+EXTENDS RaftService, RaftPreVoteInvariants
+
+OfImages == INSTANCE RaftMembershipSnapshotInvariants WITH
+  ImageSize <- 1, incoming <- NothingIncoming, nextOffset <- NoOffsets
+
+OfReads == INSTANCE RaftReadIndexInvariants WITH lastApplied <- commitIndex
+
+OfTransfers == INSTANCE RaftTransferInvariants
+
+-----------------------------------------------------------------------------
+SnapshotsAreSound ==
+  /\ S!SnapshotIsCommitted
+  /\ OfImages!OfSnapshots!ChunksAreOf(OfImages!LastChange)
+
+ChangesAreSound == OfImages!LatestVotersDecide /\ S!OneChangeAtATime
+
+TouchIsSound == TouchByRole /\ PreVotesAreForNextTerm /\ OnlyAskersCount /\ TouchIsOfThisTerm
+
+\* The entry at which a read arrived may be in the snapshot by now.
+ReadsAreSound ==
+  /\ I!OnlyLeadersRead /\ I!RoundsAreAsked /\ I!AckIsOfTheTerm /\ OfReads!RoundsInFlightHaveBegun
+  /\ \A i \in Server : \A w \in reads[i] :
+       w.index <= commitIndex[i] /\ TermAt(i, Max(w.index, snapshot[i].index)) = currentTerm[i]
+
+TransfersAreSound ==
+  T!OnlyLeadersTransfer /\ OfTransfers!TargetIsAnother /\ OfTransfers!ToldHasCaughtUp
+
+ServiceInv ==
+  /\ ElectionInv /\ ReplicationInv /\ LogMatching
+  /\ SnapshotsAreSound /\ ChangesAreSound /\ TouchIsSound /\ ReadsAreSound /\ TransfersAreSound
+
+-----------------------------------------------------------------------------
+LogStepHasReason(i) ==
+  /\ OfImages!OfSnapshots!ReplacesPrefix(i)
+  /\ OfImages!OfSnapshots!Compacts(i) =>
+       snapshot'[i].image = OfImages!LastChange(i, snapshot'[i].index)
+  /\ log'[i] # log[i] => OfImages!OfMembers!ChangesOneServer(i)
+
+LeaderStepHasReason(i) ==
+  /\ role'[i] = "leader" =>
+       /\ OfReads!ReadsFromNow(i)
+       /\ OfReads!CountsAcksOfItsTerm(i)
+       /\ OfReads!AnswersConfirmedReads(i)
+       /\ transferTo[i] # Nobody => LastIndex(i)' = LastIndex(i)
+  /\ Leader(i) /\ role'[i] = "follower" /\ currentTerm'[i] = currentTerm[i] =>
+       S!M!Retired(i) \/ ~ DecideFor(i, contacts[i] \cup {i})
+
+ServiceStepsHaveReasons ==
+  [][/\ StepHasReason
+     /\ OfTransfers!TransferStepHasReason
+     /\ \A m \in JustSent : OfReads!AnswersInItsTerm(m) /\ (m.type = "Appended" => heard'[m.from])
+     /\ \A i \in Server :
+          CountsWhoAnswered(i) /\ LogStepHasReason(i) /\ LeaderStepHasReason(i)]_serviceVars
+=============================================================================
