@@ -37,22 +37,22 @@ final class Findings {
   }
 
   void violation(String name, String sentence, Call... evidence) {
-    violation(name, List.of(sentence), List.of(evidence));
+    violation(name, sentence, List.of(evidence));
   }
 
   void violation(Violation found) {
-    violation(found.name(), List.of(found.sentence()), callsOf(found.operations().stream()));
+    violation(found.name(), found.sentence(), callsOf(found.operations().stream()));
   }
 
-  void violation(String name, List<String> sentences, List<Call> evidence) {
-    if (counts.merge(name, 1, Integer::sum) > SHOWN) {
-      return;
-    }
-    violations.add(name + ": " + sentences.getFirst());
-    sentences.stream().skip(1).forEach(sentence -> violations.add("  " + sentence));
-    for (Call call : new LinkedHashSet<>(evidence)) {
-      violations.add("  " + describe(call));
-      lines.add(call.reply().orElse(call.request()).line());
+  void violation(String name, String sentence, List<Call> evidence) {
+    violation(name, sentence, evidence, evidence.stream().distinct().map(Findings::describe));
+  }
+
+  void violation(String name, String sentence, List<Call> evidence, Stream<String> details) {
+    if (counts.merge(name, 1, Integer::sum) <= SHOWN) {
+      violations.add(name + ": " + sentence);
+      details.forEach(detail -> violations.add("  " + detail));
+      evidence.forEach(call -> lines.add(call.reply().orElse(call.request()).line()));
     }
   }
 

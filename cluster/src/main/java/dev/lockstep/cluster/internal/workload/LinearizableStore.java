@@ -113,7 +113,7 @@ final class LinearizableStore extends CheckedWorkload {
         failure.window().stream().skip(Math.max(0, failure.window().size() - SHOWN_CALLS));
     findings.violation(
         "not-linearizable",
-        List.of(sentence),
+        sentence,
         findings.callsOf(Stream.concat(Stream.of(failure.stuck()), latest)));
   }
 

@@ -8,6 +8,7 @@ import dev.lockstep.cluster.internal.protocol.Call;
 import dev.lockstep.cluster.internal.protocol.Message;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.Value;
 import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.transaction.Anomaly;
 import dev.lockstep.history.transaction.Isolation;
@@ -16,14 +17,16 @@ import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
 import dev.lockstep.history.transaction.Transaction;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Transactions on lists or registers, which have some levels of isolation. */
 final class Transactions extends CheckedWorkload {
@@ -110,8 +113,29 @@ final class Transactions extends CheckedWorkload {
         }
       }
     }
+    if (!findings.isViolated()) {
+      Calls.acknowledged(calls, "txn").forEach(call -> checkOwnWrites(call, findings));
+    }
     if (Calls.acknowledged(calls, "txn").stream().noneMatch(Transactions::readsAWrite)) {
       findings.warning("no transaction read anything that was written");
+    }
+  }
+
+  /** The weak levels presuppose this. On registers, it is also how interleaved writes show. */
+  private void checkOwnWrites(Call call, Findings findings) {
+    Map<Value, Value> written = new HashMap<>();
+    for (JsonNode step : Calls.reply(call).body().path("txn")) {
+      Value key = Bodies.value(step.path(1));
+      JsonNode value = step.path(2);
+      if (!isRead(step)) {
+        written.put(key, Bodies.value(value));
+      } else if (written.containsKey(key)
+          && !Bodies.value(items == Items.LISTS ? value.path(value.size() - 1) : value)
+              .equals(written.get(key))) {
+        findings.violation(
+            "own-write", "a transaction does not read its own last write to key " + key, call);
+        return;
+      }
     }
   }
 
@@ -124,11 +148,11 @@ final class Transactions extends CheckedWorkload {
   }
 
   private static void report(Anomaly anomaly, IsolationLevel level, Findings findings) {
-    List<String> sentences = new ArrayList<>(anomaly.sentences());
-    sentences.addFirst("the transactions do not meet " + level.word());
     findings.violation(
         anomaly.name(),
-        sentences,
-        findings.callsOf(anomaly.transactions().stream().map(Transaction::operation)));
+        "the transactions do not meet " + level.word(),
+        findings.callsOf(anomaly.transactions().stream().map(Transaction::operation)),
+        Stream.concat(
+            anomaly.transactions().stream().map(Transaction::line), anomaly.sentences().stream()));
   }
 }

@@ -1,0 +1,122 @@
+package dev.lockstep.cluster.internal.service;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.ErrorCode;
+import dev.lockstep.cluster.internal.protocol.Service;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ServicesTest {
+
+  /** A read finds 0 if the key is absent. */
+  private record Access(boolean isWrite, int key, int value) {
+    boolean appliesTo(int[] values) {
+      if (isWrite) {
+        values[key] = value;
+      }
+      return values[key] == value;
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lin-kv, true, true", "seq-kv, false, true", "lww-kv, false, false"})
+  void aStoreIsAsStrongAsItsNameAndNoStronger(
+      String name, boolean linearizable, boolean sequential) {
+    boolean alwaysLatest = true;
+    boolean alwaysOrdered = true;
+    for (int seed = 0; seed < 500; seed++) {
+      Service store = service(name, seed);
+      Random random = new Random(seed);
+      List<List<Access>> byNode = List.of(new ArrayList<>(), new ArrayList<>());
+      int[] latest = new int[2];
+      for (int i = 0; i < 12; i++) {
+        int node = random.nextInt(2);
+        int key = random.nextInt(2);
+        int value = 1 + random.nextInt(3);
+        boolean isWrite = random.nextBoolean();
+        ObjectNode reply =
+            store.handle(
+                "n" + node,
+                Bodies.of(isWrite ? "write" : "read").put("key", key).put("value", value));
+        Access access = new Access(isWrite, key, isWrite ? value : reply.path("value").asInt());
+        byNode.get(node).add(access);
+        alwaysLatest &= access.appliesTo(latest);
+      }
+      alwaysOrdered &= interleave(byNode.getFirst(), byNode.getLast(), new int[2]);
+    }
+    assertThat(List.of(alwaysLatest, alwaysOrdered)).containsExactly(linearizable, sequential);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"seq-kv", "lww-kv"})
+  void aWeakStoreConvergesAndFollowsItsSeed(String name) {
+    for (int seed = 0; seed < 20; seed++) {
+      List<Integer> reads = readsAfterWrites(service(name, seed));
+      assertThat(Set.copyOf(reads.subList(100, 120)))
+          .as("seed %d", seed)
+          .hasSize(1)
+          .doesNotContain(0);
+      assertThat(readsAfterWrites(service(name, seed))).isEqualTo(reads);
+    }
+  }
+
+  @Test
+  void casComparesByMeaningAndCreatesOnRequest() {
+    Service store = service("lin-kv", 0);
+    ObjectNode cas = Bodies.of("cas").put("key", 1).put("from", "2").put("to", 2);
+    assertThat(ErrorCode.of(store.handle("n0", cas))).contains(ErrorCode.KEY_DOES_NOT_EXIST);
+    assertThat(store.handle("n0", cas.put("create_if_not_exists", true)))
+        .isEqualTo(Bodies.of("cas_ok"));
+    assertThat(ErrorCode.of(store.handle("n0", cas))).contains(ErrorCode.PRECONDITION_FAILED);
+    assertThat(store.handle("n0", cas.put("from", 2.0))).isEqualTo(Bodies.of("cas_ok"));
+    assertThat(ErrorCode.of(store.handle("n0", Bodies.of("cas"))))
+        .contains(ErrorCode.MALFORMED_REQUEST);
+    assertThat(ErrorCode.of(store.handle("n0", Bodies.of("ts")))).contains(ErrorCode.NOT_SUPPORTED);
+  }
+
+  @Test
+  void timestampsGrowForAllSendersTogether() {
+    Service oracle = service("lin-tso", 0);
+    assertThat(
+            Stream.of("n0", "n1", "n0")
+                .map(node -> oracle.handle(node, Bodies.of("ts")).path("ts").asInt()))
+        .containsExactly(0, 1, 2);
+  }
+
+  private static List<Integer> readsAfterWrites(Service store) {
+    for (int value = 1; value < 50; value++) {
+      store.handle("n0", Bodies.of("write").put("key", 0).put("value", value));
+    }
+    return Stream.generate(
+            () -> store.handle("n1", Bodies.of("read").put("key", 0)).path("value").asInt())
+        .limit(120)
+        .toList();
+  }
+
+  private static boolean interleave(List<Access> one, List<Access> other, int[] values) {
+    return (one.isEmpty() && other.isEmpty())
+        || goesFirst(one, other, values.clone())
+        || goesFirst(other, one, values.clone());
+  }
+
+  private static boolean goesFirst(List<Access> one, List<Access> other, int[] values) {
+    return !one.isEmpty()
+        && one.getFirst().appliesTo(values)
+        && interleave(one.subList(1, one.size()), other, values);
+  }
+
+  private static Service service(String name, long seed) {
+    return requireNonNull(Services.create(seed).get(name));
+  }
+}
