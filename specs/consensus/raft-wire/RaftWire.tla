@@ -39,12 +39,14 @@ VARIABLES
   restarted,                \* restarted[i]: what stood[i] was at i's last restart
   leaders,                  \* by term: the leader, its voters, its log, its followers
   values,                   \* by index: the entries that were sent
+  images,                   \* by index: the chunks of snapshots that were sent
   committed,                \* the highest commit index that was sent, and in which term
   unanimous                 \* the commits that rest on all servers having an entry
 
 electionVars == <<start, ballots, stood, restarted>>
+contentVars  == <<values, images>>
 commitVars   == <<committed, unanimous>>
-vars         == <<electionVars, leaders, values, commitVars>>
+vars         == <<electionVars, leaders, contentVars, commitVars>>
 
 Init ==
   /\ start = 0
@@ -53,6 +55,7 @@ Init ==
   /\ restarted = [i \in Node |-> 0]
   /\ leaders = EmptyTable
   /\ values = EmptyTable
+  /\ images = EmptyTable
   /\ committed = [index |-> 0, term |-> 0]
   /\ unanimous = {}
 
@@ -62,6 +65,7 @@ Init ==
 
 Max(a, b) == IF a >= b THEN a ELSE b
 Min(a, b) == IF a <= b THEN a ELSE b
+Least(set) == CHOOSE a \in set : \A b \in set : a <= b
 
 \* As a conjunct of an action, TLC unrolls a long \A on its stack; as a condition not.
 Holds(guard) == IF guard THEN TRUE ELSE FALSE
@@ -228,7 +232,7 @@ RequestVote(i, j, term, lastIndex, lastTerm) ==
              /\ stood' = [stood EXCEPT ![i] = Max(@, term)]
              /\ leaders' = led
              /\ committed' = IF first THEN [index |-> begin, term |-> 0] ELSE committed
-             /\ UNCHANGED <<restarted, values, unanimous>>
+             /\ UNCHANGED <<restarted, contentVars, unanimous>>
 
 Vote(i, j, term, granted) ==
   IF ~granted \/ i = j \/ j \in Granted(i, term)
@@ -238,7 +242,7 @@ Vote(i, j, term, granted) ==
          /\ VotesOnce(i, j, term)
          /\ Holds(MayVote(leaders, i, term, ClaimOf(j, term)))
          /\ ballots' = Put(ballots, term, [Ballot(term) EXCEPT !.votes = @ \cup {<<i, j>>}])
-         /\ UNCHANGED <<start, stood, restarted, leaders, values, commitVars>>
+         /\ UNCHANGED <<start, stood, restarted, leaders, contentVars, commitVars>>
 
 \* A pre-vote binds nobody, and counts for no election.
 RequestPreVote(i, j, term) == UNCHANGED vars
@@ -280,10 +284,10 @@ CommitFurther(led, i, term, n) ==
         THEN leaders' = led /\ UNCHANGED unanimous
       ELSE IF everywhere # {}
         THEN /\ leaders' = led
-             /\ unanimous' = unanimous \cup {[index |-> n, term |-> t] : t \in everywhere}
+             /\ unanimous' = unanimous \cup {[index |-> n, term |-> Least(everywhere)]}
       ELSE /\ Require(withSelf # {}, Uncommitted(led, i, term, n))
            /\ possible = {} => \A t \in withSelf : MayConfirm(counted(t), i, t)
-           /\ leaders' = counted(CHOOSE t \in possible : \A u \in possible : t <= u)
+           /\ leaders' = counted(Least(possible))
            /\ UNCHANGED unanimous
 
 \* The leader i says that its log is committed up to n.
@@ -336,14 +340,14 @@ AppendEntries(i, j, term, prevIndex, prevTerm, entries, commit) ==
       /\ Commit(WithSent(i, j, term, prevIndex, last, prevIndex), i, term, commit)
       /\ values' = IF new = {} THEN values
                    ELSE PutAll(values, new, LAMBDA n : AtOr(values, n, {}) \cup {entry(n)})
-      /\ UNCHANGED electionVars
+      /\ UNCHANGED <<electionVars, images>>
 
 \* The same message in a log that has only the number of its entries.
 AppendCount(i, j, term, prevIndex, prevTerm, count, commit) ==
   /\ MayLead(i, term)
   /\ IsInLog(i, term, prevIndex, prevTerm)
   /\ Commit(WithSent(i, j, term, prevIndex, prevIndex + count, prevIndex), i, term, commit)
-  /\ UNCHANGED <<electionVars, values>>
+  /\ UNCHANGED <<electionVars, contentVars>>
 
 \* Without a previous entry to compare, j commits whatever it has there.
 Heartbeat(i, j, term, commit) ==
@@ -352,14 +356,27 @@ Heartbeat(i, j, term, commit) ==
              <<i, " tells ", j, " at ", ThisLine, " to commit entry ", commit, ", which ", j,
                " has not confirmed in term ", term>>)
   /\ Commit(WithLeader(i, term), i, term, commit)
-  /\ UNCHANGED <<electionVars, values>>
+  /\ UNCHANGED <<electionVars, contentVars>>
 
 \* A snapshot stands for committed entries, which j cannot compare afterwards.
-InstallSnapshot(i, j, term, lastIndex, lastTerm) ==
+SendsSnapshot(i, j, term, lastIndex, lastTerm) ==
   /\ MayLead(i, term)
   /\ IsInLog(i, term, lastIndex, lastTerm)
   /\ Commit(WithSent(i, j, term, start, lastIndex, lastIndex - 1), i, term, lastIndex)
-  /\ UNCHANGED <<electionVars, values>>
+
+InstallSnapshot(i, j, term, lastIndex, lastTerm) ==
+  /\ SendsSnapshot(i, j, term, lastIndex, lastTerm)
+  /\ UNCHANGED <<electionVars, contentVars>>
+
+\* The same message with its content, if all servers write and cut a state alike.
+SnapshotChunk(i, j, term, lastIndex, lastTerm, offset, data) ==
+  LET image == AtOr(images, lastIndex, EmptyTable)
+  IN  /\ Require(AtOr(image, offset, data) = data,
+                 <<i, " sends at ", ThisLine, " another snapshot of entry ", lastIndex, " than that at ",
+                   LineOf("SnapshotChunk", [lastIndex |-> lastIndex, offset |-> offset])>>)
+      /\ SendsSnapshot(i, j, term, lastIndex, lastTerm)
+      /\ images' = Put(images, lastIndex, Put(image, offset, data))
+      /\ UNCHANGED <<electionVars, values>>
 
 WasSent(i, term, n) ==
   Require(MayHave(leaders, i, n, TermAt(leaders, term, n), term),
@@ -379,28 +396,34 @@ Appended(i, j, term, matchIndex) ==
              /\ old.confirmed < old.after /\ old.after < matchIndex => WasSent(i, term, old.after)
              /\ Holds(MayConfirm(led, i, term))
              /\ leaders' = led
-             /\ UNCHANGED <<electionVars, values, commitVars>>
+             /\ UNCHANGED <<electionVars, contentVars, commitVars>>
 
-\* Must i, when asked in a term, still show the entry n that it confirmed in t?
-\* Not if the refusal may be older than the confirmation, or if a snapshot of a
-\* later entry may have replaced the entry.
-MustShow(i, t, term, n) ==
-  LET follower == Follower(leaders, t, i)
-  IN  /\ follower.confirmed >= n
-      /\ \A u \in Between(leaders, t, term) : TermAt(leaders, u, n) = TermAt(leaders, term, n)
-      /\ t = term => n > follower.refusable
-      /\ n < committed.index => n = follower.confirmed /\ n >= At(leaders, t).base
+\* Does i still have, in a term, the entry n that it confirmed in term t?
+Keeps(i, t, term, n) ==
+  /\ Follower(leaders, t, i).confirmed >= n
+  /\ \A u \in Between(leaders, t, term) : TermAt(leaders, u, n) = TermAt(leaders, term, n)
 
-\* Since an earlier term, i may have put any committed entry into a snapshot.
-MayLack(i, term, n) ==
-  \A t \in Between(leaders, IF n < committed.index THEN term ELSE TermAt(leaders, term, n), term) :
-    Require(~MustShow(i, t, term, n),
-            ConfirmedAt(leaders, i, t, n) \o <<", and says at ", ThisLine, " that it lacks it">>)
+\* A refusal of it may be older than the confirmation, or i may have replaced
+\* the entry by the snapshot of a later one.
+IsExcused(i, t, term, n) ==
+  \/ t = term /\ n <= Follower(leaders, t, i).refusable
+  \/ /\ n < committed.index
+     /\ t < term \/ n < Max(Follower(leaders, t, i).confirmed, At(leaders, t).base)
+
+MayLack(i, term, n, excusable) ==
+  Has(leaders, term) /\ n > start =>
+    \A t \in Between(leaders, TermAt(leaders, term, n), term) :
+      Require(Keeps(i, t, term, n) => excusable /\ IsExcused(i, t, term, n),
+              ConfirmedAt(leaders, i, t, n) \o <<", and says at ", ThisLine, " that it lacks it">>)
 
 \* To refuse a request of the same term is to say that its previous entry is missing.
 Refused(i, j, term, requestTerm, prevIndex) ==
-  /\ term = requestTerm /\ Has(leaders, term) /\ prevIndex > start =>
-       Holds(MayLack(i, term, prevIndex))
+  /\ term = requestTerm => Holds(MayLack(i, term, prevIndex, TRUE))
+  /\ UNCHANGED vars
+
+\* The same of a server that answers in order, and never refuses what its snapshot covers.
+Lacks(i, j, term, prevIndex) ==
+  /\ Holds(MayLack(i, term, prevIndex, FALSE))
   /\ UNCHANGED vars
 
 -----------------------------------------------------------------------------
@@ -408,7 +431,7 @@ Refused(i, j, term, requestTerm, prevIndex) ==
 
 Restart(i) ==
   /\ restarted' = [restarted EXCEPT ![i] = stood[i]]
-  /\ UNCHANGED <<start, ballots, stood, leaders, values, commitVars>>
+  /\ UNCHANGED <<start, ballots, stood, leaders, contentVars, commitVars>>
 
 ChangeMembers(i) ==
   /\ Supported(FALSE, <<i, " changes the members at ", ThisLine,
@@ -424,10 +447,12 @@ Next ==
        \/ \E n \in Index :
             \/ Heartbeat(i, j, term, n)
             \/ Appended(i, j, term, n)
+            \/ Lacks(i, j, term, n)
             \/ \E requestTerm \in Term : Refused(i, j, term, requestTerm, n)
             \/ \E t \in LogTerm :
                  \/ RequestVote(i, j, term, n, t)
                  \/ InstallSnapshot(i, j, term, n, t)
+                 \/ \E offset \in Count, data \in STRING : SnapshotChunk(i, j, term, n, t, offset, data)
                  \/ \E commit \in Index :
                       \/ \E entries \in Entries : AppendEntries(i, j, term, n, t, entries, commit)
                       \/ \E count \in Count : AppendCount(i, j, term, n, t, count, commit)

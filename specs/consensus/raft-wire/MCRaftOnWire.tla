@@ -1,0 +1,15 @@
+---------------------------- MODULE MCRaftOnWire ----------------------------
+(* RaftOnWire within the bounds of Raft's free models. *)
+EXTENDS RaftOnWire, MCRaftFree
+
+CONSTANT MaxWaiting         \* with more messages in the outbox, one of them is sent next
+
+MCOnWireNext ==
+  \/ Cardinality(outbox) <= MaxWaiting /\ FreeNext /\ Post
+  \/ \E m \in outbox : Transmit(m)
+
+MCOnWireSpec == OnWireInit /\ [][MCOnWireNext]_<<vars, outbox, lacking, wireVars>>
+
+\* For a twin: a Raft that RaftWire must not allow.
+AnyServers(i, servers) == TRUE
+=============================================================================

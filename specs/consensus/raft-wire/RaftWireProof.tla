@@ -1,0 +1,100 @@
+---------------------------- MODULE RaftWireProof ---------------------------
+(***************************************************************************)
+(* RaftPromises implements ReplicatedLog, for any number of servers, terms *)
+(* and entries.  That RaftWire implements RaftPromises is model checked    *)
+(* and not proved: its TermAt is recursive.                                *)
+(***************************************************************************)
+EXTENDS RaftPromises
+
+VARIABLES
+  firstToLack,              \* [t][n]: the least later term that lacks t's entry n, or 0
+  committed                 \* <<t, n>>: IsCommitted(t, n) has been true
+
+Lacks(u, t, n) == t < u /\ TermAt(u, n) # t
+
+PastInit == firstToLack = [t \in Term |-> [n \in Index |-> 0]] /\ committed = {}
+
+PastNext ==
+  LET new == CHOOSE u \in elected' \ elected : TRUE
+      isFirst(t, n) ==
+        /\ t < new /\ (IF n \in DOMAIN found'[new] THEN found'[new][n] ELSE new) # t
+        /\ firstToLack[t][n] = 0 \/ new < firstToLack[t][n]
+  IN  /\ firstToLack' =
+           IF elected' \ elected = {} THEN firstToLack
+           ELSE [t \in Term |-> [n \in Index |-> IF isFirst(t, n) THEN new ELSE firstToLack[t][n]]]
+      /\ committed' = committed \cup {c \in Term \X Index : IsCommitted(c[1], c[2])'}
+
+Past == PastInit /\ [][PastNext]_<<vars, firstToLack, committed>>
+
+PromisesTypeOK ==
+  /\ firstToLack \in [Term -> [Index -> Nat]]
+  /\ committed \subseteq Term \X Index
+  /\ elected \subseteq Term
+  /\ found \in [Term -> Seq(Term)]
+  /\ voted \subseteq Server \X Term
+  /\ confirmed \subseteq Server \X Term \X Index
+  /\ unanimous \subseteq Term \X Index
+  /\ chosen \in Seq(Term)
+
+ElectedByQuorum == \A u \in elected : \E q \in Quorum : \A j \in q : <<j, u>> \in voted
+
+\* A leader finds only what earlier leaders wrote, ...
+FoundWasWritten ==
+  \A u \in elected : \A n \in DOMAIN found[u] : found[u][n] < u /\ IsOwn(found[u][n], n)
+
+\* ... behind the entries that they had.
+FoundIsCopied ==
+  \A u \in elected : \A k, n \in DOMAIN found[u] : k <= n => found[u][k] = TermAt(found[u][n], k)
+
+\* Leaders show in any order, but one at a time.
+OneLacksFirst ==
+  \A t \in Term, n \in Index :
+    LET w == firstToLack[t][n]
+    IN  /\ w # 0 => w \in elected /\ Lacks(w, t, n)
+        /\ \A u \in elected : Lacks(u, t, n) => w # 0 /\ w <= u
+
+\* A log that is as new ends in the entry's term, or is a later leader's.
+LeaderHasConfirmed ==
+  \A <<j, t, n>> \in confirmed, u \in elected :
+    <<j, u>> \in voted /\ IsOwn(t, n) /\ KeptUntil(u, t, n) => ~Lacks(u, t, n)
+
+LEMMA VotersCompare /\ FoundWasWritten /\ FoundIsCopied => LeaderHasConfirmed
+
+CommittedStays == \A <<t, n>> \in committed : IsCommitted(t, n)
+
+CommittedHasLeader == \A <<t, n>> \in committed : t \in elected
+
+LEMMA CommittedStays => CommittedHasLeader
+
+\* The first leader to lack it would have a voter that confirmed it.
+CommittedIsInherited ==
+  \A <<t, n>> \in committed, u \in elected : t <= u => TermAt(u, n) = TermAt(t, n)
+
+LEMMA LeaderHasConfirmed /\ OneLacksFirst /\ ElectedByQuorum /\ UnanimousIsKept /\ CommittedStays
+        => CommittedIsInherited
+
+PrefixIsInherited ==
+  \A <<t, n>> \in committed, u \in elected :
+    t <= u => \A k \in 1..n : TermAt(u, k) = TermAt(t, k)
+
+LEMMA CommittedIsInherited /\ CommittedHasLeader /\ FoundIsCopied => PrefixIsInherited
+
+ChosenIsCommitted ==
+  Len(chosen) > 0 =>
+    \E <<t, n>> \in committed :
+      Len(chosen) <= n /\ \A k \in DOMAIN chosen : chosen[k] = TermAt(t, k)
+
+ChosenIsCommittedUses == <<CommittedHasLeader>>
+
+Inv ==
+  /\ PromisesTypeOK /\ VotersCompare /\ UnanimousIsKept /\ ElectedByQuorum
+  /\ FoundWasWritten /\ FoundIsCopied /\ OneLacksFirst
+  /\ CommittedStays /\ ChosenIsCommitted
+
+RL == INSTANCE ReplicatedLog WITH Entry <- Term
+
+PromisesImplementLog == RL!Spec
+PromisesImplementLogUses == <<ChosenIsCommitted, CommittedHasLeader, PrefixIsInherited'>>
+
+THEOREM Spec /\ Past => []Inv /\ PromisesImplementLog
+=============================================================================

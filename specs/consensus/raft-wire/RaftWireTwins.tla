@@ -1,0 +1,12 @@
+---------------------------- MODULE RaftWireTwins ---------------------------
+(* Wrong versions of RaftWire: each allows more. *)
+EXTENDS MCRaftWire
+
+AnyVotes(i, candidate, term) == TRUE
+AnyLog(led, i, term, claim) == TRUE
+AnyTime(led, i, term) == TRUE
+AnyValue(i, n, entry) == TRUE
+AnySuccessor(i, term) == TRUE
+EntryItself(led, t, n) == n
+Half(nodes) == 2 * Cardinality(nodes \cap Server) >= Cardinality(Server)
+=============================================================================
