@@ -145,6 +145,21 @@ class ReadyMappingsTest {
   }
 
   @Test
+  void etcd_may_not_lack_what_it_confirmed_even_if_it_was_asked_earlier() throws Exception {
+    String asked =
+        ETCD_OFFERED
+            + sent(
+                "AppendEntriesRequest",
+                "MsgApp",
+                1,
+                2,
+                "'index':4,'logTerm':2,'entries':1,'commit':3");
+
+    assertThat(validate("etcd", asked + etcdAnswer(2, false) + etcdAnswer(2, true)))
+        .contains(": violated", "(line 8");
+  }
+
+  @Test
   void etcd_is_not_blamed_for_an_answer_that_a_crash_kept_it_from_sending() throws Exception {
     String log =
         ETCD_OFFERED + etcdAnswer(2, false) + event("InitState", "'log':3") + etcdAnswer(2, true);
