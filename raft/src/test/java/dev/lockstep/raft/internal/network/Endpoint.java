@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** A transport on loopback, and what it has heard. If it listens, it echoes. */
+/** A transport on loopback, and what it has heard. It echoes on accepted connections. */
 final class Endpoint implements Receiver, AutoCloseable {
 
   final Transport transport;
@@ -25,7 +25,7 @@ final class Endpoint implements Receiver, AutoCloseable {
   /** For which of the nodes a and b the senders of frames may speak. */
   final Set<String> senders = ConcurrentHashMap.newKeySet();
 
-  private volatile boolean echoes;
+  private final Set<Connection> dialled = ConcurrentHashMap.newKeySet();
 
   Endpoint(String cluster, @Nullable SSLContext tls) {
     transport = new NettyTransport("test", cluster, tls, false);
@@ -36,13 +36,19 @@ final class Endpoint implements Receiver, AutoCloseable {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       address = "localhost:" + free.getLocalPort();
     }
-    echoes = true;
     transport.listen(address, this);
     return address;
   }
 
   void send(String address, List<byte[]> outgoing) {
-    transport.loop().execute(() -> outgoing.forEach(transport.connect(address, this)::send));
+    transport
+        .loop()
+        .execute(
+            () -> {
+              Connection connection = transport.connect(address, this);
+              dialled.add(connection);
+              outgoing.forEach(connection::send);
+            });
   }
 
   /** Returns why a connection with one frame has ended. */
@@ -55,7 +61,7 @@ final class Endpoint implements Receiver, AutoCloseable {
   public void received(Connection connection, byte[] frame) {
     Stream.of("a", "b").filter(connection::mayBe).forEach(senders::add);
     frames.add(frame);
-    if (echoes) {
+    if (!dialled.contains(connection)) {
       connection.send(frame);
     }
   }
