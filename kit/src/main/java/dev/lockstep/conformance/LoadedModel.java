@@ -48,7 +48,7 @@ public final class LoadedModel<M> implements AutoCloseable {
 
   /** Modules that have come after the first checkpoints, which must not become invalid by that. */
   private static final Pattern SUPPLEMENT =
-      Pattern.compile("(?!.*(Failure|Fault)Free).*(Proof|Invariant|Free|Walk).*");
+      Pattern.compile("(?!.*(Failure|Fault)Free).*(Latitude|ForLogs|Proof|Invariant|Free|Walk).*");
 
   private final Model model;
   private final SpecSource source;

@@ -1,5 +1,6 @@
 package dev.lockstep.catalog;
 
+import dev.lockstep.catalog.internal.ModuleForLogs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -141,6 +142,22 @@ public final class Catalog {
     return names.protocol(name);
   }
 
+  /** Returns the modules of the problems that the protocols solve, such as {@code AtomicCommit}. */
+  public List<String> problems() {
+    return protocols.values().stream().flatMap(each -> each.problem().stream()).distinct().toList();
+  }
+
+  /**
+   * Returns the first protocol that solves a problem. Capital letters and hyphens in the problem's
+   * name make no difference.
+   */
+  public Optional<Protocol> solution(String problem) {
+    Optional<String> plain = Optional.of(Nearest.plain(problem));
+    return protocols.values().stream()
+        .filter(each -> each.problem().map(Nearest::plain).equals(plain))
+        .findFirst();
+  }
+
   /**
    * Copies the files of {@code protocol} to a temporary directory, for TLC reads only files. The
    * modules of the protocols that it extends are laid beside them, and those in the folders of
@@ -270,7 +287,14 @@ public final class Catalog {
 
   private SortedMap<String, byte[]> contents(SortedMap<String, Protocol> owners) {
     SortedMap<String, byte[]> contents = new TreeMap<>();
-    owners.forEach((file, owner) -> contents.put(file, files(owner).get(file)));
+    owners.forEach(
+        (file, owner) -> {
+          SortedMap<String, byte[]> files = files(owner);
+          files
+              .keySet()
+              .retainAll(List.of(file, file.replace(MODULE, ModuleForLogs.SUFFIX + MODULE)));
+          contents.putAll(files);
+        });
     return contents;
   }
 

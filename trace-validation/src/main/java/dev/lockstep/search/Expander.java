@@ -2,6 +2,7 @@ package dev.lockstep.search;
 
 import dev.lockstep.observation.EventFilter;
 import dev.lockstep.observation.Observations;
+import dev.lockstep.observation.internal.SpecWithLatitude;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Spec;
@@ -28,11 +29,18 @@ final class Expander {
     void accept(Node node) throws OutOfBudgetException;
   }
 
+  /** Gives the steps of one call of an event. */
+  @FunctionalInterface
+  private interface Successors {
+    List<SpecStep> of(SpecState state, ActionFilter call) throws SpecException;
+  }
+
   private final Spec spec;
   private final Observations observations;
   private final SearchOptions options;
   private final Meter meter;
   private final ActionFilter hiddenActions;
+  private final @Nullable LatitudeSteps latitude;
 
   Expander(Spec spec, Observations observations, SearchOptions options, Meter meter) {
     this.spec = spec;
@@ -40,6 +48,8 @@ final class Expander {
     this.options = options;
     this.meter = meter;
     this.hiddenActions = new HiddenFilter(options.hidden());
+    this.latitude =
+        spec instanceof SpecWithLatitude wider ? new LatitudeSteps(wider, observations) : null;
   }
 
   private record HiddenFilter(Hidden hidden) implements ActionFilter {
@@ -146,6 +156,10 @@ final class Expander {
       ActionFilter actions,
       Sink sink)
       throws SpecException, OutOfBudgetException {
+    LatitudeSteps wider = latitude;
+    if (wider != null) {
+      wider.note(event, number);
+    }
     Steps steps = event.steps();
     if (steps.stuttering() != Steps.Stuttering.NEVER && before.agrees(node.searched())) {
       sink.accept(after(node, null, event, node.searched(), number));
@@ -153,41 +167,77 @@ final class Expander {
     if (steps.stuttering() == Steps.Stuttering.ALWAYS) {
       return;
     }
-    if (steps.composed()) {
-      compose(node, steps.calls(), event, number, before, sink);
-      return;
+    List<ActionFilter> calls =
+        steps.composed()
+            ? steps.calls().stream().<ActionFilter>map(EventFilter::new).toList()
+            : List.of(actions);
+    boolean taken =
+        steps.composed()
+            ? compose(node, calls, spec::successors, event, number, before, sink)
+            : takeOne(node, actions, event, number, before, sink);
+    if (!taken && wider != null && wider.mayExplain(node.searched(), event, number)) {
+      compose(
+          node,
+          calls,
+          (from, call) -> wider.steps(from, call, event, number),
+          event,
+          number,
+          before,
+          sink);
     }
+  }
+
+  /** Says whether any step agrees with the event. */
+  private boolean takeOne(
+      Node node,
+      ActionFilter call,
+      TraceEvent event,
+      long number,
+      Observations.Before before,
+      Sink sink)
+      throws SpecException, OutOfBudgetException {
     Predicate<SpecState> agrees =
         target -> {
           meter.count();
           return before.agrees(target);
         };
-    for (SpecStep step : spec.successors(node.searched(), actions, agrees)) {
+    List<SpecStep> steps = spec.successors(node.searched(), call, agrees);
+    for (SpecStep step : steps) {
       sink.accept(after(node, step.action(), event, step.target(), number));
     }
+    return !steps.isEmpty();
   }
 
-  /** Takes the calls one after the other; only what the last one leads to was observed. */
-  private void compose(
+  /**
+   * Takes the calls one after the other; only what the last one leads to was observed. Says whether
+   * any way agrees with that.
+   */
+  private boolean compose(
       Node node,
-      List<LoggedCall> calls,
+      List<ActionFilter> calls,
+      Successors successors,
       TraceEvent event,
       long number,
       Observations.Before before,
       Sink sink)
       throws SpecException, OutOfBudgetException {
     boolean last = calls.size() == 1;
-    for (SpecStep step : spec.successors(node.searched(), new EventFilter(calls.getFirst()))) {
+    boolean taken = false;
+    for (SpecStep step : successors.of(node.searched(), calls.getFirst())) {
       meter.step(event, number);
       if (!last || before.agrees(step.target())) {
         Node next = after(node, step.action(), event, step.target(), number);
         if (last) {
           sink.accept(next);
+          taken = true;
         } else {
-          compose(next, calls.subList(1, calls.size()), event, number, before, sink);
+          taken |=
+              compose(
+                  next, calls.subList(1, calls.size()), successors, event, number, before, sink);
         }
       }
     }
+    return taken;
   }
 
   /** Returns {@code nodes} and those that hidden steps before {@code event} lead to from them. */

@@ -1,6 +1,7 @@
 package dev.lockstep.validation;
 
 import dev.lockstep.catalog.Nearest;
+import dev.lockstep.observation.internal.SpecWithLatitude;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.Claim;
@@ -60,7 +61,7 @@ final class CheckedSource implements TraceSource {
       lines.add(event);
       anyAction |= !event.steps().calls().isEmpty();
     }
-    return next;
+    return spec instanceof SpecWithLatitude wider ? next.map(wider::withAmounts) : next;
   }
 
   private Optional<TraceEvent> read() throws TraceException {

@@ -5,8 +5,12 @@ import dev.lockstep.catalog.Diagram;
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.internal.LatitudeModule;
+import dev.lockstep.catalog.internal.ModuleForLogs;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.mapping.SpecNames;
+import dev.lockstep.observation.internal.SpecWithLatitude;
+import dev.lockstep.tlc.ConfigValue;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -15,6 +19,9 @@ import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.value.TlaValue;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,15 +42,21 @@ public final class RunSpecs implements AutoCloseable {
   private final Optional<SpecSource> source;
   private final Optional<Diagram> diagram;
   private final SortedMap<String, LoggedValue> constants;
-  private final Map<String, Spec> loaded = new HashMap<>();
+  private final Map<SpecSource, Spec> loaded = new HashMap<>();
   private final Map<Spec, SpecNames> names = new HashMap<>();
+  private final Optional<LatitudeModule> latitude;
+  private final boolean onlyProblem;
   private @Nullable Configuration configuration;
 
   private RunSpecs(
       Optional<SpecFiles> files,
       Optional<SpecSource> source,
       Optional<Diagram> diagram,
-      SortedMap<String, LoggedValue> constants) {
+      SortedMap<String, LoggedValue> constants,
+      Optional<LatitudeModule> latitude,
+      boolean onlyProblem) {
+    this.latitude = latitude;
+    this.onlyProblem = onlyProblem;
     this.files = files;
     this.source = source;
     this.diagram = diagram;
@@ -51,24 +64,83 @@ public final class RunSpecs implements AutoCloseable {
   }
 
   /**
-   * Returns the specs of runs of a protocol of the catalog.
+   * Returns the specs of runs of a protocol of the catalog. A run may use the latitude of the
+   * protocol. If its header names the protocol's problem, that is its spec.
    *
    * @param constants values that take precedence over those of the headers
    */
   public static RunSpecs of(
       Catalog catalog, Protocol protocol, SortedMap<String, LoggedValue> constants) {
+    SpecFiles files = catalog.extract(protocol);
     return new RunSpecs(
-        Optional.of(catalog.extract(protocol)), Optional.empty(), protocol.diagram(), constants);
+        Optional.of(files),
+        Optional.empty(),
+        protocol.diagram(),
+        constants,
+        latitude(catalog, files),
+        false);
+  }
+
+  /**
+   * Returns the specs of runs of a problem of the catalog, such as {@code ReplicatedLog}.
+   *
+   * @param constants values that take precedence over those of the headers
+   * @throws IllegalArgumentException if it is none of {@link Catalog#problems}
+   */
+  public static RunSpecs ofProblem(
+      Catalog catalog, String problem, SortedMap<String, LoggedValue> constants) {
+    Protocol solution =
+        catalog
+            .solution(problem)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "no problem is called "
+                            + problem
+                            + Nearest.hint(problem, catalog.problems())));
+    return new RunSpecs(
+        Optional.of(catalog.extract(solution)),
+        Optional.empty(),
+        Optional.empty(),
+        constants,
+        Optional.empty(),
+        true);
+  }
+
+  /**
+   * An extension has the latitude of its first base, unless it has its own or only borrows modules.
+   */
+  private static Optional<LatitudeModule> latitude(Catalog catalog, SpecFiles files) {
+    Path file = files.directory().resolve("models.json");
+    Optional<LatitudeModule> own;
+    try {
+      own = LatitudeModule.in(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(Catalog.origin(file) + ": " + e.getMessage(), e);
+    }
+    Optional<String> base = files.protocol().base();
+    if (own.isPresent() || base.isEmpty() || !files.protocol().hasCode()) {
+      return own;
+    }
+    try (SpecFiles extended = catalog.extract(catalog.protocol(base.get()))) {
+      return latitude(catalog, extended);
+    }
   }
 
   /**
    * Returns the specs of runs of any spec. Constants that a header names replace those of the
-   * configuration.
+   * configuration. A module {@code NameForLogs} beside the spec {@code Name} is used with it.
    *
    * @param constants values that take precedence over those of the headers
    */
   public static RunSpecs of(SpecSource source, SortedMap<String, LoggedValue> constants) {
-    return new RunSpecs(Optional.empty(), Optional.of(source), Optional.empty(), constants);
+    return new RunSpecs(
+        Optional.empty(),
+        Optional.of(ModuleForLogs.apply(source)),
+        Optional.empty(),
+        constants,
+        Optional.empty(),
+        false);
   }
 
   /**
@@ -77,7 +149,8 @@ public final class RunSpecs implements AutoCloseable {
    * @param diagram how to draw them, if that is known
    */
   public static RunSpecs of(SpecSource source, Optional<Diagram> diagram) {
-    return new RunSpecs(Optional.empty(), Optional.of(source), diagram, new TreeMap<>());
+    return new RunSpecs(
+        Optional.empty(), Optional.of(source), diagram, new TreeMap<>(), Optional.empty(), false);
   }
 
   /**
@@ -90,10 +163,13 @@ public final class RunSpecs implements AutoCloseable {
   public Spec spec(TraceHeader header, String file) throws TraceException, SpecException {
     SpecSource wanted = source(header, file);
     synchronized (loaded) {
-      Spec spec = loaded.get(wanted.config());
+      Spec spec = loaded.get(wanted);
       if (spec == null) {
         spec = load(wanted, header, file);
-        loaded.put(wanted.config(), spec);
+        if (latitude.isPresent() && !isOfProblem(header)) {
+          spec = new SpecWithLatitude(spec, wanted, latitude.get());
+        }
+        loaded.put(wanted, spec);
         SpecNames ofRun = SpecNames.of(spec, wanted);
         names.put(spec, source.map(base -> ofRun.orIn(base.config())).orElse(ofRun));
       }
@@ -107,7 +183,11 @@ public final class RunSpecs implements AutoCloseable {
         source.orElseGet(
             () -> {
               SpecFiles of = files.orElseThrow();
-              return new SpecSource(of.protocol().spec(), List.of(of.directory()), "", "");
+              return new SpecSource(
+                  onlyProblem ? of.protocol().problem().orElseThrow() : of.protocol().spec(),
+                  List.of(of.directory()),
+                  "",
+                  "");
             }));
   }
 
@@ -126,6 +206,9 @@ public final class RunSpecs implements AutoCloseable {
     SortedMap<String, LoggedValue> values = new TreeMap<>(header.constants());
     values.putAll(constants);
     try {
+      if (isOfProblem(header)) {
+        return problemSource(files.orElseThrow(), header, file, values);
+      }
       return files.isPresent() ? ofProtocol(files.get(), header, file, values) : ofSource(values);
     } catch (IllegalArgumentException e) {
       throw new TraceException(file, header.line(), 0, "constants: " + e.getMessage(), e);
@@ -180,14 +263,44 @@ public final class RunSpecs implements AutoCloseable {
   /** Returns the spec as it is without any log. */
   private Spec present(SpecSource base) throws SpecException {
     synchronized (loaded) {
-      Spec spec = loaded.get(base.config());
+      Spec spec = loaded.get(base);
       if (spec == null) {
         spec = Spec.load(base);
-        loaded.put(base.config(), spec);
+        loaded.put(base, spec);
         names.put(spec, SpecNames.of(spec, base));
       }
       return spec;
     }
+  }
+
+  private boolean isOfProblem(TraceHeader header) {
+    return onlyProblem
+        || (header.spec().isPresent()
+            && header.spec().equals(files.flatMap(of -> of.protocol().problem())));
+  }
+
+  private static SpecSource problemSource(
+      SpecFiles files, TraceHeader header, String file, SortedMap<String, LoggedValue> values)
+      throws TraceException {
+    String problem = files.protocol().problem().orElseThrow();
+    String named = header.spec().orElse(problem);
+    if (!named.equals(problem)) {
+      throw new TraceException(
+          file,
+          header.line(),
+          0,
+          "this is a log for the spec " + named + ", not for the problem " + problem,
+          null);
+    }
+    StringBuilder config = new StringBuilder("SPECIFICATION Spec\nCHECK_DEADLOCK FALSE\n");
+    values.forEach(
+        (name, value) ->
+            config.append(
+                "CONSTANT %s = %s\n"
+                    .formatted(name, ConfigValue.text(ConfigConstants.value(value)))));
+    return ModuleForLogs.apply(
+        new SpecSource(
+            problem, List.of(files.directory()), "the constants given", config.toString()));
   }
 
   private static SpecSource ofProtocol(
@@ -292,9 +405,16 @@ public final class RunSpecs implements AutoCloseable {
                 + ": the log's value for it is not used");
       }
     }
-    if (header.spec().isPresent() && !header.spec().get().equals(spec.module())) {
+    if (header.spec().isPresent()
+        && !header.spec().get().equals(spec.module())
+        && !spec.module().equals(header.spec().get() + ModuleForLogs.SUFFIX)) {
       warnings.add(
           "the log is for the spec " + header.spec().get() + ", this spec is " + spec.module());
+    }
+    if (!onlyProblem && isOfProblem(header)) {
+      warnings.add(
+          "the log is for the problem %s, and is compared with that, not with the protocol"
+              .formatted(header.spec().orElseThrow()));
     }
     return warnings;
   }

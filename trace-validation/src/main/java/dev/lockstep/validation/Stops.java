@@ -1,6 +1,7 @@
 package dev.lockstep.validation;
 
 import dev.lockstep.observation.Observations;
+import dev.lockstep.observation.internal.SpecWithLatitude;
 import dev.lockstep.search.Broken;
 import dev.lockstep.search.Node;
 import dev.lockstep.search.Outcome;
@@ -11,7 +12,6 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Wording;
 import dev.lockstep.tlc.internal.TimeLimit;
-import dev.lockstep.tlc.internal.evaluation.CrossChecked;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
@@ -50,7 +50,7 @@ final class Stops {
   Stops(Spec spec, Observations observations, Search search, Duration budget, EventLines lines) {
     this.isWorded = lines.isWorded();
     this.search = search;
-    this.diagnosis = new Diagnosis(CrossChecked.always(spec), observations, lines);
+    this.diagnosis = new Diagnosis(SpecWithLatitude.crossChecked(spec), observations, lines);
     this.budget = budget;
   }
 

@@ -10,6 +10,7 @@ import dev.lockstep.corpus.RunReport;
 import dev.lockstep.emit.CannotEmitException;
 import dev.lockstep.emit.CrossCheck;
 import dev.lockstep.emit.Emitter;
+import dev.lockstep.observation.internal.SpecWithLatitude;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.TemporaryDirectory;
@@ -106,7 +107,12 @@ final class TlcAnalysis {
       CrossCheck.Result result =
           new CrossCheck(emitter, Duration.ofSeconds(input.budgetSeconds))
               .check(header, events, directory);
-      compare(name, run.validation(), result, output, array);
+      compare(
+          name,
+          run.validation(),
+          upToLatitude(result, run.validation(), spec, events),
+          output,
+          array);
     } catch (CannotEmitException e) {
       throw new TraceException(log, header.line(), 0, String.valueOf(e.getMessage()), e);
     }
@@ -150,6 +156,23 @@ final class TlcAnalysis {
                 answer(ours, theirs.verdict()),
                 Output.number(theirs.matched()),
                 theirs.reason().map(reason -> "; " + reason).orElse("")));
+  }
+
+  /** TLC gets the strict spec, so it cannot follow a run beyond a step that uses latitude. */
+  private static CrossCheck.Result upToLatitude(
+      CrossCheck.Result theirs, Validation ours, Spec spec, List<TraceEvent> events) {
+    if (theirs.verdict() != Verdict.VIOLATED || theirs.matched() >= ours.matched()) {
+      return theirs;
+    }
+    TraceEvent next = events.get(Math.toIntExact(theirs.matched()));
+    return spec instanceof SpecWithLatitude wider && wider.concerns(next)
+        ? new CrossCheck.Result(
+            Verdict.INCONCLUSIVE,
+            theirs.matched(),
+            Optional.of("line " + next.line() + " uses latitude, and TLC has the strict spec"),
+            theirs.emission(),
+            theirs.tlc())
+        : theirs;
   }
 
   /** Returns what TLC says, which does not contradict {@code ours}, in words. */

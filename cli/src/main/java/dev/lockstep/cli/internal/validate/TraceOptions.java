@@ -164,9 +164,13 @@ final class TraceOptions {
       return RunSpecs.of(source.get(), values);
     }
     Catalog catalog = Catalog.load();
+    // Protocols come first: mutex is a problem, and an alias of a solution that takes its logs too.
     try {
       return RunSpecs.of(catalog, catalog.protocol(words.getFirst()), values);
     } catch (UnknownNameException e) {
+      if (catalog.solution(words.getFirst()).isPresent()) {
+        return RunSpecs.ofProblem(catalog, words.getFirst(), values);
+      }
       throw UsageHints.unknown(
           e, "The first word is a protocol (`lockstep list` shows all), unless there is --spec.");
     }

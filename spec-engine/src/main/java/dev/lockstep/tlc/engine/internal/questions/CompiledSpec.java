@@ -17,6 +17,7 @@ import dev.lockstep.tlc.engine.internal.evaluation.NamedFormulas;
 import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
 import dev.lockstep.tlc.engine.internal.questions.Dispatcher.Question;
 import dev.lockstep.tlc.engine.internal.questions.Dispatcher.Topic;
+import dev.lockstep.tlc.internal.ForwardingSpec;
 import dev.lockstep.tlc.internal.evaluation.CrossChecked;
 import dev.lockstep.tlc.internal.evaluation.LazyTerm;
 import dev.lockstep.tlc.internal.evaluation.Session;

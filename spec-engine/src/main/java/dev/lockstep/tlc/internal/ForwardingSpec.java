@@ -1,4 +1,4 @@
-package dev.lockstep.tlc.engine.internal.questions;
+package dev.lockstep.tlc.internal;
 
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
@@ -19,12 +19,12 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /** Passes on the questions that only TLC answers: those about the text, and the rare ones. */
-abstract class ForwardingSpec implements Spec {
+public abstract class ForwardingSpec implements Spec {
 
-  /** The spec that TLC evaluates. It takes a {@link DualState} for its own. */
-  final Spec reference;
+  /** The spec that answers. It takes the states of this one for its own. */
+  protected final Spec reference;
 
-  ForwardingSpec(Spec reference) {
+  protected ForwardingSpec(Spec reference) {
     this.reference = reference;
   }
 

@@ -1,0 +1,136 @@
+package dev.lockstep.verification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.internal.LatitudeModule;
+import dev.lockstep.mutants.Mutant;
+import dev.lockstep.mutants.MutantSet;
+import dev.lockstep.observation.internal.SpecWithLatitude;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.simulation.Faults;
+import dev.lockstep.simulation.Recording;
+import dev.lockstep.simulation.Simulation;
+import dev.lockstep.simulation.Subject;
+import dev.lockstep.simulation.Subjects;
+import dev.lockstep.testing.Level;
+import dev.lockstep.testing.ProtocolTest;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.Validator;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What logs may do beyond a spec is safe, and hides no mutant. */
+class LatitudeTest {
+
+  private static final int RUNS = 4;
+  private static final int EVENTS = 300;
+
+  private final Catalog catalog = Catalog.load();
+
+  /** The counts differ from those of the models alone, so the latitude is used. */
+  @ParameterizedTest
+  @CsvSource({
+    "raft, free-code, 0 .. 3, 10995, 55975",
+    "paxos, second-try, 1 .. 4, 542, 1423",
+    "crdt, counter, {2}, 3537, 21079",
+    "lamport-clock, history, {3}, 8864, 16995",
+    "heartbeat-detector, small, 1 .. 3, 216, 864",
+    "anti-entropy, keys, {2}, 6540, 42973",
+    "write-ahead-log, interleaved, {}, 7796, 21163",
+    "two-phase-commit, small, {}, 12960, 96481"
+  })
+  void a_model_stays_safe_with_the_latitude(
+      String name,
+      String modelName,
+      String numbers,
+      long distinct,
+      long total,
+      @TempDir Path folder)
+      throws Exception {
+    try (SpecFiles files = catalog.extract(catalog.protocol(name))) {
+      Model model = files.protocol().model(modelName);
+      SpecSource wider = wider(files, files.model(model), numbers, folder);
+
+      ModelChecker.Result result =
+          ModelChecker.search(
+                  wider, ModelChecker.Options.deterministic(), Search.PLAIN, Engine.AUTO)
+              .result();
+
+      assertThat(result.verdict()).as("%s", result).isEqualTo(Verdict.HOLDS);
+      assertThat(List.of(result.distinct(), result.generated()))
+          .as(name)
+          .isEqualTo(List.of(distinct, total));
+      assertThat(total).isGreaterThan(model.total().orElseThrow());
+    }
+  }
+
+  /** Keeps the invariants, the action properties and the refinements that need no fairness. */
+  private static SpecSource wider(SpecFiles files, SpecSource source, String numbers, Path folder)
+      throws Exception {
+    Set<String> refinements = Set.of("ACSpec", "ConsensusSpec", "DurableStoreSpec");
+    try (Spec spec = Spec.load(source)) {
+      Configuration own = Configuration.of(source);
+      List<String> safety =
+          own.names(Configuration.PROPERTY).stream()
+              .filter(name -> spec.isActionProperty(name) || refinements.contains(name))
+              .toList();
+      String config = own.checking(own.names(Configuration.INVARIANT), safety, false).text();
+      return LatitudeModule.in(files.directory().resolve("models.json"))
+          .orElseThrow()
+          .widen(
+              new SpecSource(source.module(), source.directories(), source.configName(), config),
+              spec,
+              numbers,
+              folder);
+    }
+  }
+
+  /** Extensions inherit the module, whose names must not clash with theirs. */
+  @ProtocolTest(from = Level.LONG)
+  void the_wider_spec_loads_and_gives_logs_of_mutants_the_same_verdict(String name)
+      throws Exception {
+    Subject<?> subject = Subjects.of(name, 3).orElseThrow();
+    try (RunSpecs specs = RunSpecs.of(catalog, catalog.protocol(name), new TreeMap<>())) {
+      TraceHeader header = new Simulation<>(subject, Faults.DEFAULT, 1).record(1, 0).header();
+      if (specs.spec(header, name) instanceof SpecWithLatitude spec) {
+        assertThat(
+                spec.widerSteps(spec.initialStates().getFirst(), ActionFilter.ALL, TraceEvent.ANY))
+            .isNotEmpty();
+        for (Mutant<?> mutant : MutantSet.of(name).orElseThrow().mutants()) {
+          compare(spec, Subjects.mutated(subject, mutant.id()).orElseThrow(), name + " " + mutant);
+        }
+      }
+    }
+  }
+
+  private static void compare(Spec spec, Subject<?> subject, String name) throws Exception {
+    Validator wider = new Validator(spec, SearchOptions.DEFAULT);
+    Validator strict = new Validator(SpecWithLatitude.strict(spec), SearchOptions.DEFAULT);
+    for (int run = 0; run < RUNS; run++) {
+      Recording<?> log = new Simulation<>(subject, Faults.DEFAULT, EVENTS).record(1, run);
+      if (!log.events().isEmpty() && log.validate(strict).verdict() == Verdict.VIOLATED) {
+        assertThat(log.validate(wider).verdict())
+            .as("%s, seed 1, run %d", name, run)
+            .isEqualTo(Verdict.VIOLATED);
+      }
+    }
+  }
+}

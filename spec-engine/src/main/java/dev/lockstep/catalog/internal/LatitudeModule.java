@@ -1,0 +1,138 @@
+package dev.lockstep.catalog.internal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecOutline;
+import dev.lockstep.tlc.SpecSource;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The member {@code latitude} of a {@code models.json}: a module with the choices that a spec fixes
+ * and its page leaves to implementations.
+ *
+ * @param module extends the spec, and declares the variable {@link #NUMBERS}
+ * @param replace the wider definitions, by the names of those whose place they take
+ * @param actions the actions whose events may need the module
+ * @param variables those in which the choices show; none if only a guard is weaker
+ * @param added the parameters of further actions, by name
+ * @param next the disjunction of these actions and of the revision, which give values to {@code
+ *     variables} alone
+ * @param revision the action that changes an earlier choice which no event has shown
+ */
+public record LatitudeModule(
+    String module,
+    Map<String, String> replace,
+    Set<String> actions,
+    Set<String> variables,
+    Map<String, List<String>> added,
+    Optional<String> next,
+    Optional<String> revision) {
+
+  /** The variable with the numbers that a choice is made from, as TLC cannot try all. */
+  public static final String NUMBERS = "loggedNumbers";
+
+  private static final String ROOT = "WithLatitude";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /**
+   * Reads the member from a {@code models.json}.
+   *
+   * @throws IOException if it is malformed
+   */
+  public static Optional<LatitudeModule> in(Path modelsFile) throws IOException {
+    JsonNode node = JSON.readTree(modelsFile.toFile()).path("latitude");
+    if (node.isMissingNode()) {
+      return Optional.empty();
+    }
+    if (!node.path("module").isTextual() || node.path("actions").isEmpty()) {
+      throw new IOException("\"latitude\" needs a \"module\" and \"actions\": " + node);
+    }
+    Map<String, String> replace = new TreeMap<>();
+    node.path("replace").forEachEntry((name, wider) -> replace.put(name, wider.asText()));
+    Map<String, List<String>> added = new TreeMap<>();
+    node.path("added").forEachEntry((name, parameters) -> added.put(name, names(parameters)));
+    return Optional.of(
+        new LatitudeModule(
+            node.path("module").asText(),
+            replace,
+            Set.copyOf(names(node.path("actions"))),
+            Set.copyOf(names(node.path("variables"))),
+            added,
+            Optional.ofNullable(node.path("next").textValue()),
+            Optional.ofNullable(node.path("revision").textValue())));
+  }
+
+  private static List<String> names(JsonNode array) {
+    return array.valueStream().map(JsonNode::asText).toList();
+  }
+
+  /**
+   * Returns {@code source} with this latitude, and without fairness.
+   *
+   * @param spec what {@code source} loads as
+   * @param numbers the initial value of {@link #NUMBERS}, in TLA+
+   * @param folder gets the new root module
+   */
+  public SpecSource widen(SpecSource source, Spec spec, String numbers, Path folder)
+      throws SpecException {
+    try {
+      Files.writeString(folder.resolve(ROOT + ".tla"), rootModule(spec, numbers));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    Configuration own = Configuration.of(source);
+    SortedMap<String, String> replacements = new TreeMap<>(own.replacements());
+    replacements.putAll(replace);
+    SortedMap<String, List<String>> sections = new TreeMap<>(own.sections());
+    sections.remove("SPECIFICATION");
+    sections.put("INIT", List.of("InitWithLatitude"));
+    sections.put("NEXT", List.of("NextWithLatitude"));
+    return new SpecSource(
+        ROOT,
+        Stream.concat(source.directories().stream(), Stream.of(folder)).toList(),
+        source.configName(),
+        new Configuration(own.constants(), replacements, own.otherConstants(), sections, false)
+            .text());
+  }
+
+  private String rootModule(Spec spec, String numbers) throws SpecException {
+    SpecOutline outline = spec.outline();
+    if (outline.initial().isEmpty()
+        || !(outline.next().orElse(null) instanceof SpecOutline.Relation.Call own)) {
+      throw new SpecException(
+          spec.module() + ".tla",
+          0,
+          0,
+          module + " needs a spec whose initial predicate and next-state relation have names",
+          null);
+    }
+    String others =
+        Stream.concat(spec.variables().stream(), Stream.of(NUMBERS))
+            .filter(variable -> !variables.contains(variable))
+            .collect(Collectors.joining(", "));
+    return String.join(
+        "\n",
+        "---- MODULE %s ----".formatted(ROOT),
+        "EXTENDS %s, %s".formatted(spec.module(), module),
+        "InitWithLatitude == (%s) /\\ %s = %s".formatted(outline.initial().get(), NUMBERS, numbers),
+        "NextWithLatitude ==",
+        "  \\/ %s /\\ UNCHANGED %s".formatted(own.text(), NUMBERS),
+        next.map(more -> "  \\/ %s /\\ UNCHANGED <<%s>>".formatted(more, others)).orElse(""),
+        "====\n");
+  }
+}

@@ -1,0 +1,43 @@
+---------------------------- MODULE PaxosLatitude ---------------------------
+(***************************************************************************)
+(* What a log of Paxos or Multi-Paxos may do in addition: a server begins  *)
+(* any higher ballot of its own, and not only the next one.                *)
+(***************************************************************************)
+EXTENDS Paxos
+
+VARIABLE loggedNumbers      \* the numbers in the event, from which a choice is made
+
+IsBallotOf(i, b) == b > 0 /\ b % N = Rank[i] % N
+
+BeginAnyBallot(i) ==
+  \E b \in {NextBallot(i)} \cup loggedNumbers :
+    /\ b > maxBal[i] /\ IsBallotOf(i, b) /\ MayBegin(b)
+    /\ maxBal' = [maxBal EXCEPT ![i] = b]
+    /\ Enter(i, "preparing", {Report(i)}, {})
+    /\ Send({[type |-> "Prepare", from |-> i, to |-> j, bal |-> b] : j \in Others(i)})
+
+PreparesOf(i) == {m \in msgs : m.type = "Prepare" /\ m.from = i}
+
+\* The requests have had no effect yet, so their ballots can still be raised.
+RaiseUnanswered(requests, distance) ==
+  /\ \A m \in requests :
+       /\ MayBegin(m.bal + distance)
+       /\ \A j \in Others(m.from) : maxBal[j] # m.bal
+       /\ \A n \in msgs : n.type = "Promise" => n.bal # m.bal
+  /\ msgs' = (msgs \ requests) \cup {[m EXCEPT !.bal = @ + distance] : m \in requests}
+
+\* If the log does not show the ballot that i begins, the first receipt does.
+\* The later ballots of i rise with it, unless i has joined a higher one.
+ReviseBallot ==
+  \E i \in Server, b \in loggedNumbers : \E old \in {m.bal : m \in PreparesOf(i)} :
+    /\ b > old /\ IsBallotOf(i, b)
+    /\ \/ /\ IsBallotOf(i, maxBal[i])
+          /\ phase[i] \in {"idle", "preparing", "crashed"}
+          /\ Senders(promises[i]) \subseteq {i}
+          /\ RaiseUnanswered({m \in PreparesOf(i) : m.bal >= old}, b - old)
+          /\ maxBal' = [maxBal EXCEPT ![i] = @ + (b - old)]
+       \/ /\ b < maxBal[i]
+          /\ \A m \in PreparesOf(i) : m.bal \notin old + 1 .. b
+          /\ RaiseUnanswered({m \in PreparesOf(i) : m.bal = old}, b - old)
+          /\ UNCHANGED maxBal
+=============================================================================

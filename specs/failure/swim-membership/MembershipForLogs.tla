@@ -1,0 +1,15 @@
+-------------------------- MODULE MembershipForLogs -------------------------
+(***************************************************************************)
+(* Membership for the validation of logs: a return after a crash has the   *)
+(* new incarnation as its argument.                                        *)
+(***************************************************************************)
+EXTENDS Membership
+
+Problem == INSTANCE Membership
+
+ReturnWith(number) ==
+  /\ incarnation' = number
+  /\ Problem!Return
+
+ReturnForLogs == \E number \in IF up THEN {incarnation + 1} ELSE Nat : ReturnWith(number)
+=============================================================================

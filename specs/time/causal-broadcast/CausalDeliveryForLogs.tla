@@ -1,0 +1,16 @@
+------------------------ MODULE CausalDeliveryForLogs -----------------------
+(***************************************************************************)
+(* CausalDelivery for the validation of logs: a broadcast has the name of  *)
+(* its message, a string, as an argument.                                  *)
+(***************************************************************************)
+EXTENDS CausalDelivery
+
+Problem == INSTANCE CausalDelivery
+
+BroadcastMessage(p, m) ==
+  /\ m \notin sent
+  /\ sent' = sent \cup {m}
+  /\ Problem!Broadcast(p)
+
+BroadcastForLogs(p) == \E m \in STRING : BroadcastMessage(p, m)
+=============================================================================

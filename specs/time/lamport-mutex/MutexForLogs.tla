@@ -1,0 +1,15 @@
+---------------------------- MODULE MutexForLogs ----------------------------
+(***************************************************************************)
+(* Mutex for the validation of logs: a request has its number as an        *)
+(* argument.                                                               *)
+(***************************************************************************)
+EXTENDS Mutex
+
+Problem == INSTANCE Mutex
+
+RequestWith(p, number) ==
+  /\ requested' = [requested EXCEPT ![p] = number]
+  /\ Problem!Request(p)
+
+RequestForLogs(p) == \E number \in Nat : RequestWith(p, number)
+=============================================================================

@@ -1,0 +1,126 @@
+package dev.lockstep.observation.internal;
+
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.trace.Change;
+import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.ValuePattern;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What an event shows of variables and numbers. */
+public final class ShownValues {
+
+  private ShownValues() {}
+
+  /** Says whether {@code event} says anything about one of {@code variables}. */
+  public static boolean showsAny(TraceEvent event, Set<String> variables) {
+    return event.state().keySet().stream().anyMatch(place -> variables.contains(place.variable()))
+        || event.delta().keySet().stream().anyMatch(variables::contains)
+        || event.claims().stream().anyMatch(claim -> variables.contains(claim.place().variable()));
+  }
+
+  /** Returns {@code event} without what it says about {@code variables}. */
+  public static TraceEvent without(TraceEvent event, Set<String> variables) {
+    SortedMap<Place, LoggedValue> state = new TreeMap<>(event.state());
+    state.keySet().removeIf(place -> variables.contains(place.variable()));
+    SortedMap<String, List<Change>> delta = new TreeMap<>(event.delta());
+    delta.keySet().removeAll(variables);
+    return event
+        .withState(state)
+        .withDelta(delta)
+        .withClaims(
+            event.claims().stream()
+                .filter(claim -> !variables.contains(claim.place().variable()))
+                .toList());
+  }
+
+  /**
+   * Returns the set of the integers in the arguments and values of {@code event}, and of those to
+   * which its additions and subtractions lead from {@code before}.
+   */
+  static TlaValue numbers(TraceEvent event, SpecState before) {
+    List<LoggedValue> values = new ArrayList<>(event.state().values());
+    event
+        .delta()
+        .forEach(
+            (variable, changes) -> {
+              for (Change change : changes) {
+                values.addAll(change.arguments());
+                sum(before.get(variable), change).ifPresent(values::add);
+              }
+            });
+    event.claims().forEach(claim -> collect(claim.pattern(), values));
+    for (LoggedCall call : event.steps().calls()) {
+      call.arguments().ifPresent(values::addAll);
+      call.like().values().forEach(pattern -> collect(pattern, values));
+    }
+    return TlaValue.set(values.stream().flatMap(ShownValues::numbersIn).distinct().toList());
+  }
+
+  private static Optional<LoggedValue> sum(TlaValue variable, Change change) {
+    boolean adds = change.operator() == Change.Operator.ADD;
+    if (!adds && change.operator() != Change.Operator.SUB) {
+      return Optional.empty();
+    }
+    Optional<TlaValue> place = Optional.of(variable);
+    for (String key : change.path()) {
+      place = place.flatMap(value -> part(value, key));
+    }
+    return place.orElse(null) instanceof TlaValue.Int old
+            && change.arguments().getFirst() instanceof LoggedValue.Whole amount
+        ? Optional.of(
+            new LoggedValue.Whole(old.value() + (adds ? amount.value() : -amount.value())))
+        : Optional.empty();
+  }
+
+  private static Optional<TlaValue> part(TlaValue value, String key) {
+    return switch (value) {
+      case TlaValue.RecordOf record -> Optional.ofNullable(record.fields().get(key));
+      case TlaValue.FunctionOf function ->
+          function.mappings().entrySet().stream()
+              .filter(entry -> LoggedValue.keyText(entry.getKey()).equals(key))
+              .map(Map.Entry::getValue)
+              .findFirst();
+      case TlaValue.SequenceOf sequence ->
+          IntStream.range(0, sequence.elements().size())
+              .filter(index -> Integer.toString(index + 1).equals(key))
+              .mapToObj(sequence.elements()::get)
+              .findFirst();
+      default -> Optional.empty();
+    };
+  }
+
+  private static Stream<TlaValue> numbersIn(LoggedValue value) {
+    return switch (value) {
+      case LoggedValue.Whole whole -> Stream.of(TlaValue.of(whole.value()));
+      case LoggedValue.Items items -> items.values().stream().flatMap(ShownValues::numbersIn);
+      case LoggedValue.Fields fields ->
+          fields.values().values().stream().flatMap(ShownValues::numbersIn);
+      default -> Stream.empty();
+    };
+  }
+
+  private static void collect(ValuePattern pattern, List<LoggedValue> values) {
+    switch (pattern) {
+      case ValuePattern.Is known -> values.add(known.value());
+      case ValuePattern.Listed listed -> listed.elements().forEach(part -> collect(part, values));
+      case ValuePattern.SetOf set -> set.elements().forEach(part -> collect(part, values));
+      case ValuePattern.RecordOf record ->
+          record.fields().values().forEach(part -> collect(part, values));
+      case ValuePattern.With with -> with.parts().values().forEach(part -> collect(part, values));
+      case ValuePattern.Contains contains -> collect(contains.element(), values);
+      case ValuePattern.InBag bag -> collect(bag.element(), values);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package dev.lockstep.observation.internal;
+
+import dev.lockstep.catalog.internal.LatitudeModule;
+import dev.lockstep.tlc.ActionExplanation;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A spec together with its module of latitude, loaded when an event first needs it. Thread-safe.
+ */
+final class WiderSpec implements AutoCloseable {
+
+  private final Spec strict;
+  private final SpecSource source;
+  private final LatitudeModule latitude;
+  private @Nullable TemporaryDirectory folder;
+  private @Nullable Spec loaded;
+
+  WiderSpec(Spec strict, SpecSource source, LatitudeModule latitude) {
+    this.strict = strict;
+    this.source = source;
+    this.latitude = latitude;
+  }
+
+  /**
+   * Returns the steps with choices from the numbers of {@code event}, between states of the strict
+   * spec.
+   */
+  List<SpecStep> successors(SpecState from, ActionFilter filter, TraceEvent event)
+      throws SpecException {
+    List<SpecStep> steps = new ArrayList<>();
+    for (SpecStep step : spec().successors(state(from, event), filter)) {
+      Map<String, TlaValue> values = new HashMap<>(step.target().values());
+      values.remove(LatitudeModule.NUMBERS);
+      steps.add(new SpecStep(step.calls(), strict.state(values)));
+    }
+    return steps;
+  }
+
+  List<ActionExplanation> explain(SpecState from, ActionFilter filter, TraceEvent event)
+      throws SpecException {
+    return spec().explain(state(from, event), filter);
+  }
+
+  private SpecState state(SpecState from, TraceEvent event) throws SpecException {
+    Map<String, TlaValue> values = new HashMap<>(from.values());
+    values.put(LatitudeModule.NUMBERS, ShownValues.numbers(event, from));
+    return spec().state(values);
+  }
+
+  private synchronized Spec spec() throws SpecException {
+    if (folder == null) {
+      folder = TemporaryDirectory.create("lockstep-latitude-");
+    }
+    if (loaded == null) {
+      loaded = Spec.load(latitude.widen(source, strict, "{}", folder.path()));
+    }
+    return loaded;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (loaded != null) {
+      loaded.close();
+    }
+    if (folder != null) {
+      folder.close();
+    }
+  }
+}
