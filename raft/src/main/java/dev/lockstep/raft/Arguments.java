@@ -1,0 +1,40 @@
+package dev.lockstep.raft;
+
+import dev.lockstep.core.NodeId;
+import dev.lockstep.raft.internal.network.Address;
+import dev.lockstep.raft.internal.wire.Member;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The checks and defaults that the builders of nodes and clients share. */
+final class Arguments {
+
+  static final long ELECTION_TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
+  static final long REQUEST_TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private Arguments() {}
+
+  static String address(String address) {
+    Address.parse(address);
+    return address;
+  }
+
+  static Map<NodeId, String> members(Map<String, String> members) {
+    Map<NodeId, String> checked = new TreeMap<>();
+    members.forEach((name, address) -> checked.put(Member.checkName(name), address(address)));
+    if (checked.isEmpty() || Set.copyOf(checked.values()).size() < checked.size()) {
+      throw new IllegalArgumentException(
+          "give at least one member, and each its own address, not " + checked);
+    }
+    return checked;
+  }
+
+  static long nanos(String what, Duration timeout) {
+    if (timeout.compareTo(Duration.ofMillis(10)) < 0 || timeout.compareTo(Duration.ofDays(1)) > 0) {
+      throw new IllegalArgumentException(what + " has to be from 10 ms to a day, not " + timeout);
+    }
+    return timeout.toNanos();
+  }
+}

@@ -1,0 +1,16 @@
+package dev.lockstep.raft;
+
+/** The call has not taken effect, and never will. It is safe to make it again. */
+public final class RejectedException extends RaftException {
+
+  private static final long serialVersionUID = 1;
+
+  RejectedException(String reason) {
+    super(reason + " (the call has no effect)");
+  }
+
+  @Override
+  public boolean mayHaveTakenEffect() {
+    return false;
+  }
+}

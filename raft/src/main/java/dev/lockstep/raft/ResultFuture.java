@@ -1,0 +1,39 @@
+package dev.lockstep.raft;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** A future that refuses to be awaited by the thread that would have to complete it. */
+final class ResultFuture<T> extends CompletableFuture<T> {
+
+  private final SerialThread callbacks;
+
+  ResultFuture(SerialThread callbacks) {
+    this.callbacks = callbacks;
+  }
+
+  @Override
+  public <U> CompletableFuture<U> newIncompleteFuture() {
+    return new ResultFuture<>(callbacks);
+  }
+
+  @Override
+  public T join() {
+    refuseDeadlock();
+    return super.join();
+  }
+
+  @Override
+  public T get() throws InterruptedException, ExecutionException {
+    refuseDeadlock();
+    return super.get();
+  }
+
+  private void refuseDeadlock() {
+    if (!isDone() && callbacks.isCurrent()) {
+      throw new IllegalStateException(
+          "a callback cannot wait for a call of the same client: use thenCompose, or an ...Async"
+              + " method");
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package dev.lockstep.raft;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lockstep.raft.internal.apply.Application;
+import java.io.IOException;
+import java.io.InputStream;
+
+/** The user's state machine, as the internal packages know it. */
+record UserApplication(StateMachine machine) implements Application {
+
+  @Override
+  public byte[] apply(byte[] command) {
+    try {
+      return machine.apply(command);
+    } catch (RuntimeException e) {
+      throw new IllegalStateException(
+          "StateMachine.apply threw "
+              + e
+              + ". The command is committed, and comes again after a restart: let apply return a"
+              + " result for it",
+          e);
+    }
+  }
+
+  @Override
+  public byte[] query(byte[] query) {
+    return machine.query(query);
+  }
+
+  @Override
+  public Image snapshot() {
+    return requireNonNull(machine.snapshot(), "StateMachine.snapshot returned null")::writeTo;
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    machine.restore(in);
+  }
+}

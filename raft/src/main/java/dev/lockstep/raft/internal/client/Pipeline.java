@@ -1,0 +1,186 @@
+package dev.lockstep.raft.internal.client;
+
+import dev.lockstep.raft.internal.wire.ClientFrame;
+import dev.lockstep.raft.internal.wire.MalformedException;
+import dev.lockstep.raft.internal.wire.Operation;
+import dev.lockstep.raft.internal.wire.Result;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** The calls of one operation, in their order: those that wait, and the batches that are sent. */
+final class Pipeline {
+
+  /** Calls that come while this many batches are open share the next one. */
+  private static final int MAX_BATCHES = 8;
+
+  private static final class Batch {
+    final long sequence;
+    final List<Call> calls = new ArrayList<>();
+    int bytes;
+    int copies;
+
+    Batch(long sequence) {
+      this.sequence = sequence;
+    }
+  }
+
+  private final Operation operation;
+  private final LeaderConnection leader;
+  private final int batchBytes;
+  private final LongSupplier ids;
+  private final Consumer<Call> ended;
+  private final Deque<Call> waiting = new ArrayDeque<>();
+  private final NavigableMap<Long, Batch> open = new TreeMap<>();
+  private long session;
+  private long sequence;
+
+  Pipeline(
+      Operation operation,
+      LeaderConnection leader,
+      int batchBytes,
+      LongSupplier ids,
+      Consumer<Call> ended) {
+    this.operation = operation;
+    this.leader = leader;
+    this.batchBytes = batchBytes;
+    this.ids = ids;
+    this.ended = ended;
+  }
+
+  void add(Call call) {
+    waiting.add(call);
+  }
+
+  boolean isIdle() {
+    return waiting.isEmpty() && open.isEmpty();
+  }
+
+  boolean needsSession() {
+    return operation == Operation.SUBMIT && session == 0 && !waiting.isEmpty();
+  }
+
+  void useSession(long id) {
+    session = id;
+    sequence = 0;
+  }
+
+  /** Sends waiting calls, as far as there is room. */
+  void send() {
+    boolean shares = operation == Operation.SUBMIT || operation == Operation.QUERY;
+    while (!waiting.isEmpty()
+        && !needsSession()
+        && open.size() < MAX_BATCHES
+        && leader.hasRoom((long) MAX_BATCHES * batchBytes)) {
+      Batch batch = new Batch(++sequence);
+      do {
+        batch.bytes += waiting.element().size();
+        batch.calls.add(waiting.remove());
+      } while (shares
+          && !waiting.isEmpty()
+          && batch.bytes + waiting.element().size() <= batchBytes);
+      long id = ids.getAsLong();
+      open.put(id, batch);
+      sendCopy(id, batch);
+    }
+  }
+
+  void repeat() {
+    open.forEach(this::sendCopy);
+  }
+
+  private void sendCopy(long id, Batch batch) {
+    batch.copies++;
+    List<byte[]> items = new ArrayList<>(batch.calls.size());
+    batch.calls.forEach(call -> items.add(call.item));
+    long firstOpen = open.firstEntry().getValue().sequence;
+    leader.send(new ClientFrame.Request(operation, id, session, batch.sequence, firstOpen, items));
+  }
+
+  void received(ClientFrame.Reply reply) {
+    Batch batch = open.get(reply.id());
+    if (batch == null) {
+      return;
+    }
+    int next = reply.offset();
+    if (reply.results().size() > batch.calls.size() - next) {
+      throw new MalformedException("a reply has more results than its request has items");
+    }
+    for (Result result : reply.results()) {
+      // A leader can reject only the copy that it has seen.
+      boolean doubtful = result.outcome() == Result.Outcome.REJECTED && batch.copies > 1;
+      end(batch.calls.get(next++), doubtful ? unanswered(result.reason()) : result);
+    }
+    if (next == batch.calls.size()) {
+      open.remove(reply.id());
+    } else if (operation == Operation.QUERY) {
+      batch.calls.subList(0, next).clear();
+      sendCopy(reply.id(), batch);
+    }
+  }
+
+  /**
+   * The session was gone when a batch was applied, and so it is for the later ones. Those of which
+   * there is no other copy wait for a new session.
+   */
+  void sessionExpired(long id) {
+    if (!open.containsKey(id)) {
+      return;
+    }
+    Result unknown = Result.unknown("the session expired while the command was being repeated");
+    open.descendingMap()
+        .forEach(
+            (other, batch) -> {
+              for (Call call : batch.calls.reversed()) {
+                if (other >= id && batch.copies == 1 && call.result == null) {
+                  waiting.addFirst(call);
+                } else {
+                  end(call, unknown);
+                }
+              }
+            });
+    open.clear();
+    session = 0;
+  }
+
+  /** Ends the oldest calls, as long as they meet a condition. */
+  void giveUp(Predicate<Call> condition, Supplier<String> reason) {
+    for (Iterator<Batch> batches = open.values().iterator(); batches.hasNext(); ) {
+      List<Call> calls = batches.next().calls;
+      if (!condition.test(calls.getFirst())) {
+        break;
+      }
+      Result result = unanswered(reason.get());
+      calls.stream().takeWhile(condition).forEach(call -> end(call, result));
+      if (calls.getLast().result != null) {
+        batches.remove();
+      }
+    }
+    if (!waiting.isEmpty() && condition.test(waiting.element())) {
+      Result result = Result.rejected(reason.get());
+      while (!waiting.isEmpty() && condition.test(waiting.element())) {
+        end(waiting.remove(), result);
+      }
+    }
+  }
+
+  private Result unanswered(String reason) {
+    boolean changes = operation == Operation.SUBMIT || operation == Operation.CHANGE;
+    return changes ? Result.unknown(reason) : Result.rejected(reason);
+  }
+
+  private void end(Call call, Result result) {
+    if (call.result == null) {
+      call.result = result;
+      ended.accept(call);
+    }
+  }
+}

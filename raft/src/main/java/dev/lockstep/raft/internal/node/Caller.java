@@ -1,0 +1,49 @@
+package dev.lockstep.raft.internal.node;
+
+import dev.lockstep.raft.internal.io.Connection;
+import dev.lockstep.raft.internal.runtime.Tasks;
+import dev.lockstep.raft.internal.wire.ClientFrame;
+
+/** The connection of one client. */
+final class Caller {
+
+  private final Connection connection;
+  private final Tasks tasks;
+  private final Clients clients;
+  private volatile boolean open = true;
+
+  Caller(Connection connection, Tasks tasks, Clients clients) {
+    this.connection = connection;
+    this.tasks = tasks;
+    this.clients = clients;
+  }
+
+  boolean isOpen() {
+    return open;
+  }
+
+  long queuedBytes() {
+    return open ? connection.queuedBytes() : 0;
+  }
+
+  void send(ClientFrame frame) {
+    connection.send(frame.encode());
+  }
+
+  /** Sends results from the state machine's thread. */
+  void post(ClientFrame frame) {
+    if (open) {
+      byte[] bytes = frame.encode();
+      tasks.post(
+          () -> {
+            connection.send(bytes);
+            clients.sent(bytes.length);
+          });
+    }
+  }
+
+  void close() {
+    open = false;
+    connection.close();
+  }
+}

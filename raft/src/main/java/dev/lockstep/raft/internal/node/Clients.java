@@ -1,0 +1,105 @@
+package dev.lockstep.raft.internal.node;
+
+import dev.lockstep.consensus.raft.Raft;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.raft.internal.io.Connection;
+import dev.lockstep.raft.internal.runtime.Tasks;
+import dev.lockstep.raft.internal.wire.Change;
+import dev.lockstep.raft.internal.wire.ClientFrame;
+import dev.lockstep.raft.internal.wire.Decoder;
+import dev.lockstep.raft.internal.wire.MalformedException;
+import dev.lockstep.raft.internal.wire.Operation;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The connections of a node's clients: checks their frames, and tells them who leads. */
+final class Clients {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Clients.class);
+  private static final long MAX_UNSENT_BYTES = 48 << 20;
+
+  private final NodeId name;
+  private final Tasks tasks;
+  private final Supplier<ClientFrame.Leader> leader;
+  private final Predicate<Pending> accept;
+  private final Map<Connection, Caller> callers = new LinkedHashMap<>();
+  private long uncheckedBytes;
+
+  Clients(
+      NodeId name, Tasks tasks, Supplier<ClientFrame.Leader> leader, Predicate<Pending> accept) {
+    this.name = name;
+    this.tasks = tasks;
+    this.leader = leader;
+    this.accept = accept;
+  }
+
+  void received(Connection connection, byte[] frame) {
+    Caller caller = callers.computeIfAbsent(connection, key -> new Caller(key, tasks, this));
+    try {
+      if (frame.length > ClientFrame.MAX_REQUEST_BYTES) {
+        throw new MalformedException("it has " + frame.length + " bytes");
+      }
+      switch (ClientFrame.decode(frame)) {
+        case ClientFrame.FindLeader() -> caller.send(leader.get());
+        case ClientFrame.Request request -> {
+          check(request);
+          if (!accept.test(new Pending(caller, request.operation(), frame))) {
+            caller.send(new ClientFrame.Retry());
+          }
+        }
+        default -> throw new MalformedException("only nodes send it");
+      }
+      sent(frame.length);
+    } catch (MalformedException e) {
+      LOG.warn("{} closes a client's connection after a bad frame: {}", name, e.getMessage());
+      caller.close();
+    }
+  }
+
+  void closed(Connection connection) {
+    Caller caller = callers.remove(connection);
+    if (caller != null) {
+      caller.close();
+    }
+  }
+
+  /** Tells all clients who leads, which is also a sign of life. */
+  void announce() {
+    if (!callers.isEmpty()) {
+      ClientFrame.Leader frame = leader.get();
+      callers.values().forEach(caller -> caller.send(frame));
+    }
+  }
+
+  /** Counts traffic, and now and then drops the clients that leave the most unread. */
+  void sent(int bytes) {
+    uncheckedBytes += bytes;
+    if (uncheckedBytes > MAX_UNSENT_BYTES / 16) {
+      uncheckedBytes = 0;
+      while (callers.values().stream().mapToLong(Caller::queuedBytes).sum() > MAX_UNSENT_BYTES) {
+        LOG.warn("{} closes the connection of a client that reads its results too slowly", name);
+        Collections.max(callers.values(), Comparator.comparingLong(Caller::queuedBytes)).close();
+      }
+    }
+  }
+
+  /** What gets into the log must not stop the nodes that apply it. */
+  private static void check(ClientFrame.Request request) {
+    if (request.sequence() == Long.MAX_VALUE) {
+      throw new MalformedException("its sequence number has no successor");
+    }
+    if (request.operation() == Operation.CHANGE
+        && (request.items().size() != 1
+            || Decoder.decode(request.items().getFirst(), Change::read)
+                .name()
+                .equals(Raft.NOBODY))) {
+      throw new MalformedException("a change has to name one node");
+    }
+  }
+}

@@ -1,0 +1,21 @@
+package dev.lockstep.raft.internal.node;
+
+import dev.lockstep.raft.internal.io.Storage;
+import dev.lockstep.raft.internal.io.Transport;
+import dev.lockstep.raft.internal.runtime.Worker;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * All that differs between a real node and a simulated one.
+ *
+ * @param failed is told why the node has stopped by itself, once and on any thread
+ */
+public record Environment(
+    Transport transport,
+    Storage storage,
+    Function<Worker, Executor> workers,
+    RandomGenerator random,
+    Consumer<Throwable> failed) {}

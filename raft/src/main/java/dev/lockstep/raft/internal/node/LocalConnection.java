@@ -1,0 +1,48 @@
+package dev.lockstep.raft.internal.node;
+
+import dev.lockstep.raft.internal.io.Connection;
+import dev.lockstep.raft.internal.io.EventLoop;
+import dev.lockstep.raft.internal.io.Receiver;
+
+/** One end of a connection between two receivers on the same loop. */
+final class LocalConnection implements Connection {
+
+  private final EventLoop loop;
+  private final Receiver owner;
+  private LocalConnection other = this;
+  private boolean closed;
+
+  private LocalConnection(EventLoop loop, Receiver owner) {
+    this.loop = loop;
+    this.owner = owner;
+  }
+
+  /** Returns the client's end. */
+  static Connection between(EventLoop loop, Receiver client, Receiver node) {
+    LocalConnection end = new LocalConnection(loop, client);
+    end.other = new LocalConnection(loop, node);
+    end.other.other = end;
+    return end;
+  }
+
+  @Override
+  public void send(byte[] frame) {
+    if (!closed) {
+      loop.execute(() -> other.owner.received(other, frame));
+    }
+  }
+
+  @Override
+  public long queuedBytes() {
+    return 0;
+  }
+
+  @Override
+  public void close() {
+    if (!closed) {
+      closed = true;
+      loop.execute(() -> owner.closed(this, "the connection was closed"));
+      other.close();
+    }
+  }
+}

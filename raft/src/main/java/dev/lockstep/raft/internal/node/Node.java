@@ -1,0 +1,203 @@
+package dev.lockstep.raft.internal.node;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lockstep.consensus.raft.Raft;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.raft.internal.apply.Application;
+import dev.lockstep.raft.internal.io.Connection;
+import dev.lockstep.raft.internal.io.Receiver;
+import dev.lockstep.raft.internal.io.Storage;
+import dev.lockstep.raft.internal.peer.Admission;
+import dev.lockstep.raft.internal.peer.Peers;
+import dev.lockstep.raft.internal.replica.Recovery;
+import dev.lockstep.raft.internal.replica.Replica;
+import dev.lockstep.raft.internal.runtime.Settings;
+import dev.lockstep.raft.internal.runtime.Tasks;
+import dev.lockstep.raft.internal.wire.ClientFrame;
+import dev.lockstep.raft.internal.wire.MalformedException;
+import dev.lockstep.raft.internal.wire.PeerFrame;
+import dev.lockstep.raft.internal.wire.Status;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node without threads, clock or files of its own: what it does depends on its environment alone.
+ */
+public final class Node implements Receiver {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
+  private final Settings settings;
+  private final Environment environment;
+  private final Application application;
+  private final Tasks tasks;
+  private final Recovery recovery = new Recovery();
+  private final Admission admission;
+  private final Peers peers;
+  private final Clients clients;
+  private @Nullable Server server;
+  private volatile Status published;
+
+  /**
+   * Reads the disk. Blocks.
+   *
+   * @throws IOException if the disk is damaged, or not this node's
+   */
+  public Node(Settings settings, Environment environment, Application application)
+      throws IOException {
+    this.settings = settings;
+    this.environment = environment;
+    this.application = application;
+    this.published = Status.joining(settings.name());
+    this.tasks =
+        new Tasks(
+            environment.transport().loop(),
+            environment.workers(),
+            this::advance,
+            environment.failed());
+    try {
+      environment.storage().recover(recovery);
+      this.admission =
+          new Admission(
+              settings,
+              recovery.savedIdentity(),
+              environment.storage(),
+              tasks,
+              environment.random(),
+              this::identityChanged);
+    } catch (MalformedException e) {
+      throw new IOException("the directory needs a newer lockstep-raft: " + e.getMessage(), e);
+    }
+    this.peers = new Peers(settings, environment.transport(), tasks, admission, new FromPeers());
+    this.clients =
+        new Clients(
+            settings.name(),
+            tasks,
+            this::leader,
+            request -> server != null && server.offer(request));
+    serveIfAdmitted();
+  }
+
+  /** Listens at an address, and starts the timers. Blocks. */
+  public void start(String address) throws IOException {
+    if (server == null) {
+      LOG.info(
+          "{} waits {}",
+          settings.name(),
+          admission.founders().isEmpty() ? "to be added" : "until all founders have met");
+    }
+    environment.transport().listen(address, this);
+    tasks.post(this::tick);
+  }
+
+  /** Returns what the node knew after its latest events. For any thread. */
+  public Status status() {
+    return published;
+  }
+
+  /** Opens a connection for a client on the node's loop: to this node, without the network. */
+  public Connection connect(NodeId name, String address, Receiver client) {
+    return name.equals(settings.name())
+        ? LocalConnection.between(environment.transport().loop(), client, this)
+        : environment.transport().connect(address, client);
+  }
+
+  /** Lets no further task begin. For any thread. */
+  public void stop() {
+    tasks.stop();
+  }
+
+  /** Closes the files that were in use, after loop and workers have ended. */
+  public void closeFiles() throws IOException {
+    tasks.closeAll();
+  }
+
+  @Override
+  public void received(Connection connection, byte[] frame) {
+    if (ClientFrame.isOne(frame)) {
+      tasks.handle(() -> clients.received(connection, frame));
+    } else {
+      peers.received(connection, frame);
+    }
+  }
+
+  @Override
+  public void closed(Connection connection, String reason) {
+    tasks.handle(() -> clients.closed(connection));
+    peers.closed(connection, reason);
+  }
+
+  private void identityChanged() {
+    try {
+      serveIfAdmitted();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+    peers.connectTo(admission.founders());
+  }
+
+  private void serveIfAdmitted() throws IOException {
+    if (admission.isAdmitted()) {
+      Storage storage = environment.storage();
+      Replica replica =
+          new Replica(
+              settings,
+              admission.founders(),
+              recovery,
+              storage,
+              tasks,
+              envelope -> peers.send(envelope.message().to(), envelope));
+      server =
+          new Server(
+              new Context(settings, tasks, storage, environment.random(), replica, peers),
+              admission,
+              clients,
+              application);
+      published = server.status();
+    }
+  }
+
+  private void tick() {
+    if (server == null) {
+      peers.tick(new PeerFrame.Alive(0, Raft.NOBODY));
+      peers.connectTo(admission.founders());
+    } else {
+      server.tick();
+    }
+    clients.announce();
+    tasks.schedule(settings.electionTimeoutNanos() / Settings.TICKS, this::tick);
+  }
+
+  private void advance() {
+    if (server != null) {
+      server.advance();
+      published = server.status();
+    }
+  }
+
+  private ClientFrame.Leader leader() {
+    Status now = server == null ? published : server.status();
+    return new ClientFrame.Leader(
+        now.leader().equals(now.name()),
+        now.leader(),
+        settings.electionTimeoutNanos(),
+        now.voters());
+  }
+
+  private final class FromPeers implements Peers.Listener {
+
+    @Override
+    public void connected(NodeId to) {
+      requireNonNull(server).connected(to);
+    }
+
+    @Override
+    public void received(NodeId from, PeerFrame frame) {
+      requireNonNull(server).received(from, frame);
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package dev.lockstep.raft.internal.node;
+
+import dev.lockstep.consensus.raft.Input;
+import dev.lockstep.raft.internal.replica.Replica;
+import dev.lockstep.raft.internal.runtime.Limits;
+import dev.lockstep.raft.internal.wire.Handle;
+import dev.lockstep.raft.internal.wire.Payload;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
+
+/** The commands that wait at a leader. All that arrive during one sync share the next entry. */
+final class Proposals {
+
+  private final Replica replica;
+  private final Limits limits;
+  private final Applier applier;
+  private final Queue<Pending> waiting = new ArrayDeque<>();
+  private long bytes;
+
+  Proposals(Context context, Applier applier) {
+    this.replica = context.replica();
+    this.limits = context.limits();
+    this.applier = applier;
+  }
+
+  /** Takes a request, unless too many wait. */
+  boolean offer(Pending request) {
+    if (bytes >= limits.queueBytes()) {
+      return false;
+    }
+    bytes += request.size();
+    return waiting.add(request);
+  }
+
+  void advance() {
+    boolean appended = true;
+    while (appended && !waiting.isEmpty() && hasRoom()) {
+      appended = appendEntry();
+    }
+  }
+
+  private boolean hasRoom() {
+    return !replica.isSaving()
+        && !replica.isFull()
+        && replica.payloads().bytes(applier.appliedIndex(), replica.lastIndex())
+            < limits.windowBytes();
+  }
+
+  private boolean appendEntry() {
+    List<byte[]> frames = new ArrayList<>();
+    List<Caller> callers = new ArrayList<>();
+    int taken = 0;
+    long size = 0;
+    for (Iterator<Pending> requests = waiting.iterator();
+        requests.hasNext() && size < limits.frameBytes();
+        taken++) {
+      Pending request = requests.next();
+      // A client that has left repeats its requests on its next connection.
+      if (request.caller().isOpen()) {
+        frames.add(request.frame());
+        callers.add(request.caller());
+        size += request.size();
+      }
+    }
+    if (!frames.isEmpty()) {
+      byte[] payload = new Payload.Requests(frames).encode();
+      if (!replica.step(new Input.Request(Handle.valueOf(payload)), List.of(payload))) {
+        return false;
+      }
+      applier.answerTo(replica.lastIndex(), callers);
+    }
+    for (; taken > 0; taken--) {
+      bytes -= waiting.remove().size();
+    }
+    return true;
+  }
+}

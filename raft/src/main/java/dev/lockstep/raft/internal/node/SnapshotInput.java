@@ -1,0 +1,49 @@
+package dev.lockstep.raft.internal.node;
+
+import dev.lockstep.raft.internal.runtime.Tasks;
+import java.io.IOException;
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+
+/** The stream from which a state machine reads a snapshot. Closing it does nothing. */
+final class SnapshotInput extends InputStream {
+
+  private final InputStream file;
+  private final Tasks tasks;
+  private final byte[] one = new byte[1];
+  private long size;
+  private @Nullable IOException failure;
+
+  SnapshotInput(InputStream file, Tasks tasks) {
+    this.file = file;
+    this.tasks = tasks;
+  }
+
+  @Override
+  public int read() throws IOException {
+    return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+  }
+
+  @Override
+  public int read(byte[] bytes, int offset, int length) throws IOException {
+    try {
+      tasks.checkRunning();
+      int count = file.read(bytes, offset, length);
+      size += Math.max(0, count);
+      return count;
+    } catch (IOException e) {
+      failure = e;
+      throw e;
+    }
+  }
+
+  /**
+   * Returns how much was read, or throws what a {@code Scanner} around this stream has swallowed.
+   */
+  long finish() throws IOException {
+    if (failure != null) {
+      throw failure;
+    }
+    return size;
+  }
+}

@@ -1,0 +1,217 @@
+package dev.lockstep.raft.internal.peer;
+
+import dev.lockstep.core.NodeId;
+import dev.lockstep.raft.internal.io.Storage;
+import dev.lockstep.raft.internal.runtime.Settings;
+import dev.lockstep.raft.internal.runtime.Tasks;
+import dev.lockstep.raft.internal.runtime.Worker;
+import dev.lockstep.raft.internal.wire.Decoder;
+import dev.lockstep.raft.internal.wire.Member;
+import dev.lockstep.raft.internal.wire.PeerFrame.Hello;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+
+/**
+ * Binds each name to one disk. Raft is safe only if a node remembers its votes and entries, and an
+ * empty disk does not tell a first start from a loss. So a node with an empty disk takes no part
+ * until others know it by this very disk: a founder when all founders have saved the same list of
+ * disks, a later member when a log names its disk.
+ */
+public final class Admission {
+
+  private static final String REPLACE =
+      "remove this member, and add a node with a new name and an empty directory";
+  private static final String OUTDATED =
+      "the directory lacks entries that this node has confirmed, as after restoring a backup: "
+          + REPLACE;
+
+  private final Storage storage;
+  private final Tasks tasks;
+  private final Runnable changed;
+  private final Set<NodeId> agreeing = new TreeSet<>();
+  private Identity latest;
+  private Identity saved;
+
+  /**
+   * Checks the identity on a disk, or gives it one. Blocks.
+   *
+   * @param changed runs when the node has something new to say about itself
+   * @throws IOException if this node must not use the disk
+   */
+  public Admission(
+      Settings settings,
+      Optional<byte[]> found,
+      Storage storage,
+      Tasks tasks,
+      RandomGenerator random,
+      Runnable changed)
+      throws IOException {
+    this.storage = storage;
+    this.tasks = tasks;
+    this.changed = changed;
+    Identity identity =
+        found
+            .map(bytes -> Decoder.decode(bytes, Identity::read))
+            .orElseGet(() -> Identity.fresh(settings, random));
+    if (!identity.cluster().equals(settings.cluster())
+        || !identity.name().equals(settings.name())) {
+      throw new IOException(
+          "the directory belongs to node %s of cluster %s: give each node its own"
+              .formatted(identity.name(), identity.cluster()));
+    }
+    if (identity.outdated()) {
+      throw new IOException(OUTDATED);
+    }
+    // Once it has met another founder, that one may rely on its list.
+    if (!identity.admitted()
+        && disks(identity.founders()).stream().filter(disk -> disk != Member.UNKNOWN_DISK).count()
+            <= 1) {
+      identity =
+          identity.with(founders(settings, identity.disk()), settings.founders().size() == 1);
+      write(identity);
+    }
+    latest = identity;
+    saved = identity;
+  }
+
+  private static List<Member> founders(Settings settings, long disk) {
+    List<Member> founders = new ArrayList<>();
+    new TreeMap<>(settings.founders())
+        .forEach(
+            (name, address) ->
+                founders.add(
+                    new Member(
+                        name, address, name.equals(settings.name()) ? disk : Member.UNKNOWN_DISK)));
+    return founders;
+  }
+
+  /** Says whether the node takes part in the cluster. */
+  public boolean isAdmitted() {
+    return saved.admitted();
+  }
+
+  /** Returns the founders, as far as they are known. */
+  public List<Member> founders() {
+    return saved.founders();
+  }
+
+  /** Marks the disk as one that has lost data, and then stops the node. */
+  public void retireOutdatedDisk() {
+    latest = latest.asOutdated();
+    Identity marked = latest;
+    tasks.run(
+        Worker.DISK,
+        () -> {
+          write(marked);
+          throw new IOException(OUTDATED);
+        });
+  }
+
+  Hello hello(NodeId to, long expectedDisk) {
+    return new Hello(
+        saved.name(), saved.disk(), to, expectedDisk, saved.founders(), saved.admitted());
+  }
+
+  /**
+   * Learns from another node, or says what is wrong with it. Throws if this node's disk was wiped.
+   */
+  Optional<String> meet(Hello other) {
+    if (!other.to().equals(latest.name())) {
+      return Optional.of("it takes this address for that of " + other.to());
+    }
+    if (differs(other.expectedDisk(), latest.disk())
+        || differs(diskOf(other.founders(), latest.name()), latest.disk())) {
+      String problem = other.from() + " knows " + latest.name() + " with another directory";
+      if (latest.admitted()) {
+        return Optional.of(problem);
+      }
+      throw new IllegalStateException(
+          problem
+              + ", whose data are missing here: start it with that directory, or "
+              + (other.admitted()
+                  ? REPLACE
+                  : "if the cluster has never run, empty those of all founders"));
+    }
+    if (differs(diskOf(latest.founders(), other.from()), other.disk())) {
+      return Optional.of("it has lost its directory, and needs a new name");
+    }
+    if (!other.founders().isEmpty() && !latest.founders().isEmpty() && !hasSameFounders(other)) {
+      return Optional.of(
+          "it belongs to a cluster with other founders: "
+              + names(other.founders())
+              + ". All founders need the same members(), and later nodes join() with an empty"
+              + " directory");
+    }
+    if (!latest.admitted()) {
+      learn(other);
+    }
+    return Optional.empty();
+  }
+
+  private boolean hasSameFounders(Hello other) {
+    return names(other.founders()).equals(names(latest.founders()))
+        && other.founders().stream()
+            .allMatch(
+                founder ->
+                    founder.disk() == Member.UNKNOWN_DISK
+                        || !differs(diskOf(latest.founders(), founder.name()), founder.disk()));
+  }
+
+  private void learn(Hello other) {
+    if (other.admitted()) {
+      if (other.expectedDisk() == latest.disk()
+          || diskOf(other.founders(), latest.name()) == latest.disk()) {
+        save(latest.with(other.founders(), true));
+      }
+    } else if (!latest.founders().isEmpty() && !other.founders().isEmpty()) {
+      List<Member> founders = new ArrayList<>(latest.founders());
+      founders.replaceAll(
+          each -> each.name().equals(other.from()) ? each.withDisk(other.disk()) : each);
+      if (disks(founders).equals(disks(other.founders()))
+          && !disks(founders).contains(Member.UNKNOWN_DISK)) {
+        agreeing.add(other.from());
+      }
+      save(latest.with(founders, agreeing.size() == founders.size() - 1));
+    }
+  }
+
+  private void save(Identity identity) {
+    if (!identity.equals(latest)) {
+      latest = identity;
+      tasks.run(
+          Worker.DISK,
+          () -> write(identity),
+          () -> {
+            saved = identity;
+            changed.run();
+          });
+    }
+  }
+
+  private void write(Identity identity) throws IOException {
+    storage.saveIdentity(identity.encode());
+    storage.sync();
+  }
+
+  static boolean differs(long expectedDisk, long disk) {
+    return expectedDisk != Member.UNKNOWN_DISK && expectedDisk != disk;
+  }
+
+  private static long diskOf(List<Member> members, NodeId name) {
+    return Member.find(members, name).map(Member::disk).orElse(Member.UNKNOWN_DISK);
+  }
+
+  private static List<NodeId> names(List<Member> members) {
+    return members.stream().map(Member::name).toList();
+  }
+
+  private static List<Long> disks(List<Member> members) {
+    return members.stream().map(Member::disk).toList();
+  }
+}

@@ -1,0 +1,63 @@
+package dev.lockstep.raft.internal.peer;
+
+import dev.lockstep.core.NodeId;
+import dev.lockstep.raft.internal.runtime.Settings;
+import dev.lockstep.raft.internal.wire.Decoder;
+import dev.lockstep.raft.internal.wire.Encoder;
+import dev.lockstep.raft.internal.wire.MalformedException;
+import dev.lockstep.raft.internal.wire.Member;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Whose disk this is, as the disk itself says.
+ *
+ * @param disk a random number, drawn when the disk was empty
+ * @param founders sorted by name; their disks tell this cluster from any other
+ * @param admitted whether the founders are settled, and the node takes part
+ * @param outdated whether the disk was found to lack what the node had confirmed
+ */
+record Identity(
+    String cluster,
+    NodeId name,
+    long disk,
+    List<Member> founders,
+    boolean admitted,
+    boolean outdated) {
+
+  private static final int VERSION = 1;
+
+  static Identity fresh(Settings settings, RandomGenerator random) {
+    long disk = random.nextLong(1, Long.MAX_VALUE);
+    return new Identity(settings.cluster(), settings.name(), disk, List.of(), false, false);
+  }
+
+  Identity with(List<Member> others, boolean isAdmitted) {
+    return new Identity(cluster, name, disk, List.copyOf(others), isAdmitted, outdated);
+  }
+
+  Identity asOutdated() {
+    return new Identity(cluster, name, disk, founders, admitted, true);
+  }
+
+  byte[] encode() {
+    return new Encoder()
+        .tag(VERSION)
+        .text(cluster)
+        .text(name.name())
+        .number(disk)
+        .list(founders, Member::write)
+        .flag(admitted)
+        .flag(outdated)
+        .toBytes();
+  }
+
+  static Identity read(Decoder in) {
+    int version = in.tag();
+    if (version != VERSION) {
+      throw new MalformedException("the identity has version " + version);
+    }
+    return new Identity(
+        in.text(), in.name(), in.number(), in.list(Member::read), in.flag(), in.flag());
+  }
+}

@@ -1,0 +1,257 @@
+package dev.lockstep.raft.internal.peer;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lockstep.consensus.raft.Raft;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.raft.internal.io.Connection;
+import dev.lockstep.raft.internal.io.Receiver;
+import dev.lockstep.raft.internal.io.Transport;
+import dev.lockstep.raft.internal.runtime.Settings;
+import dev.lockstep.raft.internal.runtime.Tasks;
+import dev.lockstep.raft.internal.wire.MalformedException;
+import dev.lockstep.raft.internal.wire.Member;
+import dev.lockstep.raft.internal.wire.PeerFrame;
+import dev.lockstep.raft.internal.wire.PeerFrame.Hello;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's connections to the others. It opens one to each member for its requests, and answers on
+ * those that the others opened, so it can follow a leader whose address it does not know yet. A
+ * frame without a connection is dropped. Used on the loop only.
+ */
+public final class Peers implements Receiver {
+
+  /** Hears from admitted nodes of the same cluster. */
+  public interface Listener {
+
+    /** There is a new connection for requests. Earlier ones, and their answers, may be lost. */
+    void connected(NodeId to);
+
+    /** A frame has arrived. */
+    void received(NodeId from, PeerFrame frame);
+  }
+
+  private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
+  private static final int SILENT_TICKS = 2 * Settings.TICKS;
+  private static final int HANDSHAKE_TICKS = 5 * Settings.TICKS;
+
+  private static final class Link {
+    final Connection connection;
+    final NodeId name;
+    final boolean isOutgoing;
+    long disk = Member.UNKNOWN_DISK;
+    boolean ready;
+    boolean asked;
+    int silentTicks;
+
+    Link(Connection connection, NodeId name, boolean isOutgoing) {
+      this.connection = connection;
+      this.name = name;
+      this.isOutgoing = isOutgoing;
+    }
+  }
+
+  private final Settings settings;
+  private final Transport transport;
+  private final Tasks tasks;
+  private final Admission admission;
+  private final Listener listener;
+  private final Map<Connection, Link> links = new LinkedHashMap<>();
+  private final Map<NodeId, Link> outgoing = new HashMap<>();
+  private final Map<NodeId, Link> incoming = new HashMap<>();
+  private final Map<NodeId, String> problems = new HashMap<>();
+  private Map<NodeId, Member> wanted = Map.of();
+
+  /** Begins without connections. */
+  public Peers(
+      Settings settings, Transport transport, Tasks tasks, Admission admission, Listener listener) {
+    this.settings = settings;
+    this.transport = transport;
+    this.tasks = tasks;
+    this.admission = admission;
+    this.listener = listener;
+  }
+
+  /** Opens the missing connections to these nodes, and closes those to others. */
+  public void connectTo(List<Member> members) {
+    Map<NodeId, Member> before = wanted;
+    wanted = new LinkedHashMap<>();
+    members.forEach(member -> wanted.putIfAbsent(member.name(), member));
+    wanted.remove(settings.name());
+    before.forEach(
+        (name, member) -> {
+          if (!member.equals(wanted.get(name))) {
+            close(outgoing.get(name));
+            problems.remove(name);
+          }
+        });
+    for (Member member : wanted.values()) {
+      Link link = outgoing.get(member.name());
+      if (link == null) {
+        link = new Link(transport.connect(address(member), this), member.name(), true);
+        links.put(link.connection, link);
+        outgoing.put(link.name, link);
+      }
+      if (!link.ready && !link.asked) {
+        link.asked = true;
+        link.connection.send(admission.hello(link.name, member.disk()).encode());
+      }
+    }
+  }
+
+  /** Sends a sign of life on all connections, and closes the silent ones. */
+  public void tick(PeerFrame.Alive alive) {
+    byte[] frame = alive.encode();
+    for (Link link : List.copyOf(links.values())) {
+      if (++link.silentTicks > (link.ready ? SILENT_TICKS : HANDSHAKE_TICKS)) {
+        lose(link, "it does not answer");
+      } else if (link.ready) {
+        link.connection.send(frame);
+      }
+    }
+  }
+
+  /** Sends a frame, if there is a connection for it. */
+  public void send(NodeId to, PeerFrame frame) {
+    Link link = (frame.isAnswer() ? incoming : outgoing).get(to);
+    if (link != null && link.ready) {
+      link.connection.send(frame.encode());
+    }
+  }
+
+  /** Says whether requests to a node are sent. */
+  public boolean isConnected(NodeId to) {
+    Link link = outgoing.get(to);
+    return link != null && link.ready;
+  }
+
+  /** Returns a node with its disk, once it has answered at its address and fits this cluster. */
+  public Optional<Member> met(Member candidate) {
+    return Optional.ofNullable(outgoing.get(candidate.name()))
+        .filter(link -> candidate.equals(wanted.get(link.name)) && link.disk != Member.UNKNOWN_DISK)
+        .map(link -> candidate.withDisk(link.disk));
+  }
+
+  /** Says why there is no connection to a node. */
+  public String problem(NodeId name) {
+    return problems.getOrDefault(name, "it does not answer");
+  }
+
+  @Override
+  public void received(Connection connection, byte[] bytes) {
+    tasks.handle(
+        () -> {
+          Link link = links.get(connection);
+          PeerFrame frame;
+          try {
+            frame =
+                PeerFrame.decode(bytes, link == null ? Raft.NOBODY : link.name, settings.name());
+          } catch (MalformedException e) {
+            LOG.warn(
+                "{} closes a connection after a bad frame: {}", settings.name(), e.getMessage());
+            close(link);
+            connection.close();
+            return;
+          }
+          if (frame instanceof Hello hello) {
+            greet(link == null ? new Link(connection, hello.from(), false) : link, hello);
+          } else if (link != null && link.ready) {
+            link.silentTicks = 0;
+            listener.received(link.name, frame);
+          }
+        });
+  }
+
+  @Override
+  public void closed(Connection connection, String reason) {
+    tasks.handle(
+        () -> Optional.ofNullable(links.get(connection)).ifPresent(link -> lose(link, reason)));
+  }
+
+  private void greet(Link link, Hello hello) {
+    if (!link.connection.mayBe(hello.from().name())) {
+      lose(link, "its certificate is not that of " + hello.from());
+      return;
+    }
+    link.silentTicks = 0;
+    if (link.isOutgoing) {
+      takeAnswer(link, hello);
+      return;
+    }
+    links.put(link.connection, link);
+    // The other node finds the same problem in the answer, and reports it.
+    link.ready = admission.meet(hello).isEmpty() && hello.admitted() && admission.isAdmitted();
+    link.connection.send(admission.hello(link.name, Member.UNKNOWN_DISK).encode());
+    if (link.ready && !link.equals(incoming.get(link.name))) {
+      close(incoming.put(link.name, link));
+    }
+  }
+
+  private void takeAnswer(Link link, Hello hello) {
+    Member expected = requireNonNull(wanted.get(link.name));
+    Optional<String> problem;
+    if (!hello.from().equals(link.name)) {
+      problem = Optional.of("the node there is " + hello.from());
+    } else if (Admission.differs(expected.disk(), hello.disk())) {
+      problem = Optional.of("it has lost its directory, and needs a new name");
+    } else {
+      problem = admission.meet(hello);
+    }
+    link.asked = false;
+    if (problem.isPresent()) {
+      report(link, problem.get());
+      return;
+    }
+    link.disk = hello.disk();
+    if (problems.remove(link.name) != null) {
+      LOG.info("{} has reached {}", settings.name(), link.name);
+    }
+    if (!link.ready
+        && hello.admitted()
+        && admission.isAdmitted()
+        && expected.disk() == hello.disk()) {
+      // This node may have been admitted only since it asked.
+      link.connection.send(admission.hello(link.name, expected.disk()).encode());
+      link.ready = true;
+      listener.connected(link.name);
+    }
+  }
+
+  private void lose(Link link, String reason) {
+    if (link.isOutgoing) {
+      report(link, reason);
+    }
+    close(link);
+  }
+
+  private void report(Link link, String problem) {
+    if (!problem.equals(problems.put(link.name, problem))) {
+      LOG.warn(
+          "{} cannot reach {} at {}: {}",
+          settings.name(),
+          link.name,
+          address(requireNonNull(wanted.get(link.name))),
+          problem);
+    }
+  }
+
+  private String address(Member member) {
+    return settings.routes().getOrDefault(member.name(), member.address());
+  }
+
+  private void close(@Nullable Link link) {
+    if (link != null) {
+      links.remove(link.connection);
+      (link.isOutgoing ? outgoing : incoming).remove(link.name, link);
+      link.connection.close();
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package dev.lockstep.raft.internal.replica;
+
+import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.consensus.raft.State;
+import dev.lockstep.core.Step;
+import dev.lockstep.raft.internal.io.Storage;
+import dev.lockstep.raft.internal.recording.Recorder;
+import dev.lockstep.raft.internal.recording.Stamp;
+import dev.lockstep.raft.internal.runtime.Settings;
+import dev.lockstep.raft.internal.runtime.Tasks;
+import dev.lockstep.raft.internal.runtime.Worker;
+import dev.lockstep.raft.internal.wire.PeerFrame.Envelope;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Saves the changes of many steps with one sync, while further steps collect in the next group. A
+ * message leaves when its own step and all earlier ones are on disk.
+ */
+final class GroupCommit {
+
+  private static final int STALLED_TICKS = 10 * Settings.TICKS;
+
+  private static final class Group {
+    final List<Tasks.Action> changes = new ArrayList<>();
+    final List<Envelope> messages = new ArrayList<>();
+    long mark = -1;
+    long lastIndex;
+    int ticks;
+  }
+
+  private final Tasks tasks;
+  private final Storage storage;
+  private final Recorder recorder;
+  private final Consumer<Envelope> network;
+  private Group open = new Group();
+  private @Nullable Group saving;
+  private long savedIndex;
+
+  GroupCommit(
+      Tasks tasks,
+      Storage storage,
+      Recorder recorder,
+      Consumer<Envelope> network,
+      long savedIndex) {
+    this.tasks = tasks;
+    this.storage = storage;
+    this.recorder = recorder;
+    this.network = network;
+    this.savedIndex = savedIndex;
+  }
+
+  /** Adds a change of the step that {@link #took} is told next. */
+  void change(Tasks.Action change) {
+    if (saving == null && open.changes.isEmpty()) {
+      release(open);
+    }
+    open.changes.add(change);
+  }
+
+  void took(Step<State, Message> step, List<byte[]> payloads) {
+    Group group = saving != null && open.changes.isEmpty() ? saving : open;
+    group.mark = recorder.took(step);
+    for (Message message : step.messages()) {
+      Stamp stamp = recorder.stamp(message);
+      group.messages.add(new Envelope(message, stamp.clock(), stamp.seen(), payloads));
+    }
+  }
+
+  /** What the disk has after this index, or is about to get, is no longer in the core's log. */
+  void truncated(long last) {
+    savedIndex = Math.min(savedIndex, last);
+    if (saving != null) {
+      saving.lastIndex = Math.min(saving.lastIndex, last);
+    }
+  }
+
+  void flush(long lastIndex) {
+    if (saving != null) {
+      return;
+    }
+    if (open.changes.isEmpty()) {
+      release(open);
+      return;
+    }
+    Group group = open;
+    group.lastIndex = lastIndex;
+    saving = group;
+    open = new Group();
+    recorder.beforeSave();
+    tasks.run(
+        Worker.DISK,
+        () -> save(group.changes),
+        () -> {
+          saving = null;
+          savedIndex = group.lastIndex;
+          release(group);
+        });
+  }
+
+  void tick() {
+    if (saving != null) {
+      saving.ticks++;
+    }
+  }
+
+  long savedIndex() {
+    return savedIndex;
+  }
+
+  boolean isSaving() {
+    return saving != null;
+  }
+
+  boolean isStalled() {
+    return saving != null && saving.ticks > STALLED_TICKS;
+  }
+
+  private void save(List<Tasks.Action> changes) throws IOException {
+    for (Tasks.Action change : changes) {
+      change.run();
+    }
+    storage.sync();
+  }
+
+  private void release(Group group) {
+    if (group.mark >= 0) {
+      recorder.release(group.mark);
+      group.mark = -1;
+      group.messages.forEach(network);
+      group.messages.clear();
+    }
+  }
+}

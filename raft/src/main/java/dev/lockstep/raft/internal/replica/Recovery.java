@@ -1,0 +1,60 @@
+package dev.lockstep.raft.internal.replica;
+
+import dev.lockstep.consensus.raft.Disk;
+import dev.lockstep.consensus.raft.Entry;
+import dev.lockstep.consensus.raft.Log;
+import dev.lockstep.consensus.raft.Raft;
+import dev.lockstep.consensus.raft.Snapshot;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.raft.internal.io.Storage;
+import dev.lockstep.raft.internal.wire.Handle;
+import java.util.Optional;
+
+/** Collects what a node finds on its disk, without keeping the payloads. */
+public final class Recovery implements Storage.Visitor {
+
+  final Payloads payloads = new Payloads();
+  private Optional<byte[]> identity = Optional.empty();
+  private long term;
+  private NodeId votedFor = Raft.NOBODY;
+  private Log log = Log.EMPTY;
+
+  /** Begins with an empty disk. */
+  public Recovery() {}
+
+  @Override
+  public void identity(byte[] saved) {
+    identity = Optional.of(saved);
+  }
+
+  @Override
+  public void vote(long savedTerm, String name) {
+    term = savedTerm;
+    votedFor = new NodeId(name);
+  }
+
+  @Override
+  public void snapshot(long index, long lastTerm, byte[] metadata) {
+    log = Log.startingWith(new Snapshot(index, lastTerm, Handle.imageOf(metadata)));
+    payloads.compact(index, metadata, false);
+  }
+
+  @Override
+  public void entry(long index, long entryTerm, byte[] payload) {
+    log = log.append(new Entry(entryTerm, Handle.valueOf(payload)));
+    payloads.append(index, payload);
+    payloads.evict(index, index, 0);
+  }
+
+  /** Returns the identity, unless the disk is empty. */
+  public Optional<byte[]> savedIdentity() {
+    return identity;
+  }
+
+  /** Hands the disk over, so that the first log is not kept in memory for ever. */
+  Disk takeDisk() {
+    Disk disk = new Disk(term, votedFor, log);
+    log = Log.EMPTY;
+    return disk;
+  }
+}

@@ -1,0 +1,52 @@
+package dev.lockstep.raft.internal.wire;
+
+import dev.lockstep.consensus.raft.Raft;
+import dev.lockstep.core.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A node as the others know it.
+ *
+ * @param address {@code host:port}
+ * @param disk the random number that its directory got when it was empty, or {@link #UNKNOWN_DISK}
+ */
+public record Member(NodeId name, String address, long disk) {
+
+  /** The disk of a node that has not been met. */
+  public static final long UNKNOWN_DISK = 0;
+
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+  /** Returns a name, or throws an {@link IllegalArgumentException} that says what is allowed. */
+  public static NodeId checkName(String name) {
+    if (!NAME.matcher(name).matches() || name.equals(Raft.NOBODY.name())) {
+      throw new IllegalArgumentException(
+          ("'%s' cannot name a node: take up to 64 letters, digits, '.', '_' and '-', beginning"
+                  + " with a letter or digit, and not '%s'")
+              .formatted(name, Raft.NOBODY));
+    }
+    return new NodeId(name);
+  }
+
+  /** Finds a member by its name. */
+  public static Optional<Member> find(List<Member> members, NodeId name) {
+    return members.stream().filter(member -> member.name.equals(name)).findFirst();
+  }
+
+  /** Returns the same with another disk. */
+  public Member withDisk(long other) {
+    return new Member(name, address, other);
+  }
+
+  /** Writes it. */
+  public void write(Encoder out) {
+    out.text(name.name()).text(address).number(disk);
+  }
+
+  /** Reads one. */
+  public static Member read(Decoder in) {
+    return new Member(in.name(), in.text(), in.number());
+  }
+}

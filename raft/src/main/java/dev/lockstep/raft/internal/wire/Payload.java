@@ -1,0 +1,80 @@
+package dev.lockstep.raft.internal.wire;
+
+import dev.lockstep.consensus.raft.Configuration;
+import java.util.List;
+import java.util.TreeSet;
+
+/** The content of an entry, which is the same on disk and in a frame. */
+public sealed interface Payload {
+
+  /** The first entry of a leader. */
+  record NoOp() implements Payload {}
+
+  /** Frames of clients, each a {@link ClientFrame.Request} that opens a session or has commands. */
+  record Requests(List<byte[]> frames) implements Payload {}
+
+  /**
+   * A configuration. A snapshot has one beside it, too.
+   *
+   * @param known all who are or were members, so that no name gets a second disk
+   */
+  record Members(Configuration configuration, List<Member> known) implements Payload {
+
+    /** Returns the voters. */
+    public List<Member> voters() {
+      return known.stream().filter(each -> configuration.voters().contains(each.name())).toList();
+    }
+
+    /** Returns the learners. */
+    public List<Member> learners() {
+      return known.stream().filter(each -> configuration.learners().contains(each.name())).toList();
+    }
+  }
+
+  /** Says whether a payload is {@link Requests}, without reading them. */
+  static boolean isRequests(byte[] payload) {
+    return payload.length > 0 && payload[0] == 1;
+  }
+
+  /** Returns it as bytes. */
+  default byte[] encode() {
+    Encoder out = new Encoder();
+    switch (this) {
+      case NoOp() -> out.tag(0);
+      case Requests p -> out.tag(1).arrays(p.frames);
+      case Members p ->
+          out.tag(2)
+              .list(p.configuration.voters(), (name, to) -> to.text(name.name()))
+              .list(p.configuration.learners(), (name, to) -> to.text(name.name()))
+              .list(p.known, Member::write);
+    }
+    return out.toBytes();
+  }
+
+  /** Reads a payload, or throws a {@link MalformedException}. */
+  static Payload decode(byte[] payload) {
+    return Decoder.decode(payload, Payload::read);
+  }
+
+  /** Reads a payload that has to be {@link Members}. */
+  static Members decodeMembers(byte[] payload) {
+    if (decode(payload) instanceof Members members) {
+      return members;
+    }
+    throw new MalformedException("a configuration is missing");
+  }
+
+  private static Payload read(Decoder in) {
+    int tag = in.tag();
+    return switch (tag) {
+      case 0 -> new NoOp();
+      case 1 -> new Requests(in.list(Decoder::bytes));
+      case 2 ->
+          new Members(
+              new Configuration(
+                  new TreeSet<>(in.list(Decoder::name)), new TreeSet<>(in.list(Decoder::name))),
+              in.list(Member::read));
+      default -> throw new MalformedException("no entry has the tag " + tag);
+    };
+  }
+}

@@ -1,0 +1,60 @@
+package dev.lockstep.raft.internal.wire;
+
+import dev.lockstep.consensus.raft.Raft;
+import dev.lockstep.core.NodeId;
+import java.util.List;
+
+/**
+ * What a node knows at one moment.
+ *
+ * @param role {@code JOINING}, {@code FOLLOWER}, {@code CANDIDATE} or {@code LEADER}
+ * @param leader {@link Raft#NOBODY} if it knows none
+ */
+public record Status(
+    NodeId name,
+    String role,
+    long term,
+    NodeId leader,
+    List<Member> voters,
+    List<Member> learners,
+    long lastIndex,
+    long commitIndex,
+    long appliedIndex,
+    long snapshotIndex) {
+
+  /** Returns that of a node which is not yet part of a cluster. */
+  public static Status joining(NodeId name) {
+    return new Status(name, "JOINING", 0, Raft.NOBODY, List.of(), List.of(), 0, 0, 0, 0);
+  }
+
+  /** Returns it as bytes. */
+  public byte[] encode() {
+    return new Encoder()
+        .text(name.name())
+        .text(role)
+        .number(term)
+        .text(leader.name())
+        .list(voters, Member::write)
+        .list(learners, Member::write)
+        .number(lastIndex)
+        .number(commitIndex)
+        .number(appliedIndex)
+        .number(snapshotIndex)
+        .toBytes();
+  }
+
+  /** Reads one. */
+  public static Status read(Decoder in) {
+    return new Status(
+        in.name(),
+        in.text(),
+        in.number(),
+        in.name(),
+        in.list(Member::read),
+        in.list(Member::read),
+        in.number(),
+        in.number(),
+        in.number(),
+        in.number());
+  }
+}

@@ -1,0 +1,57 @@
+package dev.lockstep.raft.micrometer;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lockstep.raft.RaftNode;
+import dev.lockstep.raft.RaftStatus;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.function.ToLongFunction;
+
+/**
+ * Shows the {@link RaftStatus} of a node as gauges named {@code raft.*}, with the tag {@code node}.
+ * They cost nothing until they are read, and leave the registry when the node stops. Safe for use
+ * by several threads.
+ */
+public final class RaftMetrics implements MeterBinder {
+
+  private final RaftNode node;
+
+  /** Creates the metrics of a node; {@link #bindTo} registers them. */
+  public RaftMetrics(RaftNode node) {
+    this.node = requireNonNull(node, "node");
+  }
+
+  @Override
+  public void bindTo(MeterRegistry registry) {
+    gauge(registry, "term", "Rises with each election", RaftStatus::term);
+    gauge(
+        registry,
+        "is.leader",
+        "1 if this node leads",
+        status -> status.role() == RaftStatus.Role.LEADER ? 1 : 0);
+    gauge(
+        registry,
+        "has.leader",
+        "1 if this node hears a leader",
+        status -> status.leader().isPresent() ? 1 : 0);
+    gauge(registry, "voters", "Members that vote", status -> status.voters().size());
+    gauge(registry, "learners", "Members that catch up", status -> status.learners().size());
+    gauge(registry, "index.last", "The last entry of the log", RaftStatus::lastIndex);
+    gauge(registry, "index.commit", "The last committed entry", RaftStatus::commitIndex);
+    gauge(registry, "index.applied", "The last applied entry", RaftStatus::appliedIndex);
+    gauge(registry, "index.snapshot", "The last entry in the snapshot", RaftStatus::snapshotIndex);
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // the node reports its own failure
+  private void gauge(
+      MeterRegistry registry, String name, String description, ToLongFunction<RaftStatus> value) {
+    Gauge gauge =
+        Gauge.builder("raft." + name, () -> value.applyAsLong(node.status()))
+            .description(description)
+            .tag("node", node.status().name())
+            .register(registry);
+    node.stopped().whenComplete((nothing, failure) -> registry.remove(gauge));
+  }
+}

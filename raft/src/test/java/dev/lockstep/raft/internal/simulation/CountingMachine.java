@@ -1,0 +1,61 @@
+package dev.lockstep.raft.internal.simulation;
+
+import dev.lockstep.raft.internal.apply.Application;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.SplittableRandom;
+
+/**
+ * Counts commands, and reports them. Its snapshots take several chunks, and each byte is checked.
+ */
+final class CountingMachine implements Application {
+
+  private final History history;
+  private final boolean snapshotsLate;
+  private int count;
+
+  CountingMachine(History history, boolean snapshotsLate) {
+    this.history = history;
+    this.snapshotsLate = snapshotsLate;
+  }
+
+  int count() {
+    return count;
+  }
+
+  @Override
+  public byte[] apply(byte[] command) {
+    ByteBuffer in = ByteBuffer.wrap(command);
+    history.applied(++count, new History.Command(in.getInt(), in.getInt()));
+    return query(command);
+  }
+
+  @Override
+  public byte[] query(byte[] query) {
+    return ByteBuffer.allocate(Math.max(Integer.BYTES, query.length)).putInt(count).array();
+  }
+
+  @Override
+  public Image snapshot() {
+    int now = count;
+    return out -> out.write(image(snapshotsLate ? count : now));
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    byte[] image = in.readAllBytes();
+    count = ByteBuffer.wrap(image).getInt();
+    if (!Arrays.equals(image, image(count))) {
+      throw new IOException("the snapshot differs from what was written");
+    }
+  }
+
+  private static byte[] image(int count) {
+    byte[] image = new byte[1_000 + count % 1_500];
+    new SplittableRandom(count).nextBytes(image);
+    ByteBuffer.wrap(image).putInt(count);
+    return image;
+  }
+}

@@ -1,0 +1,97 @@
+package dev.lockstep.raft.internal.simulation;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges a run. Each command is unique, and the state is the number of applied commands. So the
+ * state machines show the one order that can explain the results, and linearizability needs no
+ * search: a result has to name a place in it that is not before one that was seen before the call.
+ */
+final class History {
+
+  record Command(int client, int number) {}
+
+  private final Scheduler scheduler;
+  private final List<Command> order = new ArrayList<>();
+  private final Map<Command, Integer> places = new HashMap<>();
+  private final Map<Integer, Integer> latestOfClient = new HashMap<>();
+  private final Set<Command> rejected = new HashSet<>();
+  private int seen;
+
+  History(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  /** Returns the latest place that any client has been told. */
+  int seen() {
+    return seen;
+  }
+
+  List<Command> order() {
+    return order;
+  }
+
+  /** A state machine has applied a command at a place, from 1. */
+  void applied(int place, Command command) {
+    if (place <= order.size()) {
+      check(
+          order.get(place - 1).equals(command),
+          "no loss: %s takes the place of %s",
+          command,
+          order.get(place - 1));
+      return;
+    }
+    order.add(command);
+    check(
+        places.put(command, place) == null,
+        "exactly once: %s is applied again at %s",
+        command,
+        place);
+    check(!rejected.contains(command), "rejection: %s is applied at %s", command, place);
+    Integer before = latestOfClient.put(command.client(), command.number());
+    check(
+        before == null || before < command.number(),
+        "client's order: %s comes after %s",
+        command,
+        before);
+  }
+
+  void submitted(Command command, int seenBefore, int place) {
+    check(
+        place > seenBefore && places.getOrDefault(command, 0) == place,
+        "linearizability: %s has the result %s",
+        command,
+        place);
+    seen = Math.max(seen, place);
+  }
+
+  void queried(int seenBefore, int place) {
+    check(
+        place >= seenBefore && place <= order.size(),
+        "linearizability: a query sees %s after %s",
+        place,
+        seenBefore);
+    seen = Math.max(seen, place);
+  }
+
+  void rejected(Command command) {
+    rejected.add(command);
+    check(
+        !places.containsKey(command),
+        "rejection: %s was applied at %s",
+        command,
+        places.get(command));
+  }
+
+  private void check(boolean holds, String message, Object first, @Nullable Object second) {
+    if (!holds) {
+      scheduler.fail(new AssertionError(message.formatted(first, second)));
+    }
+  }
+}

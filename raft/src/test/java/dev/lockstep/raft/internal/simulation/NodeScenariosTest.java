@@ -1,0 +1,242 @@
+package dev.lockstep.raft.internal.simulation;
+
+import static dev.lockstep.raft.internal.simulation.Scheduler.MILLI;
+import static dev.lockstep.raft.internal.simulation.Scheduler.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.core.NodeId;
+import dev.lockstep.raft.internal.runtime.Limits;
+import dev.lockstep.raft.internal.runtime.Worker;
+import dev.lockstep.raft.internal.storage.MemoryFolder;
+import dev.lockstep.raft.internal.wire.Change;
+import dev.lockstep.raft.internal.wire.ClientFrame;
+import dev.lockstep.raft.internal.wire.Result;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What three nodes do in chosen situations, in virtual time. */
+final class NodeScenariosTest {
+
+  private static final Limits LIMITS = new Limits(1_000, 4_000, 4_000, 20_000, 1_000, 3);
+
+  private final Scheduler scheduler = new Scheduler(1);
+  private final SimulatedCluster cluster =
+      new SimulatedCluster(scheduler, 3, LIMITS, 30_000, PlantedFault.NONE);
+  private final User user = cluster.addUser(1_000 * TIMEOUT);
+  private final Host leader;
+  private final Host follower;
+  private final Host third;
+  private final long term;
+
+  NodeScenariosTest() {
+    load(1);
+    cluster.await("all have the first command", cluster::hasConverged);
+    leader = cluster.leader().orElseThrow();
+    follower = cluster.hosts.get((cluster.hosts.indexOf(leader) + 1) % 3);
+    third = cluster.hosts.get((cluster.hosts.indexOf(leader) + 2) % 3);
+    term = leader.status().term();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void work_that_takes_several_election_timeouts_causes_no_election(Worker worker) {
+    follower.crash();
+    load(200);
+    follower.start();
+    cluster.hosts.forEach(host -> host.slowness.put(worker, 6 * TIMEOUT));
+    offer(300);
+    cluster.hosts.forEach(host -> host.slowness.clear());
+    assertUndisturbed();
+  }
+
+  @Test
+  void a_leader_whose_disk_hangs_is_replaced() {
+    leader.slowness.put(Worker.DISK, 1_000_000 * TIMEOUT);
+    load(3);
+    assertThat(cluster.leader().orElseThrow()).isNotSameAs(leader);
+  }
+
+  @Test
+  void a_burst_crosses_a_narrow_link_once() {
+    SimulatedNetwork.Link link = cluster.network.link(leader.name, follower.name);
+    link.nanosPerByte = 20_000;
+    cluster.network.link(leader.name, third.name).nanosPerByte = 20_000;
+    for (int i = 0; i < 100; i++) {
+      user.submit(1_000);
+    }
+    assertUndisturbed();
+    assertThat(link.bytes).isBetween(100_000L, 140_000L);
+  }
+
+  @Test
+  void a_follower_that_confirms_nothing_gets_no_more_than_the_window() {
+    follower.slowness.put(Worker.DISK, 1_000_000 * TIMEOUT);
+    long before = follower.status().lastIndex();
+    load(60);
+    assertThat(follower.status().lastIndex() - before).isBetween(1L, LIMITS.windowBytes() / 200L);
+  }
+
+  @Test
+  void a_leader_does_not_run_far_ahead_of_its_state_machine() {
+    leader.slowness.put(Worker.APPLY, 1_000_000 * TIMEOUT);
+    for (int i = 0; i < 8; i++) {
+      user.submit(LIMITS.windowBytes() / 2);
+    }
+    scheduler.run(5 * TIMEOUT);
+    assertThat(leader.status().lastIndex() - leader.status().appliedIndex()).isEqualTo(2);
+  }
+
+  @Test
+  void a_follower_that_hears_nothing_causes_no_election() {
+    cluster.network.link(leader.name, follower.name).cut();
+    scheduler.run(20 * TIMEOUT);
+    cluster.network.link(third.name, follower.name).cut();
+    load(100);
+    cluster.network.heal();
+    assertUndisturbed();
+  }
+
+  @Test
+  void a_distant_node_gets_the_snapshot_and_a_vote_under_load() {
+    load(200);
+    Host added = cluster.addHost(Map.of());
+    cluster.network.link(leader.name, added.name).maxDelay = 30 * MILLI;
+    user.change(Change.Kind.ADD, added.name, result -> {});
+    offer(200);
+    assertThat(leader.status().voters()).hasSize(4);
+    assertUndisturbed();
+  }
+
+  @Test
+  void a_transfer_takes_one_term_and_less_than_an_election_timeout() {
+    long start = scheduler.now();
+    assertThat(user.change(Change.Kind.TRANSFER, follower.name).outcome())
+        .isEqualTo(Result.Outcome.DONE);
+    assertThat(cluster.leader()).contains(follower);
+    assertThat(follower.status().term()).isEqualTo(term + 1);
+    assertThat(scheduler.now() - start).isLessThan(TIMEOUT);
+  }
+
+  @Test
+  void a_wiped_node_does_not_help_to_elect_one_that_lacks_commands() {
+    third.crash();
+    load(5);
+    leader.crash();
+    replaceDisk(follower, new MemoryFolder(), "with another directory");
+    third.start();
+    scheduler.run(20 * TIMEOUT);
+    assertThat(follower.failures).isOne();
+    assertThat(cluster.leader()).isEmpty();
+
+    leader.start();
+    user.change(Change.Kind.REMOVE, follower.name);
+    Host added = cluster.addHost(Map.of());
+    user.change(Change.Kind.ADD, added.name);
+    cluster.await("the new node has all", cluster::hasConverged);
+    assertThat(added.machine.count()).isEqualTo(6);
+
+    replaceDisk(added, new MemoryFolder(), "with another directory");
+    cluster.await("a later member stops, too", () -> added.failures == 1);
+  }
+
+  @Test
+  void two_wiped_founders_do_not_found_a_second_cluster() {
+    leader.crash();
+    third.crash();
+    replaceDisk(follower, new MemoryFolder(), "with another directory");
+    replaceDisk(third, new MemoryFolder(), "with another directory");
+    scheduler.run(20 * TIMEOUT);
+    assertThat(cluster.leader()).isEmpty();
+    leader.start();
+    cluster.await("both stop", () -> follower.failures + third.failures == 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 200})
+  void a_node_with_an_old_disk_stops_for_good(int commandsMeanwhile) throws IOException {
+    MemoryFolder backup = follower.disk.copy();
+    load(5);
+    follower.crash();
+    load(commandsMeanwhile);
+    replaceDisk(follower, backup, "restoring a backup");
+    cluster.await("it stops", () -> follower.failures == 1);
+    follower.start();
+    assertThat(follower.failures).isEqualTo(2);
+  }
+
+  @Test
+  void an_idle_client_does_not_notice_that_its_session_has_expired() {
+    for (int i = 0; i < LIMITS.sessions(); i++) {
+      cluster.addUser(10 * TIMEOUT).submit(0);
+    }
+    scheduler.run(TIMEOUT);
+    List<ClientFrame> answers = new ArrayList<>();
+    cluster.network.tap =
+        (from, to, frame, answer) -> {
+          if (to.equals(user.host)) {
+            answers.add(ClientFrame.decode(frame));
+          }
+          return frame;
+        };
+    load(3);
+    assertThat(answers).hasAtLeastOneElementOfType(ClientFrame.SessionExpired.class);
+  }
+
+  @Test
+  void changes_that_would_do_harm_are_rejected_with_the_reason() {
+    User admin = cluster.addUser(10 * TIMEOUT);
+    third.crash();
+    scheduler.run(3 * TIMEOUT);
+    assertRejected(
+        admin.change(Change.Kind.REMOVE, follower.name), "remove the failed members first");
+    assertRejected(admin.change(Change.Kind.TRANSFER, third.name), "cannot reach");
+    assertRejected(admin.change(Change.Kind.TRANSFER, "typo"), "is no voter");
+    assertRejected(admin.change(Change.Kind.REMOVE, "typo"), "is no member");
+    assertRejected(admin.change(Change.Kind.ADD, "absent"), "cannot add absent");
+    cluster.addHost(Map.of(new NodeId("n3"), "n3"));
+    assertRejected(admin.change(Change.Kind.ADD, "n3"), "other founders");
+    cluster.hosts.getLast().crash();
+    admin.change(Change.Kind.REMOVE, third.name);
+    assertRejected(admin.change(Change.Kind.ADD, third.name), "needs a new name");
+    admin.change(Change.Kind.REMOVE, leader.name);
+    load(1);
+    assertRejected(admin.change(Change.Kind.REMOVE, follower.name), "last voter");
+  }
+
+  private static void assertRejected(Result result, String reason) {
+    assertThat(result.reason()).contains(reason);
+    assertThat(result.outcome()).isEqualTo(Result.Outcome.REJECTED);
+  }
+
+  private static void replaceDisk(Host host, MemoryFolder disk, String expectedFailure) {
+    host.crash();
+    host.disk = disk;
+    host.expectedFailure = expectedFailure;
+    host.start();
+  }
+
+  private void offer(int commands) {
+    for (int i = 0; i < commands; i++) {
+      user.submit(200);
+      scheduler.run(10 * MILLI);
+    }
+  }
+
+  private void load(int commands) {
+    offer(commands);
+    cluster.await("all calls end", () -> user.open == 0);
+    assertThat(user.failed).isZero();
+  }
+
+  private void assertUndisturbed() {
+    load(1);
+    cluster.await("all have all", cluster::hasConverged);
+    assertThat(cluster.hosts).allMatch(host -> host.status().term() == term);
+  }
+}

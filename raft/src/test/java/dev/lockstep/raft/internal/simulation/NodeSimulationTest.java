@@ -1,0 +1,65 @@
+package dev.lockstep.raft.internal.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Random runs. A failure names its seed, and {@code -Dseed=N} begins with that one. */
+final class NodeSimulationTest {
+
+  private static final long FIRST = Long.getLong("seed", 1);
+
+  @Test
+  void random_faults_break_no_property() {
+    run(150);
+  }
+
+  @Test
+  @Tag("long")
+  void ten_thousand_seeds_break_no_property() {
+    run(10_000);
+  }
+
+  @Test
+  void a_seed_gives_the_same_run_each_time() {
+    for (long seed = FIRST; seed < FIRST + 5; seed++) {
+      assertThat(RandomRun.of(seed, PlantedFault.NONE))
+          .as("seed %s", seed)
+          .isEqualTo(RandomRun.of(seed, PlantedFault.NONE));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  void a_planted_fault_breaks_its_property(PlantedFault fault) {
+    assertThat(LongStream.rangeClosed(1, 500).anyMatch(seed -> breaks(seed, fault))).isTrue();
+  }
+
+  private static boolean breaks(long seed, PlantedFault fault) {
+    try {
+      RandomRun.of(seed, fault);
+      return false;
+    } catch (AssertionError e) {
+      return String.valueOf(e.getMessage())
+          .startsWith("seed " + seed + ": " + fault.property + ":");
+    }
+  }
+
+  private static void run(int seeds) {
+    RandomRun.Summary all =
+        LongStream.range(FIRST, FIRST + seeds)
+            .mapToObj(seed -> RandomRun.of(seed, PlantedFault.NONE))
+            .reduce(RandomRun.Summary::plus)
+            .orElseThrow();
+    System.out.println(seeds + " seeds from " + FIRST + ": " + all);
+    assertThat(all.commands()).isGreaterThan(100L * seeds);
+    assertThat(all.terms()).isGreaterThan(2L * seeds);
+    assertThat(all.crashes()).isGreaterThan(seeds);
+    assertThat(all.changes()).isGreaterThan(seeds / 2);
+    assertThat(all.snapshotsSent()).isGreaterThan(seeds / 2);
+  }
+}

@@ -1,0 +1,99 @@
+package dev.lockstep.raft.internal.simulation;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.raft.internal.io.Storage;
+import dev.lockstep.raft.internal.wire.ClientFrame;
+import dev.lockstep.raft.internal.wire.Operation;
+import dev.lockstep.raft.internal.wire.PeerFrame;
+import dev.lockstep.raft.internal.wire.Result;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Mistakes that a node could have. They are planted around it, so that it needs no switch for them.
+ */
+enum PlantedFault {
+  NONE(""),
+  ANSWERS_BEFORE_IT_SAVES("no loss"),
+  SNAPSHOT_OF_A_LATER_STATE("no loss"),
+  READS_WITHOUT_A_MAJORITY("linearizability"),
+  REPEATS_UNDER_A_NEW_NUMBER("exactly once"),
+  REJECTS_WHAT_IT_APPLIED("rejection"),
+  SENDS_NO_SNAPSHOT("progress");
+
+  /** The property that has to reveal it. */
+  final String property;
+
+  PlantedFault(String property) {
+    this.property = property;
+  }
+
+  Storage around(Storage storage) {
+    if (this != ANSWERS_BEFORE_IT_SAVES) {
+      return storage;
+    }
+    AtomicBoolean appended = new AtomicBoolean();
+    return (Storage)
+        Proxy.newProxyInstance(
+            Storage.class.getClassLoader(),
+            new Class<?>[] {Storage.class},
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("sync") && appended.get()) {
+                return null;
+              }
+              // The sync of entries is put off until the next call.
+              if (appended.getAndSet(method.getName().equals("append"))) {
+                storage.sync();
+              }
+              try {
+                return method.invoke(storage, arguments);
+              } catch (InvocationTargetException e) {
+                throw requireNonNull(e.getCause());
+              }
+            });
+  }
+
+  SimulatedNetwork.Tap tap() {
+    Map<Long, Long> sequences = new HashMap<>();
+    return (from, to, frame, answer) -> {
+      if (this == NONE) {
+        return frame;
+      }
+      Object decoded =
+          ClientFrame.isOne(frame)
+              ? ClientFrame.decode(frame)
+              : PeerFrame.decode(frame, new NodeId(from), new NodeId(to));
+      return switch (decoded) {
+        case PeerFrame.Chunk ignored when this == SENDS_NO_SNAPSHOT -> null;
+        case PeerFrame.Envelope envelope
+            when this == READS_WITHOUT_A_MAJORITY
+                && envelope.message() instanceof Message.ReadHeartbeat m -> {
+          answer.accept(
+              new PeerFrame.Envelope(
+                      new Message.ReadAck(m.term(), m.to(), m.from(), m.round()), 0, 0, List.of())
+                  .encode());
+          yield null;
+        }
+        case ClientFrame.Request r
+            when this == REPEATS_UNDER_A_NEW_NUMBER && r.operation() == Operation.SUBMIT -> {
+          long sequence = sequences.merge(r.session(), 1L, Long::sum);
+          yield new ClientFrame.Request(
+                  r.operation(), r.id(), r.session(), sequence, sequence, r.items())
+              .encode();
+        }
+        case ClientFrame.Reply r when this == REJECTS_WHAT_IT_APPLIED && r.results().size() == 2 ->
+            new ClientFrame.Reply(
+                    r.id(), r.offset(), List.of(r.results().getFirst(), Result.rejected("planted")))
+                .encode();
+        default -> frame;
+      };
+    };
+  }
+}

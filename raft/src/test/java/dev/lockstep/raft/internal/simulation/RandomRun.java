@@ -1,0 +1,245 @@
+package dev.lockstep.raft.internal.simulation;
+
+import static dev.lockstep.raft.internal.simulation.Scheduler.MILLI;
+import static dev.lockstep.raft.internal.simulation.Scheduler.TIMEOUT;
+
+import dev.lockstep.raft.internal.runtime.Limits;
+import dev.lockstep.raft.internal.runtime.Worker;
+import dev.lockstep.raft.internal.wire.Change;
+import dev.lockstep.raft.internal.wire.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** One seed: load under a random choice of faults, then healing, after which all has to work. */
+final class RandomRun {
+
+  /** What happened in a run, so that a test can tell that something did. */
+  record Summary(
+      long events, long commands, long terms, long crashes, long changes, long snapshotsSent) {
+    Summary plus(Summary other) {
+      return new Summary(
+          events + other.events,
+          commands + other.commands,
+          terms + other.terms,
+          crashes + other.crashes,
+          changes + other.changes,
+          snapshotsSent + other.snapshotsSent);
+    }
+  }
+
+  private final Scheduler scheduler;
+  private final SplittableRandom random;
+  private final SimulatedCluster cluster;
+  private final SimulatedNetwork network;
+  private boolean healed;
+  private long crashes;
+  private long changes;
+  private long snapshotsSent;
+
+  private RandomRun(long seed, PlantedFault fault) {
+    scheduler = new Scheduler(seed);
+    random = scheduler.random;
+    Limits limits =
+        new Limits(
+            oneOf(100, 400, 1_000),
+            oneOf(500, 2_000, 8_000),
+            oneOf(0, 1_000, 50_000),
+            oneOf(1_000, 20_000),
+            oneOf(20, 1_000),
+            oneOf(2, 100, 100));
+    cluster =
+        new SimulatedCluster(
+            scheduler, oneOf(1, 2, 3, 3, 3, 3, 3, 4, 5), limits, oneOf(1, 5_000, 50_000), fault);
+    network = cluster.network;
+    SimulatedNetwork.Tap planted = network.tap;
+    network.tap =
+        (from, to, frame, answer) -> {
+          // The tag of ChunkWritten, and its flag.
+          snapshotsSent += frame[0] == 20 ? frame[frame.length - 1] : 0;
+          return planted.sent(from, to, frame, answer);
+        };
+  }
+
+  static Summary of(long seed, PlantedFault fault) {
+    try {
+      return new RandomRun(seed, fault).run();
+    } catch (AssertionError | RuntimeException e) {
+      throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+    }
+  }
+
+  private Summary run() {
+    for (int i = 0; i < 3; i++) {
+      load(cluster.addUser(oneOf(2, 5, 20) * TIMEOUT));
+    }
+    List<Consumer<Host>> all =
+        List.of(
+            this::crash,
+            this::crashAll,
+            this::failDisk,
+            this::pause,
+            this::isolate,
+            this::cutOneWay,
+            this::narrow,
+            this::slowDown,
+            this::reset,
+            this::add,
+            this::remove,
+            this::transfer);
+    List<Consumer<Host>> faults =
+        IntStream.range(0, 5).mapToObj(i -> scheduler.oneOf(all)).toList();
+    long pace = oneOf(1, 3, 5) * TIMEOUT;
+    while (scheduler.now() < 25 * TIMEOUT) {
+      scheduler.run(random.nextLong(pace));
+      Host any = scheduler.oneOf(cluster.hosts);
+      scheduler.oneOf(faults).accept(random.nextBoolean() ? cluster.leader().orElse(any) : any);
+    }
+    heal();
+    checkProgress();
+    return new Summary(
+        scheduler.events(),
+        cluster.history.order().size(),
+        cluster.leader().orElseThrow().status().term(),
+        crashes,
+        changes,
+        snapshotsSent);
+  }
+
+  private void load(User user) {
+    if (healed) {
+      return;
+    }
+    for (int i = oneOf(1, 1, 1, 2, 8); i > 0; i--) {
+      if (random.nextInt(3) == 0) {
+        user.query(oneOf(0, 0, 100));
+      } else {
+        user.submit(oneOf(0, 0, 0, 20, 200));
+      }
+    }
+    scheduler.after(random.nextLong(oneOf(5, 100, 200) * MILLI), () -> load(user));
+  }
+
+  private void heal() {
+    healed = true;
+    network.heal();
+    for (Host host : cluster.hosts) {
+      host.slowness.clear();
+      host.disk.failAfter(Integer.MAX_VALUE);
+      host.start();
+    }
+  }
+
+  private void checkProgress() {
+    cluster.await("all calls end", () -> cluster.users.stream().allMatch(user -> user.open == 0));
+    for (User user : cluster.users) {
+      for (Runnable call : List.<Runnable>of(() -> user.submit(0), () -> user.query(0))) {
+        int before = user.done;
+        cluster.await(
+            user.host + " gets a result",
+            () -> {
+              if (user.open == 0 && user.done == before) {
+                call.run();
+              }
+              return user.done > before;
+            });
+      }
+    }
+    cluster.await("all members have all commands", cluster::hasConverged);
+  }
+
+  private void crash(Host host) {
+    crashes++;
+    host.crash();
+    later(host::start);
+  }
+
+  private void crashAll(Host ignored) {
+    cluster.hosts.forEach(this::crash);
+  }
+
+  /** Lets the node die in the middle of a save, a snapshot or a recovery. */
+  private void failDisk(Host host) {
+    host.disk.failAfter(random.nextInt(12));
+    later(host::start);
+    later(host::start);
+  }
+
+  private void pause(Host host) {
+    host.process.pause(random.nextLong(4 * TIMEOUT));
+  }
+
+  /** Some users stay with the host, and so with a leader that may have been replaced. */
+  private void isolate(Host host) {
+    List<String> others = new ArrayList<>(cluster.hosts.stream().map(other -> other.name).toList());
+    others.add(scheduler.oneOf(cluster.users).host);
+    List<SimulatedNetwork.Link> links = new ArrayList<>();
+    others.forEach(
+        other ->
+            links.addAll(List.of(network.link(host.name, other), network.link(other, host.name))));
+    links.forEach(SimulatedNetwork.Link::cut);
+    later(() -> links.forEach(SimulatedNetwork.Link::heal));
+  }
+
+  private void cutOneWay(Host host) {
+    SimulatedNetwork.Link link = someLink(host);
+    link.cut();
+    later(link::heal);
+  }
+
+  private void narrow(Host host) {
+    SimulatedNetwork.Link link = someLink(host);
+    link.nanosPerByte = random.nextLong(60_000);
+    link.maxDelay = oneOf(1, 20, 100) * MILLI;
+  }
+
+  private void slowDown(Host host) {
+    Worker worker = scheduler.oneOf(List.of(Worker.values()));
+    host.slowness.put(worker, oneOf(20, 100, 300, 2_000) * MILLI);
+    later(() -> host.slowness.remove(worker));
+  }
+
+  private void reset(Host host) {
+    network.reset(host.name, 0.6);
+  }
+
+  private void add(Host ignored) {
+    if (cluster.hosts.size() < SimulatedCluster.MAX_HOSTS) {
+      change(Change.Kind.ADD, cluster.addHost(Map.of()));
+    }
+  }
+
+  private void remove(Host host) {
+    change(Change.Kind.REMOVE, host);
+  }
+
+  private void transfer(Host ignored) {
+    change(Change.Kind.TRANSFER, scheduler.oneOf(cluster.hosts));
+  }
+
+  private void change(Change.Kind kind, Host host) {
+    scheduler
+        .oneOf(cluster.users)
+        .change(
+            kind, host.name, result -> changes += result.outcome() == Result.Outcome.DONE ? 1 : 0);
+  }
+
+  private SimulatedNetwork.Link someLink(Host host) {
+    String other =
+        random.nextInt(3) == 0
+            ? scheduler.oneOf(cluster.users).host
+            : scheduler.oneOf(cluster.hosts).name;
+    return random.nextBoolean() ? network.link(host.name, other) : network.link(other, host.name);
+  }
+
+  private void later(Runnable task) {
+    scheduler.after(random.nextLong(oneOf(10, 300, 800) * MILLI), task);
+  }
+
+  private int oneOf(int... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+}

@@ -1,0 +1,74 @@
+package dev.lockstep.raft.internal.simulation;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Virtual time, and the only source of randomness. */
+final class Scheduler {
+
+  static final long MILLI = 1_000_000;
+
+  /** The election timeout of all simulated nodes. */
+  static final long TIMEOUT = 100 * MILLI;
+
+  private static final long MAX_EVENTS = 5_000_000;
+
+  private record Event(long time, long number, Runnable task) implements Comparable<Event> {
+    @Override
+    public int compareTo(Event other) {
+      return time != other.time
+          ? Long.compare(time, other.time)
+          : Long.compare(number, other.number);
+    }
+  }
+
+  final SplittableRandom random;
+  private final PriorityQueue<Event> queue = new PriorityQueue<>();
+  private long now;
+  private long events;
+  private @Nullable AssertionError failure;
+
+  Scheduler(long seed) {
+    random = new SplittableRandom(seed);
+  }
+
+  long now() {
+    return now;
+  }
+
+  long events() {
+    return events;
+  }
+
+  void after(long nanos, Runnable task) {
+    queue.add(new Event(now + nanos, events++, task));
+  }
+
+  <T> T oneOf(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  /** Ends the run after this event; a node would catch an exception. */
+  void fail(AssertionError error) {
+    failure = Objects.requireNonNullElse(failure, error);
+  }
+
+  void run(long nanos) {
+    long end = now + nanos;
+    while (!queue.isEmpty() && queue.element().time <= end) {
+      Event event = queue.remove();
+      now = event.time;
+      event.task.run();
+      if (failure != null) {
+        throw failure;
+      }
+      if (events > MAX_EVENTS) {
+        throw new AssertionError("progress: something spins");
+      }
+    }
+    now = end;
+  }
+}

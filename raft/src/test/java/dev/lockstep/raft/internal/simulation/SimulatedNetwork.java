@@ -1,0 +1,185 @@
+package dev.lockstep.raft.internal.simulation;
+
+import dev.lockstep.raft.internal.io.Connection;
+import dev.lockstep.raft.internal.io.EventLoop;
+import dev.lockstep.raft.internal.io.Receiver;
+import dev.lockstep.raft.internal.io.Transport;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connections like those of TCP, over links with a delay and a bandwidth. A cut link keeps its
+ * frames, and delivers them when it is healed, even if the sender has died since.
+ */
+final class SimulatedNetwork {
+
+  /** Sees each frame that is sent, and returns what arrives, if anything. */
+  interface Tap {
+    byte @Nullable [] sent(String from, String to, byte[] frame, Consumer<byte[]> answer);
+  }
+
+  /** One direction between two hosts. */
+  final class Link {
+    long nanosPerByte;
+    long maxDelay = Scheduler.MILLI;
+    long bytes;
+    private long freeAt;
+    private boolean cut;
+    private final Queue<Runnable> held = new ArrayDeque<>();
+
+    void cut() {
+      cut = true;
+    }
+
+    void heal() {
+      cut = false;
+      nanosPerByte = 0;
+      maxDelay = Scheduler.MILLI;
+      while (!held.isEmpty()) {
+        held.remove().run();
+      }
+    }
+  }
+
+  private record Endpoint(String host, SimulatedProcess process, Receiver receiver) {}
+
+  Tap tap = (from, to, frame, answer) -> frame;
+  private final Scheduler scheduler;
+  private final Map<String, Link> links = new LinkedHashMap<>();
+  private final Map<String, Endpoint> listeners = new HashMap<>();
+  private final Set<End> ends = new LinkedHashSet<>();
+
+  SimulatedNetwork(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  Link link(String from, String to) {
+    return links.computeIfAbsent(from + ">" + to, key -> new Link());
+  }
+
+  void heal() {
+    List.copyOf(links.values()).forEach(Link::heal);
+  }
+
+  /** Breaks each connection of a host with a probability. */
+  void reset(String host, double probability) {
+    for (End end : List.copyOf(ends)) {
+      if (end.owner.host.equals(host) && scheduler.random.nextDouble() < probability) {
+        end.close();
+      }
+    }
+  }
+
+  /** Returns the transport of a process. The address of a host is its name. */
+  Transport transport(String host, SimulatedProcess process) {
+    return new Transport() {
+      @Override
+      public EventLoop loop() {
+        return process;
+      }
+
+      @Override
+      public void listen(String address, Receiver receiver) {
+        listeners.put(address, new Endpoint(host, process, receiver));
+      }
+
+      @Override
+      public Connection connect(String address, Receiver receiver) {
+        End end = new End(new Endpoint(host, process, receiver), address);
+        Endpoint listener = listeners.get(address);
+        if (listener == null || !listener.process.isAlive()) {
+          end.close();
+        } else {
+          end.other = new End(listener, host);
+          end.other.other = end;
+        }
+        return end;
+      }
+
+      @Override
+      public void close() {
+        reset(host, 1);
+      }
+    };
+  }
+
+  private final class End implements Connection {
+    private final Endpoint owner;
+    private final Link link;
+    private End other = this;
+    private long lastArrival;
+    private long queued;
+    private boolean closed;
+
+    End(Endpoint owner, String to) {
+      this.owner = owner;
+      this.link = link(owner.host, to);
+      ends.add(this);
+    }
+
+    @Override
+    public void send(byte[] sent) {
+      byte[] frame =
+          closed
+              ? null
+              : tap.sent(
+                  owner.host,
+                  other.owner.host,
+                  sent,
+                  answer -> owner.process.execute(() -> receive(answer)));
+      if (frame != null) {
+        queued += frame.length;
+        transmit(
+            frame.length,
+            () -> {
+              queued -= frame.length;
+              other.receive(frame);
+            });
+      }
+    }
+
+    private void receive(byte[] frame) {
+      if (!closed) {
+        owner.receiver.received(this, frame);
+      }
+    }
+
+    @Override
+    public long queuedBytes() {
+      return queued;
+    }
+
+    @Override
+    public void close() {
+      if (!closed) {
+        closed = true;
+        ends.remove(this);
+        owner.process.execute(() -> owner.receiver.closed(this, "closed"));
+        transmit(0, other::close);
+      }
+    }
+
+    private void transmit(int size, Runnable arrival) {
+      link.bytes += size;
+      link.freeAt = Math.max(link.freeAt, scheduler.now()) + size * link.nanosPerByte;
+      lastArrival = Math.max(lastArrival, link.freeAt + scheduler.random.nextLong(link.maxDelay));
+      scheduler.after(
+          lastArrival - scheduler.now(),
+          () -> {
+            if (link.cut) {
+              link.held.add(() -> other.owner.process.run(arrival));
+            } else {
+              other.owner.process.run(arrival);
+            }
+          });
+    }
+  }
+}

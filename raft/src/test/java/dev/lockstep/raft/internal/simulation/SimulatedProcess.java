@@ -1,0 +1,94 @@
+package dev.lockstep.raft.internal.simulation;
+
+import dev.lockstep.raft.internal.io.EventLoop;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/** The threads of one process, from its start to its death. */
+final class SimulatedProcess implements EventLoop {
+
+  private final Scheduler scheduler;
+  private final long clockOffset;
+  private final double clockRate;
+  private final Queue<Runnable> held = new ArrayDeque<>();
+  private boolean alive = true;
+  private int pauses;
+
+  SimulatedProcess(Scheduler scheduler) {
+    this.scheduler = scheduler;
+    this.clockOffset = scheduler.random.nextLong();
+    this.clockRate = scheduler.random.nextDouble(0.9, 1.1);
+  }
+
+  @Override
+  public long nanos() {
+    return clockOffset + (long) (scheduler.now() * clockRate);
+  }
+
+  @Override
+  public void schedule(long delayNanos, Runnable task) {
+    scheduler.after((long) (delayNanos / clockRate), () -> run(task));
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    schedule(0, task);
+  }
+
+  void run(Runnable task) {
+    if (pauses > 0) {
+      held.add(task);
+    } else if (alive) {
+      task.run();
+    }
+  }
+
+  /** Returns a thread on which each task has its effect after a random time up to a limit. */
+  Executor thread(LongSupplier maxNanos) {
+    return new Executor() {
+      private final Queue<Runnable> tasks = new ArrayDeque<>();
+
+      @Override
+      public void execute(Runnable task) {
+        tasks.add(task);
+        if (tasks.size() == 1) {
+          begin();
+        }
+      }
+
+      private void begin() {
+        schedule(
+            scheduler.random.nextLong(maxNanos.getAsLong()),
+            () -> {
+              tasks.element().run();
+              tasks.remove();
+              if (!tasks.isEmpty()) {
+                begin();
+              }
+            });
+      }
+    };
+  }
+
+  void pause(long nanos) {
+    pauses++;
+    scheduler.after(
+        nanos,
+        () -> {
+          pauses--;
+          while (pauses == 0 && !held.isEmpty()) {
+            run(held.remove());
+          }
+        });
+  }
+
+  void kill() {
+    alive = false;
+  }
+
+  boolean isAlive() {
+    return alive;
+  }
+}
