@@ -105,6 +105,15 @@ class ReadyMappingsTest {
   }
 
   @Test
+  void a_follower_cannot_have_the_entries_of_a_lost_message() throws Exception {
+    String lost = append(3, 1, 2, 1, ENTRY).replace("'src'", "'lost':true,'src'");
+
+    assertThat(
+            validate("maelstrom", CONFIRMED + lost + append(4, 1, 3, 1, "[]") + answer(4, 1, true)))
+        .contains(": violated", "(line 8");
+  }
+
+  @Test
   void values_are_compared_however_they_are_written() throws Exception {
     String same = "[{'op':{'value':15e-1,'from':null,'key':9007199254740993},'term':1}]";
     String log =
