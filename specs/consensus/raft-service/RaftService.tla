@@ -70,6 +70,19 @@ T == INSTANCE RaftTransfer
 \* What Raft's constant Voters is here.
 LatestVoters(before, entries) == S!LatestVoters(before, entries)
 
+\* Raft's MayStand and Hint cost the square of the log's length.  These take their
+\* place when a run is validated.  Every model checks that they are the same.
+LinearMayStand(i) ==
+  LET done == commitIndex[i] - snapshot[i].index
+      open == {n \in done + 1 .. Len(log[i]) : S!IsConfiguration(log[i][n].value)}
+  IN  i \in UNION (Voters(snapshot[i], SubSeq(log[i], 1, done))
+                     \cup {log[i][n].value.voters : n \in open})
+
+LinearHint(i, prevIndex) ==
+  IF prevIndex > LastIndex(i)
+    THEN LastIndex(i)
+    ELSE snapshot[i].index + Cardinality({n \in DOMAIN log[i] : log[i][n].term < TermAt(i, prevIndex)})
+
 -----------------------------------------------------------------------------
 ServiceMessageType ==
   MessageType \cup PreVoteMessageType \cup I!ReadMessageType \cup T!TransferMessageType

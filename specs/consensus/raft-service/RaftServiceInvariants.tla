@@ -30,8 +30,13 @@ ReadsAreSound ==
 TransfersAreSound ==
   T!OnlyLeadersTransfer /\ OfTransfers!TargetIsAnother /\ OfTransfers!ToldHasCaughtUp
 
+LinearIsTheSame ==
+  \A i \in Server :
+    /\ LinearMayStand(i) = MayStand(i)
+    /\ \A n \in snapshot[i].index .. LastIndex(i) + 1 : LinearHint(i, n) = Hint(i, n)
+
 ServiceInv ==
-  /\ ElectionInv /\ ReplicationInv /\ LogMatching
+  /\ ElectionInv /\ ReplicationInv /\ LogMatching /\ LinearIsTheSame
   /\ SnapshotsAreSound /\ ChangesAreSound /\ TouchIsSound /\ ReadsAreSound /\ TransfersAreSound
 
 -----------------------------------------------------------------------------
