@@ -3,9 +3,12 @@ import js from "@eslint/js";
 import globals from "globals";
 
 const HISTORY = "cli/src/main/resources/dev/lockstep/cli/internal/history";
+const CLUSTER = "cli/src/main/resources/dev/lockstep/cli/internal/cluster";
+const DIAGRAM = "trace-validation/src/main/resources/dev/lockstep/report/diagram.js";
 const COMMON = "trace-validation/src/main/resources/dev/lockstep/report/internal/common.js";
 
-const scripts = [COMMON, ...readdirSync(HISTORY).map((name) => `${HISTORY}/${name}`)].filter((file) => file.endsWith(".js"));
+const filesIn = (folder) => readdirSync(folder).map((name) => `${folder}/${name}`);
+const scripts = [COMMON, DIAGRAM, ...filesIn(HISTORY), ...filesIn(CLUSTER)].filter((file) => file.endsWith(".js"));
 
 // A page joins its scripts, so each sees what the others declare.
 const shared = scripts

@@ -52,6 +52,7 @@ public final class WriteTables {
     all.put(
         "transactions",
         () -> Postgres.with(folder, url -> CommandTables.transactions(folder, url)));
+    all.put("cluster", () -> ClusterRouting.measure(folder));
     all.put("durable", () -> Postgres.with(folder, DurableBesideDbos::measure));
     all.put("durable-costs", () -> Postgres.with(folder, DurableCosts::measure));
     all.put("raft-core", CallTables::raftCore);

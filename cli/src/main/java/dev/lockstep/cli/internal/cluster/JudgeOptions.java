@@ -5,6 +5,7 @@ import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.validate.LogCheck;
 import dev.lockstep.cluster.internal.store.Manifest;
 import dev.lockstep.cluster.internal.store.RunFolder;
+import dev.lockstep.mapping.Mapping;
 import dev.lockstep.tlc.SpecException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,8 @@ import picocli.CommandLine.Option;
 
 /** The options that say what a run must satisfy. They are saved with it. */
 final class JudgeOptions {
+
+  private static final String DEFAULT_MAPPING = "maelstrom";
 
   @Option(
       names = "--conforms",
@@ -71,8 +74,11 @@ final class JudgeOptions {
     if (conforms.isPresent() && own.isGiven()) {
       throw InputException.of("--conforms and --spec exclude each other");
     }
-    if (own.isGiven() && mapping.isEmpty()) {
-      throw InputException.of("--spec needs a --mapping from messages to its actions");
+    if (specName().isPresent()
+        && mapping.isEmpty()
+        && !Mapping.readyNames(conforms.orElse("")).contains(DEFAULT_MAPPING)) {
+      throw InputException.of(specName().get() + " needs a --mapping from messages to its actions")
+          .hint("--conforms raft-wire needs none; `lockstep list` shows all protocols.");
     }
     if (specName().isPresent()) {
       logCheck(folder, budget).close();
@@ -85,7 +91,7 @@ final class JudgeOptions {
   LogCheck logCheck(RunFolder folder, Duration budget) throws InputException, SpecException {
     List<String> options = files();
     if (mapping.isEmpty()) {
-      options.add("--mapping=maelstrom");
+      options.add("--mapping=" + DEFAULT_MAPPING);
     }
     options.add("--budget-seconds=" + budget.toSeconds());
     options.add("--max-line-bytes=" + RunFolder.MAX_LINE_BYTES);

@@ -36,7 +36,7 @@ class MessageRows {
     this.byLine.set(line, { row, arrow: this.messages.push(arrow) - 1 });
   }
 
-  addEvent([, micros, name, line, text]) {
+  addEvent([after, micros, name, line, text]) {
     const message = this.byLine.get(line);
     if (line === 0) {
       this.rows.push({ k: COMMENT, c: this.text(name + ": " + text), micros });
@@ -45,7 +45,7 @@ class MessageRows {
       const isCopy = ended >= 0;
       const fate = name === "drop" ? LOST : RECEIVED;
       this.messages[isCopy ? this.messages.length : message.arrow] = [label, from, to, sent, this.rows.length, fate, isCopy ? AGAIN : 0, whole];
-      this.rows.push({ k: STEP, n: to, c: this.text(fate === LOST ? "lost" : "delivered"), e: line, l: line, t: whole, micros });
+      this.rows.push({ k: STEP, n: to, c: this.text(figure(line) + (fate === LOST ? " lost" : " delivered")), e: after, l: line, t: whole, micros });
     }
   }
 }

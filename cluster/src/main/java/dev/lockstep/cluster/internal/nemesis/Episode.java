@@ -108,7 +108,7 @@ final class Episode {
     boolean isOutgoing = random.nextBoolean();
     control.record(FaultKind.ONE_WAY, leader + " cannot " + (isOutgoing ? "send" : "receive"));
     control.links().cut(packet -> leader.equals(isOutgoing ? packet.from() : packet.to()));
-    ask(leader);
+    control.clients().ask(leader, REQUESTS);
     if (isOutgoing) {
       control.awaitTakeover(List.of(leader));
     }
@@ -134,7 +134,7 @@ final class Episode {
     }
   }
 
-  /** A leader gets the replies from one term of office in its next one. */
+  /** A leader gets the replies from one of its terms in a later one. */
   void oldReplies() {
     control.record(FaultKind.DELAY, "messages to " + leader + " are held back");
     control.links().hold(packet -> packet.to().equals(leader));
@@ -186,10 +186,10 @@ final class Episode {
   /** The leader wakes up to requests after another node has taken over. */
   void pausedLeader() {
     control.pause(leader);
-    control.sleep(random.nextLong(100, 300));
     if (control.traffic().leader().isPresent()) {
       control.awaitTakeover(List.of(leader)).ifPresent(this::ask);
     }
+    control.sleep(random.nextLong(100, 300));
     ask(leader);
   }
 

@@ -158,10 +158,19 @@ final class FaultControl {
 
   /** Waits for a leader outside {@code former}. Its first message has not yet been delivered. */
   Optional<String> awaitTakeover(List<String> former) {
+    if (!traffic.mayHaveElections()) {
+      // There may be elections that the types do not show.
+      sleep(traffic.leader().isPresent() ? MAX_WAIT_MILLIS : MIN_WAIT_MILLIS);
+      return Optional.empty();
+    }
     long start = loop.millis();
     Optional<String> leader =
-        awaitSender(packet -> traffic.isMain(packet) && !former.contains(packet.from()));
-    leader.ifPresent(node -> journal.event(RunEvent.TAKEOVER, node));
+        awaitSender(packet -> traffic.isTakeover(packet) && !former.contains(packet.from()));
+    if (leader.isEmpty()) {
+      waitMillis = Math.min(2 * waitMillis, MAX_WAIT_MILLIS);
+      return leader;
+    }
+    journal.event(RunEvent.TAKEOVER, leader.get());
     waitMillis =
         Math.clamp(
             Math.max(waitMillis / 2, WAIT_IN_TAKEOVERS * (loop.millis() - start)),

@@ -1,6 +1,7 @@
 package dev.lockstep.cluster.internal.nemesis;
 
 import dev.lockstep.cluster.internal.network.FaultKind;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -8,12 +9,12 @@ import java.util.function.Consumer;
 /** The sequences of faults, with the nodes and the kinds of faults that each needs. */
 enum FaultPattern {
   LEADER_IN_MINORITY(Episode::leaderInMinority, 2, FaultKind.PARTITION),
+  OLD_MESSAGES(Episode::oldMessages, 2, FaultKind.DELAY),
   RANDOM_PARTITION(Episode::randomPartition, 2, FaultKind.PARTITION),
   RAPID_TAKEOVERS(Episode::rapidTakeovers, 3, FaultKind.PARTITION),
   ALTERNATING_LEADERS(Episode::alternatingLeaders, 3, FaultKind.PARTITION),
   ONE_WAY_CUT(Episode::oneWayCut, 2, FaultKind.ONE_WAY),
   LAGGING_FOLLOWERS(Episode::laggingFollowers, 2, FaultKind.LAG),
-  OLD_MESSAGES(Episode::oldMessages, 2, FaultKind.DELAY),
   OLD_REPLIES(Episode::oldReplies, 3, FaultKind.DELAY, FaultKind.PARTITION),
   RIVAL_CANDIDATES(Episode::rivalCandidates, 3, FaultKind.DELAY),
   PAUSED_LEADER(Episode::pausedLeader, 1, FaultKind.PAUSE),
@@ -35,6 +36,11 @@ enum FaultPattern {
 
   boolean isPossible(int nodes, Set<FaultKind> allowed) {
     return nodes >= minNodes && allowed.containsAll(kinds);
+  }
+
+  boolean needsElections() {
+    return EnumSet.of(RAPID_TAKEOVERS, ALTERNATING_LEADERS, OLD_REPLIES, RIVAL_CANDIDATES)
+        .contains(this);
   }
 
   void play(Episode episode) {

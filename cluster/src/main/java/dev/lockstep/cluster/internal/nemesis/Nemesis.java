@@ -22,11 +22,17 @@ public final class Nemesis {
 
   private static final long MIN_CALM_MILLIS = 200;
 
+  /** Nodes that are slow to react to a fault are also slow to recover from it. */
+  private static final int FAULT_TO_CALM_RATIO = 4;
+
+  private final EventLoop loop;
   private final Router router;
   private final FaultControl control;
+  private long calmMillis = MIN_CALM_MILLIS;
 
   /** Creates a nemesis whose time begins now. */
   public Nemesis(EventLoop loop, Router router, Clients clients, Journal journal, long millis) {
+    this.loop = loop;
     this.router = router;
     control = new FaultControl(loop, router, clients, journal, loop.millis() + millis);
   }
@@ -47,10 +53,10 @@ public final class Nemesis {
     }
   }
 
-  /** Slow nodes get through few patterns, so the one that makes logs conflict stays first. */
+  /** Slow nodes get through few patterns, so conflicting logs and old messages stay first. */
   static List<FaultPattern> round(RandomGenerator random) {
     List<FaultPattern> patterns = Arrays.asList(FaultPattern.values());
-    Collections.shuffle(patterns.subList(1, patterns.size()), random);
+    Collections.shuffle(patterns.subList(2, patterns.size()), random);
     return patterns;
   }
 
@@ -59,14 +65,17 @@ public final class Nemesis {
     if (plan.killsNeedFiles() && !router.nodes().stream().allMatch(Node::hasFiles)) {
       allowed.remove(FaultKind.KILL);
     }
-    if (!pattern.isPossible(control.nodes().size(), allowed)) {
+    if (!pattern.isPossible(control.nodes().size(), allowed)
+        || (pattern.needsElections() && !control.traffic().mayHaveElections())) {
       return;
     }
     long intervalMillis = (long) (plan.intervalMillis() * random.nextDouble(0.5, 1.5));
     control.awaitReady();
-    control.sleep(Math.max(MIN_CALM_MILLIS, intervalMillis));
+    control.sleep(Math.max(calmMillis, intervalMillis));
     control.awaitSuccesses(SUCCESSES_BETWEEN_FAULTS);
+    long start = loop.millis();
     pattern.play(new Episode(control, random, allowed.contains(FaultKind.KILL)));
+    calmMillis = Math.max(MIN_CALM_MILLIS, (loop.millis() - start) / FAULT_TO_CALM_RATIO);
     control.sleep(intervalMillis);
     control.heal();
   }

@@ -27,6 +27,7 @@ final class Traffic {
   private final Map<String, Packet> previous = new HashMap<>();
   private final Deque<String> recentSenders = new ArrayDeque<>();
   private String mainType = "";
+  private int takeoverLine;
 
   Traffic(List<String> nodes) {
     this.nodes = nodes;
@@ -53,6 +54,9 @@ final class Traffic {
       recentSenders.clear();
     }
     if (isMain(packet)) {
+      if (before != null && !isMain(before)) {
+        takeoverLine = packet.line();
+      }
       recentSenders.add(packet.from());
       if (recentSenders.size() > RECENT_PER_NODE * nodes.size()) {
         recentSenders.remove();
@@ -62,6 +66,19 @@ final class Traffic {
 
   boolean isMain(Packet packet) {
     return isInitiative(packet) && packet.type().equals(mainType);
+  }
+
+  /**
+   * Says whether, with the message just added, its sender turns from another type to the main one.
+   * A deposed leader that merely goes on does not.
+   */
+  boolean isTakeover(Packet packet) {
+    return packet.line() == takeoverLine;
+  }
+
+  /** Without a second type, there is no request for votes. */
+  boolean mayHaveElections() {
+    return weights.size() > 1;
   }
 
   Optional<String> leader() {

@@ -2,15 +2,19 @@ package dev.lockstep.cluster.internal.store;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.cluster.internal.protocol.Json;
+import dev.lockstep.cluster.internal.protocol.LineInput;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32;
@@ -22,10 +26,13 @@ import java.util.zip.CheckedOutputStream;
  */
 public final class Journal implements Closeable {
 
+  private static final byte[] LOST = ",\"lost\":true".getBytes(StandardCharsets.US_ASCII);
+
   private final RunFolder folder;
   private final Manifest manifest;
   private final LongSupplier clockMicros;
-  private final CheckedOutputStream messages;
+  private final OutputStream messages;
+  private final BitSet delivered = new BitSet();
   private final CheckedOutputStream events;
   private int lines;
 
@@ -58,6 +65,9 @@ public final class Journal implements Closeable {
 
   /** Records what happened to the message in {@code line}. */
   public void event(String name, int line) {
+    if (name.equals(RunEvent.DELIVER)) {
+      delivered.set(line);
+    }
     event(name, "line", Integer.toString(line).getBytes(StandardCharsets.US_ASCII));
   }
 
@@ -84,10 +94,37 @@ public final class Journal implements Closeable {
     folder.write(
         manifest.endedBy(
             new Manifest.End(
-                problems,
-                finalAfter,
-                messages.getChecksum().getValue(),
-                events.getChecksum().getValue())));
+                problems, finalAfter, markLostMessages(), events.getChecksum().getValue())));
+  }
+
+  /**
+   * Marks what never arrived, which only the end of a run can tell: a spec need not believe that a
+   * node has learnt from it. Returns the checksum of the new file.
+   */
+  private long markLostMessages() throws IOException {
+    Path marked = Path.of(folder.messages() + ".new");
+    CheckedOutputStream output = create(marked);
+    try (output;
+        InputStream file = Files.newInputStream(folder.messages())) {
+      LineInput input = new LineInput(file, RunFolder.MAX_LINE_BYTES);
+      for (int number = 1; number <= lines; number++) {
+        LineInput.Line line = input.next();
+        if (line == null || !line.isComplete()) {
+          throw new IOException("messages.jsonl was changed during the run");
+        }
+        output.write(line.bytes(), 0, line.bytes().length - 1);
+        if (!delivered.get(number)) {
+          output.write(LOST);
+        }
+        output.write('}');
+        output.write('\n');
+      }
+    } catch (IOException e) {
+      Files.deleteIfExists(marked);
+      throw e;
+    }
+    Files.move(marked, folder.messages(), StandardCopyOption.ATOMIC_MOVE);
+    return output.getChecksum().getValue();
   }
 
   @Override

@@ -1,0 +1,58 @@
+package dev.lockstep.cli.internal.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The report in Chromium, under its own content security policy. */
+@Tag("browser")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+final class BrowserTest {
+
+  @TempDir static Path folder;
+
+  @BeforeAll
+  static void run() {
+    String script =
+        "echo '</script><b>log' >&2; while read -r line; do reply | sed 's/\"echo\":\"/&<b>/';"
+            + " done";
+    assertThat(ShellNode.run(folder.resolve("run"), ShellNode.INIT + script).exitCode())
+        .isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "summary, violated</span> history, <path class=\"ok\" d=\"M",
+    "timeline, <canvas, echo_ok echo=\"&lt;b&gt;",
+    "messages, <line class=\"message hot\", \"echo\":",
+    "stderr, <summary>n0, &lt;/script&gt;&lt;b&gt;log"
+  })
+  void each_view_is_drawn_and_the_text_of_nodes_stays_text(String view, String one, String other)
+      throws Exception {
+    Process browser =
+        new ProcessBuilder(
+                System.getProperty("lockstep.browser"),
+                "--headless",
+                "--no-sandbox",
+                "--disable-background-networking",
+                "--user-data-dir=" + folder.resolve(view),
+                "--dump-dom",
+                folder.resolve("run/report.html").toUri() + "#" + view)
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    String page = new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertThat(browser.waitFor()).isZero();
+    assertThat(page.substring(page.indexOf("<main"), page.indexOf("</main>")))
+        .contains(one, other)
+        .doesNotContain("<b>");
+  }
+}

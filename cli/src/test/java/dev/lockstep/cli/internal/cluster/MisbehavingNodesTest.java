@@ -1,0 +1,115 @@
+package dev.lockstep.cli.internal.cluster;
+
+import static dev.lockstep.cli.internal.cluster.ShellNode.INIT;
+import static dev.lockstep.cli.internal.cluster.ShellNode.SERVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.CommandRun;
+import dev.lockstep.cli.Main;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class MisbehavingNodesTest {
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " => ",
+      quoteCharacter = '`',
+      textBlock =
+          """
+          echo hello => in line 3 of its standard output: hello
+          echo '{} {}' => other than one JSON value
+          echo '[1]' => without an object as its body
+          echo '{"src":"n0","dest":"n9","body":{}}' => whose dest is no node
+          echo '{"dest":"n0","body":{}}' => whose src is no node
+          echo oops >&2; exit 7 => exited with code 7
+          cat /dev/zero => more than 16 MiB in line 3
+          yes '{"src":"n0","dest":"n0","body":{}}' => flooded the network
+          """)
+  void the_node_is_named_and_the_run_does_not_hold(String script, String problem) {
+    CommandRun run =
+        ShellNode.run(
+            folder,
+            INIT + "read -r line; reply; " + script,
+            "--time-limit=120",
+            "--max-messages=2000");
+
+    assertThat(run.out()).contains("problem: n0 ", problem, "history: inconclusive", " 1 ok");
+    assertThat(run.exitCode()).isEqualTo(3);
+  }
+
+  @Test
+  void a_node_that_does_not_answer_init_hangs() {
+    CommandRun run = ShellNode.run(folder, "sleep 600", "--init-timeout=0.05");
+
+    assertThat(run.out()).contains("n0 hangs: it has not answered init (line 1)");
+    assertThat(run.exitCode()).isEqualTo(3);
+  }
+
+  @Test
+  @Tag("long")
+  void a_node_that_falls_silent_hangs() {
+    CommandRun run =
+        ShellNode.run(
+            folder,
+            INIT + "read -r line; reply; sleep 600",
+            "--init-timeout=5",
+            "--time-limit=3",
+            "--timeout=0.1");
+
+    assertThat(run.out()).contains("n0 hangs: it has sent nothing after line");
+    assertThat(run.exitCode()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void no_orphan_of_a_node_outlives_a_signal_to_lockstep(boolean isForced) throws Exception {
+    // The reader of a pipe sees its end exactly when all processes that have it open are gone.
+    Path pipe = folder.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    String script = INIT + "trap '' TERM HUP; exec 3> \"$PIPE\"; (sleep 600 &); echo >&3" + SERVE;
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
+    command.addAll(ShellNode.words(folder.resolve("run"), script, "--time-limit=200"));
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("output").toFile());
+    builder.environment().put("PIPE", pipe.toString());
+    Process lockstep = builder.start();
+
+    try (InputStream input = Files.newInputStream(pipe)) {
+      assertThat(input.read()).isEqualTo('\n');
+      if (isForced) {
+        lockstep.destroyForcibly();
+      } else {
+        lockstep.destroy();
+      }
+      assertThat(input.read()).isEqualTo(-1);
+    }
+    assertThat(lockstep.waitFor()).isEqualTo(isForced ? 137 : 3);
+    assertThat(CommandRun.of("cluster", "--judge=" + folder.resolve("run")).out())
+        .contains(
+            isForced ? "not saved to its end" : "the run was interrupted", "history: inconclusive");
+  }
+}
