@@ -36,6 +36,16 @@ class MergedRunsTest {
   }
 
   @Test
+  void each_log_may_add_elements_to_a_set() throws Exception {
+    TraceHeader one = header(Map.of("RM+", names("x", "y")));
+    TraceHeader other = header(Map.of("RM+", names("y", "z")));
+
+    assertThat(runs(one, other).nextRun().orElseThrow().constants())
+        .isEqualTo(Map.of("RM", names("x", "y", "z")));
+    assertDiffers(one, header(Map.of("RM", whole(3))), "both must be arrays");
+  }
+
+  @Test
   void logs_of_different_runs_are_malformed() {
     assertDiffers(
         header(Map.of("Max", whole(3))),

@@ -1,6 +1,7 @@
 package dev.lockstep.cli.internal.validate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.causality.Order;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.Output;
@@ -11,6 +12,7 @@ import dev.lockstep.corpus.LogValidator;
 import dev.lockstep.corpus.RunReport;
 import dev.lockstep.mapping.Mapping;
 import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.TraceException;
@@ -60,7 +62,7 @@ public final class WatchCommand implements Callable<Integer> {
   private static final String STANDARD_INPUT = "-";
 
   @Parameters(
-      arity = "1..2",
+      arity = "1..*",
       paramLabel = "PROTOCOL LOG",
       description = "A protocol of the catalog (not with --spec), then the log.")
   List<String> words = List.of();
@@ -75,6 +77,13 @@ public final class WatchCommand implements Callable<Integer> {
               + " Ctrl-C).")
   Optional<Long> patience = Optional.empty();
 
+  @Option(
+      names = "--merge",
+      description =
+          "Follow several logs of one run, or a directory of them. Each event needs a Lamport"
+              + " clock, and must be in its log before its messages are sent.")
+  boolean merge;
+
   @Mixin Output output;
 
   private Optional<LogTail> growing = Optional.empty();
@@ -82,14 +91,15 @@ public final class WatchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     List<String> logs = input.logs(words);
-    if (logs.size() > 1) {
-      throw InputException.of("watch reads one log; start it once for each");
+    if (logs.size() > 1 && !merge) {
+      throw InputException.of("watch reads one log; start it once for each")
+          .hint("If they are logs of one run, add --merge.");
     }
     if (patience.filter(seconds -> seconds < 0).isPresent()) {
       throw InputException.of("--patience must not be negative");
     }
     String log = logs.getFirst();
-    String name = log.equals(STANDARD_INPUT) ? "standard input" : log;
+    String name = log.equals(STANDARD_INPUT) ? "standard input" : String.join(" + ", logs);
     Mapping names = input.names();
     if (names.readsWholeRuns()) {
       throw InputException.of(
@@ -126,20 +136,22 @@ public final class WatchCommand implements Callable<Integer> {
       ValidationText text = new ValidationText(output, specs.stepNames());
       List<RunReport> runs = new ArrayList<>();
       output.phases().follow(Activity.READING);
+      LogValidator.Listener listener =
+          found -> {
+            RunReport run = growing.map(file -> afterRotations(found, file)).orElse(found);
+            runs.add(run);
+            output.phases().found(run.validation().verdict());
+            if (!output.isJson()) {
+              progress.clear();
+              text.print(run.number() == 1 ? name : name + ", run " + run.number(), run);
+            }
+            return run.validation().verdict() == Verdict.HOLDS;
+          };
       LogReport read =
-          validator.validate(
-              name,
-              () -> open(log, name, names, show, interruption),
-              found -> {
-                RunReport run = growing.map(file -> afterRotations(found, file)).orElse(found);
-                runs.add(run);
-                output.phases().found(run.validation().verdict());
-                if (!output.isJson()) {
-                  progress.clear();
-                  text.print(run.number() == 1 ? name : name + ", run " + run.number(), run);
-                }
-                return run.validation().verdict() == Verdict.HOLDS;
-              });
+          merge
+              ? followMerged(logs, names, validator, interruption, listener)
+              : validator.validate(
+                  name, () -> open(log, name, names, show, interruption), listener);
       progress.clear();
       LogReport report = new LogReport(name, runs, read.error());
       if (report.error().isPresent() && !output.isJson()) {
@@ -152,6 +164,47 @@ public final class WatchCommand implements Callable<Integer> {
         output.print(document(report));
       }
       return report.verdict().map(Verdict::exitCode).orElse(ExitCode.BAD_INPUT);
+    }
+  }
+
+  /** Follows one order of the events. Only if no other is possible either, the run is violated. */
+  private LogReport followMerged(
+      List<String> logs,
+      Mapping names,
+      LogValidator validator,
+      Interruption interruption,
+      LogValidator.Listener listener)
+      throws InputException, SpecException, IOException {
+    if (logs.contains(STANDARD_INPUT)
+        || input.inputFormat != TraceOptions.InputFormat.LOCKSTEP
+        || input.onlyEvents
+        || names.hasLayout()) {
+      throw InputException.of(
+          "watch --merge reads only files in trace format v1, without other text. Use validate");
+    }
+    while (true) {
+      GrowingLogs run =
+          new GrowingLogs(
+              logs,
+              file -> input.log(file, names),
+              patience.map(Duration::ofSeconds),
+              interruption::isAsked);
+      LogReport read = validator.validate(run.name(), () -> run);
+      if (run.isOutdated()) {
+        continue;
+      }
+      if (read.verdict().equals(Optional.of(Verdict.VIOLATED))) {
+        read = validator.validateMerged(run.soFar(), Order.LAMPORT, false, found -> false);
+        for (RunReport found : read.runs()) {
+          Optional<String> doubt =
+              Optional.of("the events fit only in another order than they arrived in; use validate")
+                  .filter(reason -> found.validation().verdict() == Verdict.HOLDS);
+          listener.goesOn(inDoubt(found, doubt, found.warnings()));
+        }
+      } else if (!read.runs().isEmpty()) {
+        listener.goesOn(read.runs().getFirst());
+      }
+      return read;
     }
   }
 
@@ -189,16 +242,20 @@ public final class WatchCommand implements Callable<Integer> {
               + (file.rotations() == 1 ? "once" : file.rotations() + " times")
               + "; lines are counted from 1 in each file");
     }
+    return inDoubt(run, file.doubt(), warnings);
+  }
+
+  private static RunReport inDoubt(RunReport run, Optional<String> doubt, List<String> warnings) {
     Validation found = run.validation();
     Validation validation =
-        file.doubt().isEmpty() || found.verdict() == Verdict.INCONCLUSIVE
+        doubt.isEmpty() || found.verdict() == Verdict.INCONCLUSIVE
             ? found
             : new Validation(
                 Verdict.INCONCLUSIVE,
                 found.matched(),
                 Optional.empty(),
                 found.stopped(),
-                file.doubt(),
+                doubt,
                 found.nodes(),
                 found.stateCount(),
                 found.peakStates(),

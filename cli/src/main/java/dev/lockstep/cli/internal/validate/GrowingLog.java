@@ -1,0 +1,170 @@
+package dev.lockstep.cli.internal.validate;
+
+import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.trace.TraceSource;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A log with one event on each line, which is read as far as it has whole lines, without waiting.
+ */
+final class GrowingLog implements Closeable {
+
+  private static final byte GZIP = 0x1f;
+
+  private final Path file;
+  private final LogValidator.Log log;
+  private final InputStream scout;
+  private final @Nullable Object fileKey;
+  private final byte[] buffer = new byte[1 << 16];
+  private @Nullable TraceSource source;
+  private @Nullable TraceEvent head;
+  private long position;
+  private boolean inLine;
+  private long lines;
+  private long taken;
+
+  GrowingLog(Path file, LogValidator.Log log) throws IOException {
+    this.file = file;
+    this.log = log;
+    fileKey = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    scout = Files.newInputStream(file);
+  }
+
+  /** Looks for further events unless some are waiting, and says whether it has found any. */
+  boolean poll() throws IOException {
+    if (hasEvent()) {
+      return false;
+    }
+    BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
+    if (now.size() < position || !Objects.equals(now.fileKey(), fileKey)) {
+      throw new IOException(file + " was truncated or replaced; with --merge, logs may only grow");
+    }
+    for (int count; !hasEvent() && (count = scout.read(buffer)) > 0; position += count) {
+      if (position == 0 && buffer[0] == GZIP) {
+        throw new IOException(file + " is compressed; use validate");
+      }
+      for (int i = 0; i < count; i++) {
+        if (buffer[i] == '\n') {
+          endLine();
+        }
+        inLine |= buffer[i] > ' ';
+      }
+    }
+    return hasEvent();
+  }
+
+  /** Takes the last line for whole, and says whether it had no end. */
+  boolean endLine() {
+    boolean was = inLine;
+    lines += was ? 1 : 0;
+    inLine = false;
+    return was;
+  }
+
+  boolean hasHeader() {
+    return lines > 0;
+  }
+
+  boolean hasEvent() {
+    return lines > taken + 1;
+  }
+
+  TraceSource source() throws TraceException {
+    if (source == null) {
+      source = log.open();
+    }
+    return source;
+  }
+
+  /** Returns the clock of the next event, which must be there. */
+  long clock() throws TraceException {
+    TraceEvent event = head();
+    return event
+        .clock()
+        .orElseThrow(
+            () ->
+                new TraceException(
+                    file.toString(),
+                    event.line(),
+                    0,
+                    "watch --merge needs a Lamport clock in each event; log \"clock\", or use"
+                        + " validate",
+                    null));
+  }
+
+  TraceEvent take() throws TraceException {
+    TraceEvent event = head();
+    head = null;
+    taken++;
+    return event;
+  }
+
+  private TraceEvent head() throws TraceException {
+    if (head == null) {
+      head =
+          source()
+              .nextEvent()
+              .orElseThrow(
+                  () ->
+                      new TraceException(
+                          file.toString(),
+                          0,
+                          0,
+                          "watch --merge follows one run, and here another begins; use validate",
+                          null));
+    }
+    return head;
+  }
+
+  /** Opens the log once more, with the events that were taken, and those seen up to a clock. */
+  TraceSource reread(long clock) throws TraceException {
+    TraceSource whole = log.open();
+    return new TraceSource() {
+      private long read;
+
+      @Override
+      public String name() {
+        return whole.name();
+      }
+
+      @Override
+      public Optional<TraceHeader> nextRun() throws TraceException {
+        return whole.nextRun();
+      }
+
+      @Override
+      public Optional<TraceEvent> nextEvent() throws TraceException {
+        return ++read < lines
+            ? whole
+                .nextEvent()
+                .filter(event -> read <= taken || event.clock().orElse(clock) <= clock)
+            : Optional.empty();
+      }
+
+      @Override
+      public void close() throws IOException {
+        whole.close();
+      }
+    };
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (scout) {
+      if (source != null) {
+        source.close();
+      }
+    }
+  }
+}

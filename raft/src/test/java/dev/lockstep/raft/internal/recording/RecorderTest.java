@@ -1,0 +1,199 @@
+package dev.lockstep.raft.internal.recording;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.causality.Order;
+import dev.lockstep.consensus.raft.Input;
+import dev.lockstep.core.NodeId;
+import dev.lockstep.corpus.LogFiles;
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.mapping.Mapping;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceReader;
+import dev.lockstep.validation.RunSpecs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RecorderTest {
+
+  private static final long SEED = 1;
+  private static final NodeId A = new NodeId("a");
+  private static final Input[] ELECTION = {
+    new Input.AskForPreVotes(), new Input.Timeout(), new Input.Lead()
+  };
+
+  private static RunSpecs specs;
+
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void findSpec() throws Exception {
+    Catalog catalog = Catalog.load();
+    specs = RunSpecs.of(catalog, catalog.protocol("raft-service"), new TreeMap<>());
+  }
+
+  @AfterAll
+  static void closeSpec() {
+    specs.close();
+  }
+
+  @Test
+  void a_run_with_crashes_and_new_names_holds() throws Exception {
+    RandomRun.record(folder, SEED, 300, 5);
+
+    assertThat(verdict(folder)).as("seed %d", SEED).isEqualTo(Verdict.HOLDS);
+    StringBuilder all = new StringBuilder();
+    for (Path log : logs(folder)) {
+      all.append(Files.readString(log));
+    }
+    assertThat(all)
+        .contains("Restart", "PromoteLearner", "RcvInstallSnapshot", "AnswerRead", "RcvTimeoutNow");
+  }
+
+  @Test
+  @Tag("long")
+  void many_such_runs_hold() throws Exception {
+    for (long seed = 2; seed < 22; seed++) {
+      Path run = folder.resolve("seed-" + seed);
+      RandomRun.record(run, seed, 400, 5);
+
+      assertThat(verdict(run)).as("seed %d", seed).isEqualTo(Verdict.HOLDS);
+    }
+  }
+
+  @Test
+  void a_message_from_before_a_crash_is_logged_as_lost_and_never_taken_again() throws Exception {
+    List<NodeId> both = List.of(A, new NodeId("b"));
+    try (RecordedNode a = new RecordedNode(folder, A, both);
+        RecordedNode b = new RecordedNode(folder, both.getLast(), both)) {
+      a.give(ELECTION);
+      RecordedNode.Packet request = a.release().getFirst();
+      b.receive(request);
+      RecordedNode.Packet answer = b.release().getFirst();
+      for (RecordedNode node : List.of(a, b, a, b)) {
+        node.crashAndRestart();
+      }
+      a.receive(answer);
+      a.give(ELECTION);
+      a.release();
+      b.receive(request);
+
+      assertThat(b.release()).isEmpty();
+      assertThat(Files.readString(log())).containsOnlyOnce("LoseMessage");
+    }
+  }
+
+  @Test
+  void a_step_is_in_the_log_exactly_if_it_reached_the_disk() throws Exception {
+    try (RecordedNode node = leader()) {
+      node.give(new Input.Request(1));
+      node.save();
+      node.give(new Input.Request(2));
+      node.beginSave();
+      node.crashAndRestart();
+    }
+
+    assertThat(Files.readString(log())).containsOnlyOnce("ClientRequest");
+    assertThat(verdict(folder)).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void a_node_that_forgets_what_it_released_is_violated() throws Exception {
+    try (RecordedNode node = leader()) {
+      node.give(new Input.Request(1), new Input.Commit());
+      node.release();
+      node.crashAndRestart();
+    }
+
+    assertThat(verdict(folder)).isEqualTo(Verdict.VIOLATED);
+  }
+
+  @Test
+  void torn_ends_of_log_and_journal_are_repaired() throws Exception {
+    try (RecordedNode node = leader()) {
+      String whole = Files.readString(log());
+      node.give(new Input.Request(1));
+      node.beginSave();
+      for (Path file : List.of(log(), folder.resolve(".a.journal"))) {
+        byte[] bytes = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(bytes, bytes.length - 30));
+      }
+      node.crashAndRestart();
+
+      assertThat(Files.readString(log())).startsWith(whole);
+    }
+    assertThat(verdict(folder)).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void the_journal_stays_small_and_no_line_crosses_a_page() throws Exception {
+    try (RecordedNode node = leader()) {
+      for (int n = 0; n < 8_000; n++) {
+        node.release();
+        node.give(new Input.Request(n));
+        node.save();
+      }
+      assertThat(Files.size(folder.resolve(".a.journal"))).isLessThan(Files.size(log()));
+      node.crashAndRestart();
+    }
+
+    String text = Files.readString(log());
+    assertThat(text.lines().filter(line -> line.contains("ClientRequest"))).hasSize(8_000);
+    for (int end = 4095; end < text.length(); end += 4096) {
+      assertThat(text.charAt(end)).isEqualTo('\n');
+    }
+  }
+
+  @Test
+  void a_disk_with_steps_that_were_not_recorded_is_refused() throws Exception {
+    try (RecordedNode node = leader()) {
+      node.disk = node.core.step(node.state, new Input.Request(1)).orElseThrow().state().disk();
+
+      assertThatThrownBy(node::crashAndRestart).hasMessageContaining("lacks steps");
+      Files.delete(log());
+      assertThatThrownBy(node::crashAndRestart).hasMessageContaining("lacks steps");
+    }
+  }
+
+  private RecordedNode leader() throws IOException {
+    RecordedNode node = new RecordedNode(folder, A, List.of(A));
+    node.give(ELECTION);
+    node.save();
+    node.release();
+    return node;
+  }
+
+  private Path log() {
+    return folder.resolve("a.ndjson");
+  }
+
+  private static List<Path> logs(Path run) throws TraceException {
+    return LogFiles.of(List.of(run.toString())).logs();
+  }
+
+  private static Verdict verdict(Path run) throws Exception {
+    SequencedMap<String, LogValidator.Log> logs = new LinkedHashMap<>();
+    logs(run).forEach(file -> logs.put(file.toString(), () -> TraceReader.open(file)));
+    LogReport report =
+        new LogValidator(specs, Mapping.NONE, SearchOptions.DEFAULT)
+            .validateMerged(logs, Order.AUTO, false, found -> true);
+    assertThat(report.error()).isEmpty();
+    return report.verdict().orElseThrow();
+  }
+}
