@@ -181,7 +181,7 @@ final class RaftNodeTest {
     node.submit(number(1)).join();
     assertThat(registry.get("raft.is.leader").tag("node", "a").gauge().value()).isOne();
     assertThat(registry.get("raft.index.commit").gauge().value())
-        .isEqualTo(node.status().commitIndex())
+        .isEqualTo((double) node.status().commitIndex())
         .isGreaterThan(2);
     node.close();
     assertThat(registry.getMeters()).isEmpty();

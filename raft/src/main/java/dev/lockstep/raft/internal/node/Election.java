@@ -82,6 +82,7 @@ final class Election {
   }
 
   private void checkQuorum() {
+    followers.removeIf(follower -> !context.peers().isConnected(follower));
     followers.add(context.name());
     // Confirmations wait for the disks. Signs of life do not, and buy them more time.
     boolean alive =

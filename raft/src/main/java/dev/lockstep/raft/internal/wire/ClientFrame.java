@@ -19,7 +19,7 @@ public sealed interface ClientFrame {
    * The answer. A leader repeats it as a sign of life, and when it leads no longer.
    *
    * @param isSender whether the sender leads, and takes requests
-   * @param name {@link Raft#NOBODY} if the sender knows no leader
+   * @param name {@code Nobody} if the sender knows no leader
    * @param members where a client can ask next
    */
   record Leader(boolean isSender, NodeId name, long electionTimeoutNanos, List<Member> members)

@@ -23,7 +23,7 @@ public sealed interface PeerFrame {
    * A sign of life that does not wait for the disk. It holds timers back, and the core never sees
    * it.
    *
-   * @param leader whom the sender takes for the leader, or {@link Raft#NOBODY}
+   * @param leader whom the sender takes for the leader, or {@code Nobody}
    */
   record Alive(long term, NodeId leader) implements PeerFrame {}
 

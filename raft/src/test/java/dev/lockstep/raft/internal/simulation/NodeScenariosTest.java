@@ -63,6 +63,15 @@ final class NodeScenariosTest {
   }
 
   @Test
+  void a_leader_that_can_be_dialled_but_cannot_dial_is_replaced() {
+    cluster.network.link(leader.name, follower.name).refusesConnections = true;
+    cluster.network.link(leader.name, third.name).refusesConnections = true;
+    cluster.network.reset(leader.name, 1);
+    load(3);
+    assertThat(cluster.leader().orElseThrow()).isNotSameAs(leader);
+  }
+
+  @Test
   void a_burst_crosses_a_narrow_link_once() {
     SimulatedNetwork.Link link = cluster.network.link(leader.name, follower.name);
     link.nanosPerByte = 20_000;

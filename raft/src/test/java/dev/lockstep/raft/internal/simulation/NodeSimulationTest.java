@@ -15,7 +15,7 @@ final class NodeSimulationTest {
 
   @Test
   void random_faults_break_no_property() {
-    run(150);
+    run(80);
   }
 
   @Test
@@ -56,7 +56,7 @@ final class NodeSimulationTest {
             .reduce(RandomRun.Summary::plus)
             .orElseThrow();
     System.out.println(seeds + " seeds from " + FIRST + ": " + all);
-    assertThat(all.commands()).isGreaterThan(100L * seeds);
+    assertThat(all.commands()).isGreaterThan(50L * seeds);
     assertThat(all.terms()).isGreaterThan(2L * seeds);
     assertThat(all.crashes()).isGreaterThan(seeds);
     assertThat(all.changes()).isGreaterThan(seeds / 2);

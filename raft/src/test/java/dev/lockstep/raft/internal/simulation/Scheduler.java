@@ -1,8 +1,10 @@
 package dev.lockstep.raft.internal.simulation;
 
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ final class Scheduler {
 
   final SplittableRandom random;
   private final PriorityQueue<Event> queue = new PriorityQueue<>();
+  private final Queue<Runnable> immediate = new ArrayDeque<>();
   private long now;
   private long events;
   private @Nullable AssertionError failure;
@@ -47,6 +50,12 @@ final class Scheduler {
     queue.add(new Event(now + nanos, events++, task));
   }
 
+  /** Runs a task before the next timed one. */
+  void soon(Runnable task) {
+    events++;
+    immediate.add(task);
+  }
+
   <T> T oneOf(List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
   }
@@ -58,10 +67,13 @@ final class Scheduler {
 
   void run(long nanos) {
     long end = now + nanos;
-    while (!queue.isEmpty() && queue.element().time <= end) {
-      Event event = queue.remove();
-      now = event.time;
-      event.task.run();
+    while (!immediate.isEmpty() || (!queue.isEmpty() && queue.element().time <= end)) {
+      if (immediate.isEmpty()) {
+        now = queue.element().time;
+        queue.remove().task.run();
+      } else {
+        immediate.remove().run();
+      }
       if (failure != null) {
         throw failure;
       }

@@ -31,6 +31,7 @@ final class SimulatedNetwork {
     long nanosPerByte;
     long maxDelay = Scheduler.MILLI;
     long bytes;
+    boolean refusesConnections;
     private long freeAt;
     private boolean cut;
     private final Queue<Runnable> held = new ArrayDeque<>();
@@ -41,6 +42,7 @@ final class SimulatedNetwork {
 
     void heal() {
       cut = false;
+      refusesConnections = false;
       nanosPerByte = 0;
       maxDelay = Scheduler.MILLI;
       while (!held.isEmpty()) {
@@ -95,7 +97,7 @@ final class SimulatedNetwork {
       public Connection connect(String address, Receiver receiver) {
         End end = new End(new Endpoint(host, process, receiver), address);
         Endpoint listener = listeners.get(address);
-        if (listener == null || !listener.process.isAlive()) {
+        if (listener == null || !listener.process.isAlive() || end.link.refusesConnections) {
           end.close();
         } else {
           end.other = new End(listener, host);

@@ -16,6 +16,9 @@ final class SimulatedProcess implements EventLoop {
   private boolean alive = true;
   private int pauses;
 
+  /** How many times longer than asked the timers take. */
+  int timerDelay = 1;
+
   SimulatedProcess(Scheduler scheduler) {
     this.scheduler = scheduler;
     this.clockOffset = scheduler.random.nextLong();
@@ -29,15 +32,19 @@ final class SimulatedProcess implements EventLoop {
 
   @Override
   public void schedule(long delayNanos, Runnable task) {
-    scheduler.after((long) (delayNanos / clockRate), () -> run(task));
+    scheduler.after((long) (delayNanos * timerDelay / clockRate), () -> run(task));
   }
 
   @Override
   public void execute(Runnable task) {
-    schedule(0, task);
+    scheduler.soon(() -> run(task));
   }
 
   void run(Runnable task) {
+    if (pauses == 0 && scheduler.random.nextInt(64) == 0) {
+      // A busy process takes several events together.
+      pause(Scheduler.MILLI);
+    }
     if (pauses > 0) {
       held.add(task);
     } else if (alive) {
@@ -59,15 +66,15 @@ final class SimulatedProcess implements EventLoop {
       }
 
       private void begin() {
-        schedule(
-            scheduler.random.nextLong(maxNanos.getAsLong()),
-            () -> {
-              tasks.element().run();
-              tasks.remove();
-              if (!tasks.isEmpty()) {
-                begin();
-              }
-            });
+        scheduler.after(scheduler.random.nextLong(maxNanos.getAsLong()), () -> run(this::end));
+      }
+
+      private void end() {
+        tasks.element().run();
+        tasks.remove();
+        if (!tasks.isEmpty()) {
+          begin();
+        }
       }
     };
   }
@@ -78,8 +85,8 @@ final class SimulatedProcess implements EventLoop {
         nanos,
         () -> {
           pauses--;
-          while (pauses == 0 && !held.isEmpty()) {
-            run(held.remove());
+          while (pauses == 0 && alive && !held.isEmpty()) {
+            held.remove().run();
           }
         });
   }
