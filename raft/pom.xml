@@ -55,4 +55,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The simulation works for minutes here. -->
+      <id>long</id>
+      <properties>
+        <tests.jit>-XX:+TieredCompilation</tests.jit>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -83,6 +83,7 @@ final class RandomRun {
             this::failDisk,
             this::pause,
             this::isolate,
+            this::isolate,
             this::cutOneWay,
             this::narrow,
             this::slowDown,
@@ -92,8 +93,9 @@ final class RandomRun {
             this::transfer);
     List<Consumer<Host>> faults =
         IntStream.range(0, 5).mapToObj(i -> scheduler.oneOf(all)).toList();
-    long pace = oneOf(1, 3, 5) * TIMEOUT;
-    while (scheduler.now() < 25 * TIMEOUT) {
+    long pace = oneOf(1, 2, 4) * TIMEOUT;
+    long end = oneOf(10, 10, 10, 15, 30) * TIMEOUT;
+    while (scheduler.now() < end) {
       scheduler.run(random.nextLong(pace));
       Host any = scheduler.oneOf(cluster.hosts);
       scheduler.oneOf(faults).accept(random.nextBoolean() ? cluster.leader().orElse(any) : any);
@@ -181,7 +183,15 @@ final class RandomRun {
         other ->
             links.addAll(List.of(network.link(host.name, other), network.link(other, host.name))));
     links.forEach(SimulatedNetwork.Link::cut);
-    later(() -> links.forEach(SimulatedNetwork.Link::heal));
+    // With late timers, a leader goes on beside its successor.
+    SimulatedProcess process = host.process;
+    process.timerDelay = oneOf(1, 4);
+    scheduler.after(
+        random.nextLong(8 * TIMEOUT),
+        () -> {
+          process.timerDelay = 1;
+          links.forEach(SimulatedNetwork.Link::heal);
+        });
   }
 
   private void cutOneWay(Host host) {
@@ -198,7 +208,7 @@ final class RandomRun {
 
   private void slowDown(Host host) {
     Worker worker = scheduler.oneOf(List.of(Worker.values()));
-    host.slowness.put(worker, oneOf(20, 100, 300, 2_000) * MILLI);
+    host.slowness.put(worker, oneOf(20, 20, 100, 100, 300, 300, 2_000) * MILLI);
     later(() -> host.slowness.remove(worker));
   }
 

@@ -27,7 +27,7 @@ final class SimulatedNetwork {
   }
 
   /** One direction between two hosts. */
-  final class Link {
+  static final class Link {
     long nanosPerByte;
     long maxDelay = Scheduler.MILLI;
     long bytes;
