@@ -14,7 +14,6 @@ final class ClusterRouting {
             "messages in flight | payload, bytes | messages a second | whole command (processor)");
     row(table, folder, 1, 100);
     row(table, folder, 100, 100);
-    row(table, folder, 100, 500);
     return table;
   }
 
