@@ -63,7 +63,7 @@ public final class ReplicatedState {
         replies.add(i < kept.size() ? kept.get(i) : FORGOTTEN);
       }
     } else {
-      client.accept(new ClientFrame.Retry());
+      client.accept(new ClientFrame.Retry(request.id()));
     }
     sessions.put(request.session(), session);
   }

@@ -47,6 +47,9 @@ public final class Client {
 
   private static final long MAX_OPEN_BYTES = 32 << 20;
 
+  /** In the place of the id of a request for a session: ask again at the next tick. */
+  private static final long REFUSED = -1;
+
   private final EventLoop loop;
   private final Executor callbacks;
   private final long timeoutNanos;
@@ -157,6 +160,10 @@ public final class Client {
       pipeline.giveUp(
           call -> now - call.deadlineNanos >= 0,
           () -> "no answer within " + timeoutNanos / 1_000_000 + " ms: " + leader.situation());
+      pipeline.retry();
+    }
+    if (sessionRequest == REFUSED) {
+      sessionRequest = 0;
     }
     advance();
     loop.schedule(Math.min(leader.tickNanos(), timeoutNanos / 4), this::tick);
@@ -224,6 +231,9 @@ public final class Client {
         }
         case ClientFrame.Reply reply ->
             pipelines.values().forEach(pipeline -> pipeline.received(reply));
+        case ClientFrame.Retry(long id) when id == sessionRequest -> sessionRequest = REFUSED;
+        case ClientFrame.Retry(long id) ->
+            pipelines.values().forEach(pipeline -> pipeline.refused(id));
         case ClientFrame.SessionExpired(long id) -> pipeline(Operation.SUBMIT).sessionExpired(id);
         default -> throw new MalformedException("a node sent what only clients send");
       }

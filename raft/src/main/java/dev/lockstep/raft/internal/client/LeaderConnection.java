@@ -113,11 +113,6 @@ final class LeaderConnection implements Receiver {
     try {
       switch (ClientFrame.decode(frame)) {
         case ClientFrame.Leader leader -> learn(leader);
-        case ClientFrame.Retry() -> {
-          problems.put(target, "is overloaded");
-          attempts = addresses.size();
-          close();
-        }
         case ClientFrame other -> listener.received(other);
       }
     } catch (MalformedException e) {

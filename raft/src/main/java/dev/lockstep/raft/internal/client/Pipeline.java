@@ -1,5 +1,7 @@
 package dev.lockstep.raft.internal.client;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.lockstep.raft.internal.wire.ClientFrame;
 import dev.lockstep.raft.internal.wire.MalformedException;
 import dev.lockstep.raft.internal.wire.Operation;
@@ -10,7 +12,9 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -26,6 +30,8 @@ final class Pipeline {
     final long sequence;
     final List<Call> calls = new ArrayList<>();
     int bytes;
+
+    /** How many were sent, and not refused. */
     int copies;
 
     Batch(long sequence) {
@@ -40,6 +46,7 @@ final class Pipeline {
   private final Consumer<Call> ended;
   private final Deque<Call> waiting = new ArrayDeque<>();
   private final NavigableMap<Long, Batch> open = new TreeMap<>();
+  private final NavigableSet<Long> refused = new TreeSet<>();
   private long session;
   private long sequence;
 
@@ -77,6 +84,7 @@ final class Pipeline {
   void send() {
     boolean shares = operation == Operation.SUBMIT || operation == Operation.QUERY;
     while (!waiting.isEmpty()
+        && refused.isEmpty()
         && !needsSession()
         && open.size() < MAX_BATCHES
         && leader.hasRoom((long) MAX_BATCHES * batchBytes)) {
@@ -94,7 +102,24 @@ final class Pipeline {
   }
 
   void repeat() {
+    refused.clear();
     open.forEach(this::sendCopy);
+  }
+
+  /** The leader did not take a batch. New ones wait until it has been sent again. */
+  void refused(long id) {
+    Batch batch = open.get(id);
+    if (batch != null && refused.add(id)) {
+      batch.copies--;
+    }
+  }
+
+  /** Sends the oldest refused batch again: one for each result or tick, to spare a busy leader. */
+  void retry() {
+    if (!refused.isEmpty() && leader.hasRoom(Long.MAX_VALUE)) {
+      long id = refused.removeFirst();
+      sendCopy(id, requireNonNull(open.get(id)));
+    }
   }
 
   private void sendCopy(long id, Batch batch) {
@@ -121,6 +146,7 @@ final class Pipeline {
     }
     if (next == batch.calls.size()) {
       open.remove(reply.id());
+      retry();
     } else if (operation == Operation.QUERY) {
       batch.calls.subList(0, next).clear();
       sendCopy(reply.id(), batch);
@@ -128,8 +154,8 @@ final class Pipeline {
   }
 
   /**
-   * The session was gone when a batch was applied, and so it is for the later ones. Those of which
-   * there is no other copy wait for a new session.
+   * The session is gone. Answers come in the order of the log, so no open copy on this connection
+   * has an effect. Batches without another copy wait for a new session.
    */
   void sessionExpired(long id) {
     if (!open.containsKey(id)) {
@@ -140,7 +166,7 @@ final class Pipeline {
         .forEach(
             (other, batch) -> {
               for (Call call : batch.calls.reversed()) {
-                if (other >= id && batch.copies == 1 && call.result == null) {
+                if (batch.copies == (refused.contains(other) ? 0 : 1) && call.result == null) {
                   waiting.addFirst(call);
                 } else {
                   end(call, unknown);
@@ -148,20 +174,28 @@ final class Pipeline {
               }
             });
     open.clear();
+    refused.clear();
     session = 0;
   }
 
   /** Ends the oldest calls, as long as they meet a condition. */
   void giveUp(Predicate<Call> condition, Supplier<String> reason) {
     for (Iterator<Batch> batches = open.values().iterator(); batches.hasNext(); ) {
-      List<Call> calls = batches.next().calls;
+      Batch batch = batches.next();
+      List<Call> calls = batch.calls;
       if (!condition.test(calls.getFirst())) {
         break;
       }
-      Result result = unanswered(reason.get());
+      // A batch that keeps some open calls is sent again as a whole.
+      boolean withdrawn = batch.copies == 0 && condition.test(calls.getLast());
+      Result result =
+          withdrawn
+              ? Result.rejected("the leader was overloaded; " + reason.get())
+              : unanswered(reason.get());
       calls.stream().takeWhile(condition).forEach(call -> end(call, result));
       if (calls.getLast().result != null) {
         batches.remove();
+        refused.retainAll(open.keySet());
       }
     }
     if (!waiting.isEmpty() && condition.test(waiting.element())) {

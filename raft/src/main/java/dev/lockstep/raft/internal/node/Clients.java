@@ -50,7 +50,7 @@ final class Clients {
         case ClientFrame.Request request -> {
           check(request);
           if (!accept.test(new Pending(caller, request.operation(), frame))) {
-            caller.send(new ClientFrame.Retry());
+            caller.send(new ClientFrame.Retry(request.id()));
           }
         }
         default -> throw new MalformedException("only nodes send it");

@@ -136,8 +136,11 @@ final class Server implements Peers.Listener {
       connect();
     }
     long unneeded = leadership == null ? Long.MAX_VALUE : leadership.unneeded();
+    // The disk is woken first, since the next results wait for it.
+    replica.flush();
     applier.advance(unneeded);
-    replica.flush(Math.min(unneeded, applier.handedIndex()));
+    replica.flush();
+    replica.evict(Math.min(unneeded, applier.handedIndex()));
   }
 
   Status status() {

@@ -193,9 +193,13 @@ public final class Replica {
     tasks.compute(Worker.DISK, () -> tasks.opened(storage.openSnapshot(index)), then);
   }
 
-  /** Saves and sends what the steps so far have done, and drops the payloads up to an index. */
-  public void flush(long unneeded) {
+  /** Saves and sends what the steps so far have done. */
+  public void flush() {
     groups.flush(lastIndex());
+  }
+
+  /** Drops saved payloads from memory: those up to an index, and more if there are too many. */
+  public void evict(long unneeded) {
     payloads.evict(unneeded, groups.savedIndex(), limits.cacheBytes());
   }
 

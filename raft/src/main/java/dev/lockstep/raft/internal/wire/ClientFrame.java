@@ -40,8 +40,8 @@ public sealed interface ClientFrame {
   /** The results of the items of a request from {@code offset} on; not always of all. */
   record Reply(long id, int offset, List<Result> results) implements ClientFrame {}
 
-  /** A request was not taken: connect again after a pause, and repeat all open ones. */
-  record Retry() implements ClientFrame {}
+  /** This copy of a request took no effect: too many wait, or an earlier batch is missing. */
+  record Retry(long id) implements ClientFrame {}
 
   /** This copy of a request took no effect, because the cluster has forgotten its session. */
   record SessionExpired(long id) implements ClientFrame {}
@@ -71,7 +71,7 @@ public sealed interface ClientFrame {
               .number(f.firstOpen)
               .arrays(f.items);
       case Reply f -> out.tag(4).number(f.id).count(f.offset).list(f.results, Result::write);
-      case Retry() -> out.tag(5);
+      case Retry f -> out.tag(5).number(f.id);
       case SessionExpired f -> out.tag(6).number(f.id);
     }
     return out.toBytes();
@@ -96,7 +96,7 @@ public sealed interface ClientFrame {
               in.number(),
               in.list(Decoder::bytes));
       case 4 -> new Reply(in.number(), in.count(), in.list(Result::read));
-      case 5 -> new Retry();
+      case 5 -> new Retry(in.number());
       case 6 -> new SessionExpired(in.number());
       default -> throw new MalformedException("no frame of a client has the tag " + tag);
     };

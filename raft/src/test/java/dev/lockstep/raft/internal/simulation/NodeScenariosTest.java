@@ -102,6 +102,17 @@ final class NodeScenariosTest {
   }
 
   @Test
+  void an_overloaded_leader_refuses_batches_and_all_get_through_later() {
+    leader.slowness.put(Worker.APPLY, 40 * MILLI);
+    List<ClientFrame> answers = answersToUser();
+    for (int i = 0; i < 40; i++) {
+      user.submit(LIMITS.queueBytes() / 3);
+    }
+    assertUndisturbed();
+    assertThat(answers).hasAtLeastOneElementOfType(ClientFrame.Retry.class);
+  }
+
+  @Test
   void a_follower_that_hears_nothing_causes_no_election() {
     cluster.network.link(leader.name, follower.name).cut();
     scheduler.run(20 * TIMEOUT);
@@ -185,14 +196,7 @@ final class NodeScenariosTest {
       cluster.addUser(10 * TIMEOUT).submit(0);
     }
     scheduler.run(TIMEOUT);
-    List<ClientFrame> answers = new ArrayList<>();
-    cluster.network.tap =
-        (from, to, frame, answer) -> {
-          if (to.equals(user.host)) {
-            answers.add(ClientFrame.decode(frame));
-          }
-          return frame;
-        };
+    List<ClientFrame> answers = answersToUser();
     load(3);
     assertThat(answers).hasAtLeastOneElementOfType(ClientFrame.SessionExpired.class);
   }
@@ -228,6 +232,18 @@ final class NodeScenariosTest {
     host.disk = disk;
     host.expectedFailure = expectedFailure;
     host.start();
+  }
+
+  private List<ClientFrame> answersToUser() {
+    List<ClientFrame> answers = new ArrayList<>();
+    cluster.network.tap =
+        (from, to, frame, answer) -> {
+          if (to.equals(user.host)) {
+            answers.add(ClientFrame.decode(frame));
+          }
+          return frame;
+        };
+    return answers;
   }
 
   private void offer(int commands) {

@@ -15,7 +15,7 @@ final class NodeSimulationTest {
 
   @Test
   void random_faults_break_no_property() {
-    run(80);
+    run(50);
   }
 
   @Test

@@ -48,7 +48,7 @@ final class RandomRun {
             oneOf(100, 400, 1_000),
             oneOf(500, 2_000, 8_000),
             oneOf(0, 1_000, 50_000),
-            oneOf(1_000, 20_000),
+            oneOf(1_000, 20_000, 20_000),
             oneOf(20, 1_000),
             oneOf(2, 100, 100));
     cluster =
