@@ -18,6 +18,4 @@ FreeServiceNext ==
   \/ Forced /\ UNCHANGED <<touchVars, readVars, transferTo>>
 
 FreeServiceSpec == HistoryInit /\ [][FreeServiceNext /\ H!Watch]_historyVars
-
-SteadySpec == HistoryInit /\ [][ServiceNext /\ Steady /\ H!Watch]_historyVars
 =============================================================================
