@@ -217,14 +217,18 @@ final class RaftNodeTest {
 
   private String address(String name) throws IOException {
     while (!addresses.containsKey(name)) {
-      try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        String address = "127.0.0.1:" + socket.getLocalPort();
-        if (!addresses.containsValue(address)) {
-          addresses.put(name, address);
-        }
+      String address = freeAddress();
+      if (!addresses.containsValue(address)) {
+        addresses.put(name, address);
       }
     }
     return requireNonNull(addresses.get(name));
+  }
+
+  static String freeAddress() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return "127.0.0.1:" + socket.getLocalPort();
+    }
   }
 
   private static byte[] number(long value) {

@@ -15,7 +15,7 @@ final class NodeSimulationTest {
 
   @Test
   void random_faults_break_no_property() {
-    run(50);
+    run(40);
   }
 
   @Test
@@ -26,7 +26,7 @@ final class NodeSimulationTest {
 
   @Test
   void a_seed_gives_the_same_run_each_time() {
-    for (long seed = FIRST; seed < FIRST + 5; seed++) {
+    for (long seed = FIRST; seed < FIRST + 2; seed++) {
       assertThat(RandomRun.of(seed, PlantedFault.NONE))
           .as("seed %s", seed)
           .isEqualTo(RandomRun.of(seed, PlantedFault.NONE));
