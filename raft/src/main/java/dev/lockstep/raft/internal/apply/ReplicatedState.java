@@ -32,12 +32,14 @@ public final class ReplicatedState {
   /**
    * Begins with an empty state.
    *
+   * @param sessionBase after which sessions are numbered; the same on all nodes
    * @param maxSessions the same on all nodes
    * @param replyBytes the size at which a reply is full
    */
-  public ReplicatedState(Application application, int maxSessions, int replyBytes) {
+  public ReplicatedState(
+      Application application, long sessionBase, int maxSessions, int replyBytes) {
     this.application = application;
-    this.sessions = new Sessions(maxSessions);
+    this.sessions = new Sessions(sessionBase, maxSessions);
     this.replyBytes = replyBytes;
   }
 

@@ -26,7 +26,8 @@ final class Sessions {
   private long opened;
   private long bytes;
 
-  Sessions(int maxSessions) {
+  Sessions(long base, int maxSessions) {
+    this.opened = base;
     this.maxSessions = maxSessions;
   }
 

@@ -163,6 +163,7 @@ public final class Node implements Receiver {
 
   private void tick() {
     if (server == null) {
+      admission.tick();
       peers.tick(new PeerFrame.Alive(0, Raft.NOBODY));
       peers.connectTo(admission.founders());
     } else {

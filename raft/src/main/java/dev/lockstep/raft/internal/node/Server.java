@@ -40,7 +40,7 @@ final class Server implements Peers.Listener {
     this.admission = admission;
     this.clients = clients;
     this.election = new Election(context);
-    this.applier = new Applier(context, application);
+    this.applier = new Applier(context, application, admission.founders());
     this.snapshots = new SnapshotReceiver(context);
   }
 

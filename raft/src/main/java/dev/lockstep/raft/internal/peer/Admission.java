@@ -37,6 +37,7 @@ public final class Admission {
   private final Set<NodeId> agreeing = new TreeSet<>();
   private Identity latest;
   private Identity saved;
+  private int ticks;
 
   /**
    * Checks the identity on a disk, or gives it one. Blocks.
@@ -72,8 +73,7 @@ public final class Admission {
     if (!identity.admitted()
         && disks(identity.founders()).stream().filter(disk -> disk != Member.UNKNOWN_DISK).count()
             <= 1) {
-      identity =
-          identity.with(founders(settings, identity.disk()), settings.founders().size() == 1);
+      identity = identity.with(founders(settings, identity.disk()), false);
       write(identity);
     }
     latest = identity;
@@ -89,6 +89,13 @@ public final class Admission {
                     new Member(
                         name, address, name.equals(settings.name()) ? disk : Member.UNKNOWN_DISK)));
     return founders;
+  }
+
+  /** A sole founder has nobody to ask, so it gives members of an earlier life time to object. */
+  public void tick() {
+    if (latest.founders().size() == 1 && ++ticks > Settings.TICKS) {
+      save(latest.with(latest.founders(), true));
+    }
   }
 
   /** Says whether the node takes part in the cluster. */
@@ -128,7 +135,12 @@ public final class Admission {
     if (differs(other.expectedDisk(), latest.disk())
         || differs(diskOf(other.founders(), latest.name()), latest.disk())) {
       String problem = other.from() + " knows " + latest.name() + " with another directory";
-      if (latest.admitted()) {
+      // If all founders were wiped, they have begun anew beside the members that were added.
+      boolean foundedTwice =
+          other.admitted()
+              && differs(other.expectedDisk(), latest.disk())
+              && other.expectedDisk() == diskOf(other.founders(), latest.name());
+      if (latest.admitted() && !foundedTwice) {
         return Optional.of(problem);
       }
       throw new IllegalStateException(

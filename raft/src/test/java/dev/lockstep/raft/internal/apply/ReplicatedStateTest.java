@@ -95,7 +95,7 @@ final class ReplicatedStateTest {
   }
 
   private ReplicatedState fresh(int sessions) {
-    return new ReplicatedState(new Counting(), sessions, 1_000);
+    return new ReplicatedState(new Counting(), 0, sessions, 1_000);
   }
 
   private final class Counting implements Application {

@@ -177,6 +177,24 @@ final class NodeScenariosTest {
     cluster.await("both stop", () -> follower.failures + third.failures == 2);
   }
 
+  @Test
+  void a_wiped_sole_founder_stops_when_a_later_member_reaches_it() {
+    SimulatedCluster grown = new SimulatedCluster(scheduler, 1, LIMITS, 30_000, PlantedFault.NONE);
+    Host founder = grown.hosts.getFirst();
+    grown.addUser(50 * TIMEOUT).change(Change.Kind.ADD, grown.addHost(Map.of()).name);
+    grown.network.reset(founder.name, 1);
+    replaceDisk(founder, new MemoryFolder(), "with another directory");
+    grown.await(
+        "it stops before it leads", () -> founder.failures == 1 || founder.status().term() > 0);
+    assertThat(founder.failures).isOne();
+
+    grown.network.link("n1", founder.name).cut();
+    founder.start();
+    scheduler.run(5 * TIMEOUT);
+    grown.network.heal();
+    grown.await("it stops after it has begun anew", () -> founder.failures == 2);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {0, 200})
   void a_node_with_an_old_disk_stops_for_good(int commandsMeanwhile) throws IOException {
