@@ -153,7 +153,13 @@ public final class Node implements Closeable {
       return false;
     }
     requestsSinceLastLine += Names.isClient(packet.from()) ? 1 : 0;
-    process().write(packet.bytes());
+    if (!process().offer(packet.bytes())) {
+      throw problem(
+          "hangs or is flooded: 32 MiB of its input are unread, the last from "
+              + packet.from()
+              + " at line "
+              + packet.line());
+    }
     return true;
   }
 

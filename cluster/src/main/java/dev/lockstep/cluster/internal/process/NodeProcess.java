@@ -63,13 +63,9 @@ public final class NodeProcess {
     thread("exit", this::killOrphans).start();
   }
 
-  /** Queues a line, with its end, for standard input. */
-  public void write(byte[] line) {
-    if (unreadBytes.addAndGet(line.length) > MAX_UNREAD_BYTES) {
-      fail("hangs or is flooded: 32 MiB of its standard input are unread");
-    } else {
-      input.add(line);
-    }
+  /** Queues a line, with its end, for standard input; returns false if 32 MiB are unread. */
+  public boolean offer(byte[] line) {
+    return unreadBytes.addAndGet(line.length) <= MAX_UNREAD_BYTES && input.add(line);
   }
 
   /** Suspends the process, or lets it continue. */
