@@ -125,10 +125,14 @@ public final class Catalog {
     return extensions.bases(protocol).stream().map(base -> protocol(base.name())).toList();
   }
 
-  /** Returns {@code protocol} and then all that extend it, directly or by way of others. */
+  /**
+   * Returns {@code protocol} and then all that extend it, directly or by way of others. An entry
+   * without code only borrows its modules, and is not among them.
+   */
   public List<Protocol> withExtensions(Protocol protocol) {
     return protocols().stream()
-        .filter(other -> other.equals(protocol) || bases(other).contains(protocol))
+        .filter(
+            other -> other.equals(protocol) || (other.hasCode() && bases(other).contains(protocol)))
         .toList();
   }
 

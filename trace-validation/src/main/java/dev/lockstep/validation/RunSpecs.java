@@ -330,7 +330,7 @@ public final class RunSpecs implements AutoCloseable {
     }
     SortedMap<String, TlaValue> converted = new TreeMap<>();
     values.forEach((name, value) -> converted.put(name, ConfigConstants.value(value)));
-    return files.spec(converted);
+    return ModuleForLogs.apply(files.spec(converted));
   }
 
   private SpecSource ofSource(SortedMap<String, LoggedValue> values) {

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.catalog.Breakable;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,6 +38,27 @@ final class CatalogProofsTest {
       assertThat(CatalogProofs.CATALOG.proof(files.protocol()))
           .as("`./lockstep pin %s` writes it", protocol)
           .contains(Statements.summary(files, Breakable.of(files)));
+    }
+  }
+
+  /** A second proof of that entry, since it is about the steps of another spec. */
+  @Test
+  @Tag("long")
+  void two_phase_commit_sends_only_what_its_wire_spec_allows() throws Exception {
+    String module = "TwoPhaseCommitOnWireProof";
+    try (SpecFiles files = CatalogProofs.files("two-phase-commit-wire");
+        Solver solver = Solver.bundled()) {
+      SpecSource source =
+          SpecSource.ofFiles(
+              files.directory().resolve(module + ".tla"),
+              files.directory().resolve(module + ".cfg"),
+              List.of());
+      ProofResult result =
+          new ProofRun(
+                  ProofSource.of(source), CatalogProofs.solving(solver), (what, done, all) -> {})
+              .result();
+
+      assertThat(result.verdict()).as("%s", result.notes()).isEqualTo(Verdict.HOLDS);
     }
   }
 }

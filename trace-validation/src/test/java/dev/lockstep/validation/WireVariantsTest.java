@@ -1,0 +1,80 @@
+package dev.lockstep.validation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.trace.TraceReader;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+
+/** Safe variants and mistakes of Paxos and two-phase commit, as their messages show them. */
+class WireVariantsTest {
+
+  private static final RunSpecs PAXOS = specs("paxos-wire");
+  private static final RunSpecs COMMIT = specs("two-phase-commit-wire");
+
+  private static RunSpecs specs(String name) {
+    return RunSpecs.of(Catalog.load(), Catalog.load().protocol(name), new TreeMap<>());
+  }
+
+  @AfterAll
+  static void close() {
+    PAXOS.close();
+    COMMIT.close();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvFileSource(resources = "/wire/paxos.csv", delimiter = '|')
+  void messages_of_paxos_get_their_verdict(
+      String what, String messages, Verdict verdict, @Nullable String reason) throws Exception {
+    String header =
+        "'spec':'PaxosWire','constants':{'Acceptor':['a','b','c'],'Proposer':['p','q']}";
+    check(what, validate(PAXOS, header, messages), verdict, reason);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvFileSource(resources = "/wire/two-phase-commit.csv", delimiter = '|')
+  void messages_of_two_phase_commit_get_their_verdict(
+      String what, String messages, Verdict verdict, @Nullable String reason) throws Exception {
+    String header = "'spec':'TwoPhaseCommitWire','constants':{'RM':['a','b']}";
+    check(what, validate(COMMIT, header, messages), verdict, reason);
+  }
+
+  private static void check(
+      String what, Validation found, Verdict verdict, @Nullable String reason) {
+    String sentence =
+        found.stopped().map(stop -> stop.reason().sentence()).or(found::exhausted).orElse("");
+    assertThat(found.verdict()).as("%s: %s", what, sentence).isEqualTo(verdict);
+    if (reason != null) {
+      assertThat(sentence).contains(reason);
+    }
+  }
+
+  private static Validation validate(RunSpecs specs, String header, String messages)
+      throws Exception {
+    StringBuilder log = new StringBuilder("{'lockstep-trace':1," + header + "}\n");
+    for (String message : messages.split(", ", -1)) {
+      List<String> words =
+          Stream.of(message.split(" "))
+              .map(word -> word.matches("\\d+") ? word : "'" + word + "'")
+              .toList();
+      log.append(
+          "{'action':%s,'args':%s}\n".formatted(words.getFirst(), words.subList(1, words.size())));
+    }
+    byte[] bytes = log.toString().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    try (TraceReader reader = TraceReader.of("log", new ByteArrayInputStream(bytes))) {
+      TraceHeader run = reader.nextRun().orElseThrow();
+      return new Validator(specs.spec(run, "log"), SearchOptions.DEFAULT).validate(reader, run);
+    }
+  }
+}
