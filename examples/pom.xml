@@ -46,7 +46,24 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-trace-validation</artifactId>
-      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <version>${slf4j.version}</version>
+      <scope>runtime</scope>
     </dependency>
   </dependencies>
 
@@ -64,6 +81,7 @@
                 <root>${project.basedir}/durable-order/src/main/java</root>
                 <root>${project.basedir}/embedded-raft/src/main/java</root>
                 <root>${project.basedir}/jdbc-isolation/src/main/java</root>
+                <root>${project.basedir}/raft-kv/src/main/java</root>
               </compileSourceRoots>
             </configuration>
           </execution>
@@ -74,6 +92,7 @@
                 <root>${project.basedir}/durable-order/src/test/java</root>
                 <root>${project.basedir}/embedded-raft/src/test/java</root>
                 <root>${project.basedir}/jdbc-isolation/src/test/java</root>
+                <root>${project.basedir}/raft-kv/src/test/java</root>
               </compileSourceRoots>
             </configuration>
           </execution>

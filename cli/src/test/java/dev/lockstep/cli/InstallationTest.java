@@ -57,7 +57,8 @@ class InstallationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"maven-project", "durable-order", "embedded-raft", "jdbc-isolation"})
+  @ValueSource(
+      strings = {"maven-project", "durable-order", "embedded-raft", "jdbc-isolation", "raft-kv"})
   void a_project_outside_imports_the_versions_and_uses_the_artifacts(String name) throws Exception {
     Path project = Files.createDirectory(folder.resolve(name));
     copy(folder.resolve("clone/examples").resolve(name), project);

@@ -1,0 +1,128 @@
+package example.kv;
+
+import dev.lockstep.raft.RaftNode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** One server: a Raft node with a {@link Store}, and a port for clients on the loopback address. */
+@CommandLine.Command(name = "server", sortOptions = false)
+public final class Server implements Callable<Integer> {
+
+  @Option(names = "--name", required = true, description = "A name that no other server has had.")
+  private String name = "";
+
+  @Option(names = "--port", required = true, description = "The port for clients.")
+  private int port;
+
+  @Option(names = "--directory", required = true, description = "For the log and the snapshots.")
+  private Path directory = Path.of("");
+
+  @Option(names = "--member", paramLabel = "NAME=HOST:PORT", description = "Each founder.")
+  private Map<String, String> members = new TreeMap<>();
+
+  @Option(
+      names = "--join",
+      paramLabel = "HOST:PORT",
+      description = "Its own address, if it is no founder.")
+  private @Nullable String join;
+
+  @Option(names = "--route", paramLabel = "NAME=HOST:PORT", description = "A proxy for a member.")
+  private Map<String, String> routes = new TreeMap<>();
+
+  @Option(names = "--election-timeout", paramLabel = "MILLIS")
+  private Optional<Long> electionMillis = Optional.empty();
+
+  @Option(names = "--snapshot-after", paramLabel = "BYTES")
+  private Optional<Long> snapshotBytes = Optional.empty();
+
+  @Option(names = "--record", paramLabel = "FOLDER", description = "Logs the run for validation.")
+  private Optional<Path> recording = Optional.empty();
+
+  @Option(names = "--attached", description = "Ends when the standard input does.")
+  private boolean attached;
+
+  @Option(names = "--help", usageHelp = true)
+  boolean help;
+
+  private final UnaryOperator<RaftNode.Builder> settings;
+
+  private Server(UnaryOperator<RaftNode.Builder> settings) {
+    this.settings = settings;
+  }
+
+  /** Serves until the process is ended or the node fails. */
+  public static void main(String[] arguments) {
+    run(arguments, builder -> builder);
+  }
+
+  /** Does the same with further settings of the node. */
+  public static void run(String[] arguments, UnaryOperator<RaftNode.Builder> settings) {
+    System.exit(new CommandLine(new Server(settings)).execute(arguments));
+  }
+
+  @Override
+  public Integer call() {
+    try (ServerSocket listener = new ServerSocket(port, 1024, InetAddress.getLoopbackAddress());
+        RaftNode node = settings.apply(builder()).start()) {
+      Thread.ofPlatform().daemon().start(() -> accept(listener, node));
+      if (attached) {
+        Thread.ofPlatform().daemon().start(() -> closeAfterInput(node));
+      }
+      System.out.println(name + " serves clients on port " + port);
+      node.stopped().join();
+      return 0;
+    } catch (IOException
+        | IllegalArgumentException
+        | IllegalStateException
+        | CompletionException e) {
+      System.err.println(name + " on port " + port + " has stopped: " + e.getMessage());
+      return 2;
+    }
+  }
+
+  private RaftNode.Builder builder() {
+    RaftNode.Builder builder =
+        RaftNode.builder("raft-kv", name).directory(directory).stateMachine(new Store());
+    routes.forEach(builder::route);
+    electionMillis.map(Duration::ofMillis).ifPresent(builder::electionTimeout);
+    snapshotBytes.ifPresent(builder::snapshotAfterBytes);
+    recording.ifPresent(builder::record);
+    return join == null ? builder.members(members) : builder.join(join);
+  }
+
+  private static void accept(ServerSocket listener, RaftNode node) {
+    Commands commands = new Commands(node);
+    while (!listener.isClosed()) {
+      try {
+        Socket socket = listener.accept();
+        Thread.startVirtualThread(() -> commands.serve(socket));
+      } catch (IOException e) {
+        // Too many connections are open, or the server is ending.
+        LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+      }
+    }
+  }
+
+  private static void closeAfterInput(RaftNode node) {
+    try (node) {
+      System.in.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
+      // That ends the input, too.
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package example.kv.local;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A server that can be started, paused and killed, and that ends with this JVM. Thread-safe. */
+public final class ServerProcess {
+
+  private final String name;
+  private final int port;
+  private final Path output;
+  private final List<String> command = new ArrayList<>();
+  private @Nullable Process process;
+  private long outputBeforeStart;
+
+  /**
+   * Takes as {@code words} the options of Java, the main class, and further options of the server.
+   */
+  public ServerProcess(String name, int port, Path folder, List<String> words) {
+    this.name = name;
+    this.port = port;
+    this.output = folder.resolve(name + ".log");
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    command.addAll(words);
+    command.addAll(
+        List.of(
+            "--attached",
+            "--name=" + name,
+            "--port=" + port,
+            "--directory=" + folder.resolve(name)));
+    // A paused server would not notice that its input has ended.
+    Runtime.getRuntime().addShutdownHook(new Thread(this::kill));
+  }
+
+  /** Returns the name of the server. */
+  public String name() {
+    return name;
+  }
+
+  /** Starts the process. */
+  public synchronized void start() throws IOException {
+    outputBeforeStart = output.toFile().length();
+    process =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
+            .start();
+  }
+
+  /** Says whether the process has its port. Until then, another program might answer there. */
+  public synchronized boolean isServing() throws IOException {
+    return process != null && outputSinceStart().contains("serves clients");
+  }
+
+  /** Returns the last words of a process that has ended although nobody ended it. */
+  public synchronized Optional<String> failure() throws IOException {
+    if (process == null || process.isAlive()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s ended with code %s; %s says: %s"
+            .formatted(
+                name,
+                process.exitValue(),
+                output,
+                outputSinceStart().lines().reduce("nothing", (earlier, later) -> later)));
+  }
+
+  /** Sends SIGKILL, and waits for the end. */
+  public void kill() {
+    end(Process::destroyForcibly);
+  }
+
+  /** Sends SIGTERM, and waits for the end. */
+  public void stop() {
+    end(Process::destroy);
+  }
+
+  /** Sends a signal such as {@code STOP}, which Java cannot do itself. */
+  public synchronized void signal(String signal) throws IOException, InterruptedException {
+    if (process == null
+        || new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid()).start().waitFor()
+            != 0) {
+      throw new IOException(name + " did not get the signal " + signal);
+    }
+  }
+
+  /** Opens a connection that waits this long for each reply. */
+  public Connection connect(Duration timeout) throws IOException {
+    return new Connection(port, timeout);
+  }
+
+  /** Sends one request, and returns the reply, which is empty for an absent key. */
+  public String call(String... words) throws IOException {
+    try (Connection connection = connect(Duration.ofSeconds(30))) {
+      return connection.call(words).orElse("");
+    }
+  }
+
+  private synchronized void end(Consumer<Process> signal) {
+    if (process != null && process.isAlive()) {
+      signal.accept(process);
+      process.onExit().join();
+      process = null;
+    }
+  }
+
+  private String outputSinceStart() throws IOException {
+    try (InputStream in = Files.newInputStream(output)) {
+      in.skipNBytes(outputBeforeStart);
+      return new String(in.readAllBytes(), UTF_8);
+    }
+  }
+}

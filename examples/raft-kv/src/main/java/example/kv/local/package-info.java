@@ -1,0 +1,5 @@
+/** Servers as processes on this machine. */
+@NullMarked
+package example.kv.local;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,148 @@
+package example.kv.torture;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import example.kv.Resp;
+import example.kv.local.Connection;
+import example.kv.local.ServerProcess;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Clients that append unique texts to keys and read them, and the history of what they saw. Nothing
+ * is overwritten, so the last read of a key shows each write that was lost or applied twice.
+ */
+final class Clients implements Closeable {
+
+  private static final int COUNT = 6;
+  private static final int OPERATIONS_PER_KEY = 30;
+  private static final int MAX_PAUSE_MILLIS = 20;
+  private static final int IDLE_MILLIS = 100;
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Cluster cluster;
+  private final PrintStream history;
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final AtomicInteger operations = new AtomicInteger();
+  private final AtomicInteger acknowledged = new AtomicInteger();
+  private final AtomicInteger processes = new AtomicInteger();
+  private volatile int writeLimit;
+
+  Clients(Cluster cluster, Path historyFile) throws IOException {
+    this.cluster = cluster;
+    this.history = new PrintStream(Files.newOutputStream(historyFile), false, UTF_8);
+  }
+
+  void start(SplittableRandom seeds) {
+    for (int i = 0; i < COUNT; i++) {
+      int member = i % cluster.members().size();
+      SplittableRandom random = seeds.split();
+      threads.execute(() -> work(member, random));
+    }
+  }
+
+  /** Lets the clients work up to this many acknowledged writes, so that slow starts add none. */
+  void workUntil(int writes) {
+    writeLimit = writes;
+  }
+
+  int acknowledgedWrites() {
+    return acknowledged.get();
+  }
+
+  /** Ends the load, and then reads every key through every server. */
+  void finish() throws IOException, InterruptedException {
+    threads.close();
+    for (ServerProcess server : cluster.members()) {
+      for (int key = 0; key <= operations.get() / OPERATIONS_PER_KEY + 1; key++) {
+        String name = "k" + key;
+        cluster.await(
+            "the last read of " + name + " at " + server.name(),
+            () -> {
+              try (Connection connection = server.connect(TIMEOUT)) {
+                call(connection, processes.getAndIncrement(), "get", name);
+                return true;
+              }
+            });
+      }
+    }
+  }
+
+  private void work(int member, SplittableRandom random) {
+    while (pause(random)) {
+      try (Connection connection = cluster.members().get(member).connect(TIMEOUT)) {
+        int process = processes.getAndIncrement();
+        do {
+          int number = operations.getAndIncrement();
+          String key = "k" + (number / OPERATIONS_PER_KEY + random.nextInt(2));
+          if (random.nextBoolean()) {
+            call(connection, process, "get", key);
+          } else {
+            call(connection, process, "append", key, "(" + number + ")");
+            acknowledged.incrementAndGet();
+          }
+        } while (pause(random));
+      } catch (IOException e) {
+        // The history has the outcome. The client goes on as a new process.
+        sleep(IDLE_MILLIS);
+      }
+    }
+  }
+
+  /** Waits a moment, and says whether to go on. */
+  private boolean pause(SplittableRandom random) {
+    sleep(random.nextInt(MAX_PAUSE_MILLIS));
+    while (acknowledged.get() >= writeLimit && !threads.isShutdown()) {
+      sleep(IDLE_MILLIS);
+    }
+    return !threads.isShutdown();
+  }
+
+  private static void sleep(int millis) {
+    LockSupport.parkNanos(Duration.ofMillis(millis).toNanos());
+  }
+
+  private void call(Connection connection, int process, String... words) throws IOException {
+    boolean isWrite = words.length > 2;
+    ObjectNode event =
+        JSON.createObjectNode()
+            .put("process", process)
+            .put("type", "invoke")
+            .put("f", words[0])
+            .put("key", words[1])
+            .put("value", isWrite ? words[2] : null);
+    history.println(event);
+    try {
+      Optional<String> reply = connection.call(words);
+      history.println(
+          event.put("type", "ok").put("value", isWrite ? words[2] : reply.orElse(null)));
+    } catch (IOException e) {
+      boolean rejected =
+          e instanceof Resp.ErrorReply && String.valueOf(e.getMessage()).startsWith("REJECTED");
+      history.println(event.put("type", rejected ? "fail" : "info").put("error", e.getMessage()));
+      throw e;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    threads.close();
+    history.close();
+    if (history.checkError()) {
+      throw new IOException("the history could not be written");
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package example.kv.torture;
+
+import example.kv.local.ServerProcess;
+import java.io.Closeable;
+import java.io.File;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Three servers and a spare, which reach each other only through proxies. */
+final class Cluster implements Closeable {
+
+  private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(400);
+
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final List<String> FOUNDERS = List.of("n1", "n2", "n3");
+  private static final String SPARE = "n4";
+
+  /** Something to wait for. An exception means "not yet". */
+  interface Condition {
+    boolean holds() throws IOException;
+  }
+
+  private final Proxies proxies = new Proxies();
+  private final Map<String, Integer> raftPorts = new TreeMap<>();
+  private final List<ServerProcess> all = new ArrayList<>();
+  private volatile List<ServerProcess> members;
+
+  /** Below the ports of outgoing connections, one of which could take that of a killed server. */
+  private int nextPort = 20_000 + (int) (ProcessHandle.current().pid() % 1000) * 10;
+
+  /** Takes as {@code program} the main class of a server with further options. */
+  Cluster(Path folder, List<String> program) throws IOException {
+    for (String name : FOUNDERS) {
+      raftPorts.put(name, freePort());
+    }
+    raftPorts.put(SPARE, freePort());
+    for (String name : raftPorts.keySet()) {
+      List<String> words = javaOptions(folder);
+      words.addAll(program);
+      words.addAll(serverOptions(name));
+      all.add(new ServerProcess(name, freePort(), folder, words));
+    }
+    members = List.copyOf(all.subList(0, FOUNDERS.size()));
+  }
+
+  Proxies proxies() {
+    return proxies;
+  }
+
+  List<ServerProcess> members() {
+    return members;
+  }
+
+  void start(List<ServerProcess> servers) throws IOException, InterruptedException {
+    for (ServerProcess server : servers) {
+      server.start();
+    }
+    for (ServerProcess server : servers) {
+      await("the start of " + server.name(), server::isServing);
+    }
+  }
+
+  /** Returns a server that takes itself for the leader. */
+  ServerProcess leader() throws IOException, InterruptedException {
+    List<ServerProcess> leaders = new ArrayList<>();
+    await(
+        "a leader",
+        () -> {
+          for (ServerProcess server : members) {
+            if (server.call("RAFT.STATUS").contains("role=LEADER")) {
+              leaders.add(server);
+            }
+          }
+          return !leaders.isEmpty();
+        });
+    return leaders.getFirst();
+  }
+
+  /** Puts the spare in the place of a member. */
+  void replace(ServerProcess old) throws IOException, InterruptedException {
+    List<ServerProcess> next = all.stream().filter(server -> !server.equals(old)).toList();
+    start(List.of(all.getLast()));
+    await(
+        "the addition of " + SPARE,
+        () -> next.getFirst().call("RAFT.ADD", SPARE, address(SPARE)).equals("OK"));
+    await(
+        "the removal of " + old.name(),
+        () -> next.getFirst().call("RAFT.REMOVE", old.name()).equals("OK"));
+    members = next;
+    old.kill();
+  }
+
+  /** Waits for a condition, and fails if a server ends by itself or nothing happens for long. */
+  void await(String what, Condition condition) throws IOException, InterruptedException {
+    long began = System.nanoTime();
+    String lastError = "";
+    while (System.nanoTime() - began < PATIENCE.toNanos()) {
+      for (ServerProcess server : all) {
+        if (server.failure().isPresent()) {
+          throw new IOException(server.failure().orElseThrow());
+        }
+      }
+      try {
+        if (condition.holds()) {
+          return;
+        }
+      } catch (IOException e) {
+        lastError = ": " + e.getMessage();
+      }
+      Thread.sleep(25);
+    }
+    throw new IOException("waited " + PATIENCE.toSeconds() + " s for " + what + lastError);
+  }
+
+  @Override
+  public void close() throws IOException {
+    all.forEach(ServerProcess::kill);
+    proxies.close();
+  }
+
+  /** Options for a cheap start. The archive of classes is written at the first orderly exit. */
+  private static List<String> javaOptions(Path folder) {
+    List<String> options =
+        new ArrayList<>(
+            List.of(
+                "-Xmx96m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-Dio.netty.jfr.enabled=false",
+                "-Dpicocli.converters.excludes=java.sql.*,java.time.*"));
+    if (Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .allMatch(entry -> entry.endsWith(".jar"))) {
+      options.addAll(
+          List.of(
+              "-XX:+AutoCreateSharedArchive",
+              "-XX:SharedArchiveFile=" + folder.resolve("classes.jsa"),
+              "-Xlog:cds*=off"));
+    }
+    return options;
+  }
+
+  private List<String> serverOptions(String name) throws IOException {
+    List<String> options =
+        new ArrayList<>(
+            List.of("--election-timeout=" + ELECTION_TIMEOUT.toMillis(), "--snapshot-after=1000"));
+    if (name.equals(SPARE)) {
+      options.add("--join=" + address(name));
+    } else {
+      FOUNDERS.forEach(founder -> options.add("--member=" + founder + "=" + address(founder)));
+    }
+    for (Map.Entry<String, Integer> other : raftPorts.entrySet()) {
+      if (!other.getKey().equals(name)) {
+        options.add(
+            "--route="
+                + other.getKey()
+                + "="
+                + proxies.open(name, other.getKey(), other.getValue()));
+      }
+    }
+    return options;
+  }
+
+  private String address(String name) {
+    return "127.0.0.1:" + raftPorts.get(name);
+  }
+
+  private int freePort() throws IOException {
+    while (true) {
+      try (ServerSocket probe = new ServerSocket(nextPort++, 1, InetAddress.getLoopbackAddress())) {
+        return probe.getLocalPort();
+      } catch (BindException e) {
+        // Try the next one.
+      }
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package dev.lockstep.raft;
+
+import dev.lockstep.raft.internal.io.Storage;
+import example.kv.Server;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * A wrong server, which answers before its entries are saved. It is in the library's package
+ * because the public API cannot turn syncs off.
+ */
+public final class UnsavingServer {
+
+  private UnsavingServer() {}
+
+  /** Takes the options of {@link Server}. */
+  public static void main(String[] arguments) {
+    Server.run(arguments, builder -> builder.storage(UnsavingServer::withLateSyncs));
+  }
+
+  /** Puts syncs off until a vote or the identity is saved, or an entry is read back. */
+  private static Storage withLateSyncs(Storage disk) {
+    AtomicBoolean due = new AtomicBoolean();
+    return (Storage)
+        Proxy.newProxyInstance(
+            Storage.class.getClassLoader(),
+            new Class<?>[] {Storage.class},
+            (proxy, method, arguments) -> {
+              switch (method.getName()) {
+                case "saveVote", "saveIdentity" -> due.set(true);
+                case "read" -> disk.sync();
+                default -> {}
+              }
+              return method.getName().equals("sync") && !due.getAndSet(false)
+                  ? null
+                  : method.invoke(disk, arguments);
+            });
+  }
+}

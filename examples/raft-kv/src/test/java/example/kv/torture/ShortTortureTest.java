@@ -1,0 +1,38 @@
+package example.kv.torture;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.raft.UnsavingServer;
+import example.kv.Server;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class ShortTortureTest {
+
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+  @Test
+  void aShortRunLosesNothing(@TempDir Path folder) {
+    assertThat(torture(Server.class, folder)).as("%s", output).isZero();
+    assertThat(output.toString(UTF_8))
+        .contains("3 kills", "pause", "cut", "replace", "history: holds", "logs: holds");
+  }
+
+  @Test
+  @Tag("long")
+  void aServerThatAnswersBeforeItSavesFails(@TempDir Path folder) {
+    assertThat(torture(UnsavingServer.class, folder)).as("%s", output).isOne();
+    assertThat(output.toString(UTF_8)).contains("history: violated");
+  }
+
+  private int torture(Class<?> server, Path folder) {
+    return new CommandLine(new Torture(server, new PrintStream(output, true, UTF_8)))
+        .execute("--kills=3", "--seed=1", "--directory=" + folder);
+  }
+}
