@@ -27,6 +27,8 @@
     <commons-transaction.version>1.2</commons-transaction.version>
     <journalio.version>1.4.2</journalio.version>
     <microraft.measured.version>0.9</microraft.measured.version>
+    <ratis.version>3.3.0</ratis.version>
+    <jraft.version>1.4.1</jraft.version>
   </properties>
 
   <dependencies>
@@ -162,6 +164,44 @@
       <!-- Also the database of the outboxes. -->
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-raft</artifactId>
+    </dependency>
+    <dependency>
+      <!-- This one and the next four: what lockstep-raft is compared with. -->
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-server</artifactId>
+      <version>${ratis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-grpc</artifactId>
+      <version>${ratis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-metrics-default</artifactId>
+      <version>${ratis.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.alipay.sofa</groupId>
+      <artifactId>jraft-core</artifactId>
+      <version>${jraft.version}</version>
+      <exclusions>
+        <!-- An older Netty in one jar, whose classes would hide those that lockstep-raft needs. -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-all</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <version>${netty.version}</version>
+      <classifier>linux-x86_64</classifier>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

@@ -56,6 +56,9 @@ public final class WriteTables {
     all.put("durable", () -> Postgres.with(folder, DurableBesideDbos::measure));
     all.put("durable-costs", () -> Postgres.with(folder, DurableCosts::measure));
     all.put("raft-core", CallTables::raftCore);
+    all.put("raft-service", () -> RaftServiceTables.besidePeers(folder));
+    all.put("raft-service-costs", () -> RaftServiceTables.costs(folder));
+    all.put("raft-service-snapshot", () -> RaftServiceTables.snapshot(folder));
     all.put("hybrid-clock", CallTables::hybridClock);
     all.putAll(BesideLibraries.tables());
     all.put("ring-balance", RingBalance::measure);

@@ -1,0 +1,123 @@
+package dev.lockstep.benchmarks;
+
+import dev.lockstep.benchmarks.raft.EtcdService;
+import dev.lockstep.benchmarks.raft.JRaftService;
+import dev.lockstep.benchmarks.raft.Load;
+import dev.lockstep.benchmarks.raft.LockstepService;
+import dev.lockstep.benchmarks.raft.RatisService;
+import dev.lockstep.benchmarks.raft.Servers;
+import dev.lockstep.benchmarks.raft.Service;
+import dev.lockstep.benchmarks.raft.SnapshotTransfer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The tables of {@code lockstep-raft}. */
+final class RaftServiceTables {
+
+  private static final List<Integer> OPEN = List.of(1000, 100, 1);
+  private static final String FIGURES =
+      "writes a second | writes a processor second | 99th percentile";
+  private static final int WARM_UP_STEP_SECONDS = 5;
+
+  /** A service with the seconds that its compilers need on two cores. */
+  private record Setup(String name, Service.Starter starter, int keys, int warmUpSeconds) {}
+
+  private RaftServiceTables() {}
+
+  static Table besidePeers(Path folder) throws IOException, InterruptedException {
+    String etcd =
+        new Command("etcd --version", "etcd Version").capture().last("etcd Version: (\\S+)");
+    Map<String, List<Load.Result>> results = new LinkedHashMap<>();
+    for (Setup setup :
+        List.of(
+            lockstep("Lockstep", 100, false),
+            new Setup("Ratis 3.3.0", RatisService::start, 100, 85),
+            new Setup("SOFAJRaft 1.4.1", JRaftService::start, 100, 45),
+            new Setup("etcd " + etcd, EtcdService::start, 100, 5))) {
+      results.put(setup.name(), measure(folder, setup, OPEN, Duration.ofSeconds(4)));
+    }
+    Table table = new Table("open requests | service | " + FIGURES + " | ratio");
+    for (int open : OPEN.reversed()) {
+      double ours = results.values().iterator().next().get(OPEN.indexOf(open)).perSecond();
+      results.forEach(
+          (name, all) -> {
+            Load.Result result = all.get(OPEN.indexOf(open));
+            table.row(
+                open,
+                name,
+                result.perSecond(),
+                result.perProcessorSecond(),
+                Table.duration(result.p99Nanos()),
+                ours / result.perSecond());
+          });
+    }
+    return table;
+  }
+
+  static Table costs(Path folder) throws IOException, InterruptedException {
+    Table table = new Table("100 open requests | " + FIGURES);
+    for (Setup setup :
+        List.of(
+            lockstep("100 keys", 100, false),
+            lockstep("1,000,000 keys", 1_000_000, false),
+            lockstep("100 keys, recorded", 100, true))) {
+      Load.Result result = measure(folder, setup, List.of(100), Duration.ofSeconds(10)).getFirst();
+      table.row(
+          setup.name(),
+          result.perSecond(),
+          result.perProcessorSecond(),
+          Table.duration(result.p99Nanos()));
+    }
+    return table;
+  }
+
+  static Table snapshot(Path folder) throws IOException, InterruptedException {
+    Table table =
+        new Table(
+            "snapshot | each heap | time | elections | writes a second meanwhile | 99th"
+                + " percentile");
+    try (Servers servers = new Servers(folder)) {
+      SnapshotTransfer transfer = SnapshotTransfer.measure(servers);
+      table.row(
+          "%,d MiB".formatted(SnapshotTransfer.MEGABYTES),
+          SnapshotTransfer.HEAP_MEGABYTES + " MiB",
+          Table.duration(transfer.nanos()),
+          transfer.elections(),
+          transfer.writes().perSecond(),
+          Table.duration(transfer.writes().p99Nanos()));
+    }
+    return table;
+  }
+
+  private static Setup lockstep(String name, int keys, boolean recording) {
+    return new Setup(name, servers -> LockstepService.start(servers, recording), keys, 20);
+  }
+
+  private static List<Load.Result> measure(
+      Path folder, Setup setup, List<Integer> opens, Duration time)
+      throws IOException, InterruptedException {
+    try (Servers servers = new Servers(folder);
+        Service service = setup.starter().start(servers)) {
+      Load load = new Load(servers, service, setup.keys());
+      // Every load comes up early, so that none is new to the compiled code when it is measured.
+      for (int step = 0; step < setup.warmUpSeconds() / WARM_UP_STEP_SECONDS; step++) {
+        int open = OPEN.get(step % OPEN.size());
+        System.err.printf(
+            "%s warms up, %d open: %.0f writes a second%n",
+            setup.name(),
+            open,
+            load.run(open, Duration.ofSeconds(WARM_UP_STEP_SECONDS)).perSecond());
+      }
+      List<Load.Result> results = new ArrayList<>();
+      for (int open : opens) {
+        results.add(load.run(open, time));
+      }
+      return results;
+    }
+  }
+}

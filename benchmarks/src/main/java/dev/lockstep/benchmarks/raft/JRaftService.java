@@ -1,0 +1,167 @@
+package dev.lockstep.benchmarks.raft;
+
+import com.alipay.sofa.jraft.Iterator;
+import com.alipay.sofa.jraft.JRaftUtils;
+import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.RaftGroupService;
+import com.alipay.sofa.jraft.RouteTable;
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.core.StateMachineAdapter;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.error.RemotingException;
+import com.alipay.sofa.jraft.option.CliOptions;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.InvokeCallback;
+import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+import com.alipay.sofa.jraft.rpc.RpcContext;
+import com.alipay.sofa.jraft.rpc.RpcProcessor;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
+import com.alipay.sofa.jraft.rpc.RpcServer;
+import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
+import com.alipay.sofa.jraft.rpc.impl.cli.CliClientServiceImpl;
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * SOFAJRaft over Bolt. It has no request for applications, so a write travels in one of its own
+ * Protobuf messages that holds bytes, which saves the slower serialization of a new class.
+ */
+public record JRaftService(CliClientServiceImpl client, PeerId leader) implements Service {
+
+  private static final String GROUP = "benchmark";
+  private static final int TIMEOUT_MILLIS = 30_000;
+
+  /** Starts the servers. */
+  public static Service start(Servers servers) throws IOException, InterruptedException {
+    // Bolt would log into the home directory.
+    System.setProperty("logging.path", servers.nextDirectory().resolveSibling("client").toString());
+    List<String> addresses = Servers.freeAddresses(Servers.FOUNDERS);
+    for (int i = 0; i < Servers.FOUNDERS; i++) {
+      servers.startJava(JRaftService.class, MapMachine.HEAP_MEGABYTES, addresses);
+    }
+    CliClientServiceImpl client = new CliClientServiceImpl();
+    client.init(new CliOptions());
+    RouteTable routes = RouteTable.getInstance();
+    routes.updateConfiguration(GROUP, String.join(",", addresses));
+    return new JRaftService(
+        client,
+        servers.await(
+            "a leader",
+            () ->
+                routes.refreshLeader(client, GROUP, 1000).isOk()
+                    ? Optional.of(routes.selectLeader(GROUP))
+                    : Optional.empty()));
+  }
+
+  /** Runs a server. */
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    Path directory = Files.createDirectories(Path.of(arguments[1]));
+    NodeOptions options = new NodeOptions();
+    options.setInitialConf(JRaftUtils.getConfiguration(arguments[2]));
+    options.setLogUri(directory.resolve("log").toString());
+    options.setRaftMetaUri(directory.resolve("meta").toString());
+    options.setFsm(new Machine());
+    options.setElectionTimeoutMs(3000);
+    options.getRaftOptions().setSync(true);
+    options.getRaftOptions().setApplyBatch(256);
+    PeerId self = options.getInitialConf().getPeers().get(Integer.parseInt(arguments[0]));
+    // The library's factory would listen on all addresses.
+    RpcServer server =
+        new BoltRpcServer(
+            new com.alipay.remoting.rpc.RpcServer(self.getIp(), self.getPort(), true));
+    RaftRpcServerFactory.addRaftRequestProcessors(server);
+    server.registerProcessor(
+        new Writes(new RaftGroupService(GROUP, self, options, server).start(false)));
+    server.init(null);
+    Thread.currentThread().join();
+  }
+
+  @Override
+  public CompletableFuture<?> write(byte[] keyAndValue) {
+    Reply reply = new Reply(new CompletableFuture<>());
+    try {
+      client
+          .getRpcClient()
+          .invokeAsync(
+              leader.getEndpoint(),
+              GetFileResponse.newBuilder()
+                  .setEof(true)
+                  .setData(ByteString.copyFrom(keyAndValue))
+                  .build(),
+              reply,
+              TIMEOUT_MILLIS);
+      return reply.future();
+    } catch (RemotingException | InterruptedException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    client.shutdown();
+  }
+
+  private record Reply(CompletableFuture<Object> future) implements InvokeCallback {
+    @Override
+    public void complete(Object result, Throwable error) {
+      if (result instanceof ErrorResponse response && response.getErrorCode() == 0) {
+        future.complete(result);
+      } else {
+        future.completeExceptionally(new IOException(result + ", " + error));
+      }
+    }
+
+    @Override
+    public Executor executor() {
+      return Runnable::run;
+    }
+  }
+
+  private record Writes(Node node) implements RpcProcessor<GetFileResponse> {
+    @Override
+    public void handleRequest(RpcContext context, GetFileResponse write) {
+      node.apply(
+          new Task(
+              ByteBuffer.wrap(write.getData().toByteArray()),
+              status ->
+                  context.sendResponse(
+                      ErrorResponse.newBuilder().setErrorCode(status.getCode()).build())));
+    }
+
+    @Override
+    public String interest() {
+      return GetFileResponse.class.getName();
+    }
+
+    @Override
+    public Executor executor() {
+      return Runnable::run;
+    }
+  }
+
+  private static final class Machine extends StateMachineAdapter {
+
+    private final MapMachine map = new MapMachine();
+
+    @Override
+    public void onApply(Iterator entries) {
+      for (; entries.hasNext(); entries.next()) {
+        byte[] write = new byte[entries.getData().remaining()];
+        entries.getData().duplicate().get(write);
+        map.apply(write);
+        if (entries.done() != null) {
+          entries.done().run(Status.OK());
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package dev.lockstep.benchmarks.raft;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
+
+/** Keeps a number of writes open. Any write that fails ends the measurement. */
+public final class Load {
+
+  private static final int VALUE_BYTES = 100;
+
+  /** A prime, so that the writes visit all keys, and not in their order. */
+  private static final int KEY_STRIDE = 611_953;
+
+  /** What a time of load gave. The processor time is that of the servers. */
+  public record Result(double perSecond, double perProcessorSecond, double p99Nanos) {}
+
+  private final Servers servers;
+  private final Service service;
+  private final int keys;
+  private final SplittableRandom random = new SplittableRandom(1);
+  private long written;
+
+  /** Spreads the writes evenly over so many keys. */
+  public Load(Servers servers, Service service, int keys) {
+    this.servers = servers;
+    this.service = service;
+    this.keys = keys;
+  }
+
+  /** Writes for a time, and at least until every key has a value. */
+  public Result run(int open, Duration time) throws IOException, InterruptedException {
+    long began = System.nanoTime();
+    return runUntil(open, () -> written >= keys && System.nanoTime() - began > time.toNanos());
+  }
+
+  Result runUntil(int open, BooleanSupplier done) throws IOException, InterruptedException {
+    Semaphore permits = new Semaphore(open);
+    LongStream.Builder latencies = LongStream.builder();
+    AtomicReference<Throwable> failure = new AtomicReference<>();
+    double processorBefore = servers.processorSeconds();
+    long began = System.nanoTime();
+    do {
+      acquire(permits, 1);
+      long sent = System.nanoTime();
+      var unused =
+          service
+              .write(next())
+              .whenComplete(
+                  (reply, error) -> {
+                    if (error != null) {
+                      failure.set(error);
+                    }
+                    synchronized (latencies) {
+                      latencies.add(System.nanoTime() - sent);
+                    }
+                    permits.release();
+                  });
+    } while (!done.getAsBoolean() && failure.get() == null);
+    acquire(permits, open);
+    double seconds = (System.nanoTime() - began) / 1e9;
+    double processor = servers.processorSeconds() - processorBefore;
+    if (failure.get() != null) {
+      throw new IOException("a write failed: " + failure.get(), failure.get());
+    }
+    long[] sorted = latencies.build().sorted().toArray();
+    return new Result(
+        sorted.length / seconds,
+        sorted.length / processor,
+        (double) sorted[(int) (sorted.length * 0.99)]);
+  }
+
+  private byte[] next() {
+    byte[] command = new byte[Long.BYTES + VALUE_BYTES];
+    random.nextBytes(command);
+    return ByteBuffer.wrap(command).putLong(written++ * KEY_STRIDE % keys).array();
+  }
+
+  private static void acquire(Semaphore permits, int count)
+      throws IOException, InterruptedException {
+    if (!permits.tryAcquire(count, 2, TimeUnit.MINUTES)) {
+      throw new IOException("a write got no answer");
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package dev.lockstep.benchmarks.raft;
+
+import dev.lockstep.raft.RaftClient;
+import dev.lockstep.raft.RaftNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** {@link RaftNode} with its defaults. */
+public record LockstepService(RaftClient client) implements Service {
+
+  private static final String CLUSTER = "benchmark";
+
+  /** Starts servers that do or do not record their run. */
+  public static Service start(Servers servers, boolean recording)
+      throws IOException, InterruptedException {
+    List<String> addresses = Servers.freeAddresses(Servers.FOUNDERS);
+    for (int i = 0; i < Servers.FOUNDERS; i++) {
+      servers.startJava(
+          LockstepService.class, MapMachine.HEAP_MEGABYTES, addresses, Boolean.toString(recording));
+    }
+    return connect(servers, addresses);
+  }
+
+  /** Runs a server. */
+  public static void main(String[] arguments) throws IOException {
+    RaftNode.Builder builder = builder(arguments).stateMachine(new MapMachine());
+    if (Boolean.parseBoolean(arguments[3])) {
+      builder.record(Path.of(arguments[1]).resolveSibling("recording"));
+    }
+    builder.start().stopped().join();
+  }
+
+  static RaftNode.Builder builder(String[] arguments) {
+    int number = Integer.parseInt(arguments[0]);
+    List<String> addresses = List.of(arguments[2].split(","));
+    RaftNode.Builder builder =
+        RaftNode.builder(CLUSTER, "n" + number).directory(Path.of(arguments[1]));
+    return number < Servers.FOUNDERS
+        ? builder.members(founders(addresses))
+        : builder.join(addresses.get(number));
+  }
+
+  static LockstepService connect(Servers servers, List<String> addresses)
+      throws IOException, InterruptedException {
+    RaftClient client =
+        RaftClient.builder(CLUSTER)
+            .members(founders(addresses))
+            .requestTimeout(Duration.ofMinutes(2))
+            .build();
+    servers.await("a leader", () -> client.status().get(5, TimeUnit.SECONDS).leader());
+    return new LockstepService(client);
+  }
+
+  private static Map<String, String> founders(List<String> addresses) {
+    return IntStream.range(0, Servers.FOUNDERS)
+        .boxed()
+        .collect(Collectors.toMap(i -> "n" + i, addresses::get));
+  }
+
+  @Override
+  public CompletableFuture<?> write(byte[] keyAndValue) {
+    return client.submit(keyAndValue);
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}
