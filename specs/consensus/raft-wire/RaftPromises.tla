@@ -57,15 +57,14 @@ Elect ==
   \E u \in Term \ elected :
     /\ elected' = elected \cup {u}
     /\ \E q \in Quorum : voted' = voted \cup {<<j, u>> : j \in q}
-    /\ \E t \in Term, n \in Index \cup {0} :
-         /\ n > 0 => t < u /\ IsOwn(t, n)
-         /\ found' = [found EXCEPT ![u] = Prefix(t, n)]
+    /\ \E t \in Term : \E n \in {0} \cup {k \in Index : t < u /\ IsOwn(t, k)} :
+         found' = [found EXCEPT ![u] = Prefix(t, n)]
 
 \* Some servers, or none, confirm entry n in term t; and perhaps all have it.
 Confirm(t, n) ==
   /\ \E some \in SUBSET Server :
        confirmed' = confirmed \cup (some \X {t} \X {k \in Index : k <= n})
-  /\ \E all \in BOOLEAN : unanimous' = IF all THEN unanimous \cup {<<t, n>>} ELSE unanimous
+  /\ \E more \in SUBSET {<<t, n>>} : unanimous' = unanimous \cup more
 
 Choose(t, n) ==
   \E k \in Index : Len(chosen) < k /\ k <= n /\ IsCommitted(t, n)' /\ chosen' = Prefix(t, k)'

@@ -8,11 +8,12 @@ EXTENDS RaftPromises
 
 VARIABLES
   firstToLack,              \* [t][n]: the least later term that lacks t's entry n, or 0
+  before,                   \* what chosen was one step ago
   committed                 \* <<t, n>>: IsCommitted(t, n) has been true
 
 Lacks(u, t, n) == t < u /\ TermAt(u, n) # t
 
-PastInit == firstToLack = [t \in Term |-> [n \in Index |-> 0]] /\ committed = {}
+PastInit == firstToLack = [t \in Term |-> [n \in Index |-> 0]] /\ before = <<>> /\ committed = {}
 
 PastNext ==
   LET new == CHOOSE u \in elected' \ elected : TRUE
@@ -22,12 +23,14 @@ PastNext ==
   IN  /\ firstToLack' =
            IF elected' \ elected = {} THEN firstToLack
            ELSE [t \in Term |-> [n \in Index |-> IF isFirst(t, n) THEN new ELSE firstToLack[t][n]]]
+      /\ before' = chosen
       /\ committed' = committed \cup {c \in Term \X Index : IsCommitted(c[1], c[2])'}
 
-Past == PastInit /\ [][PastNext]_<<vars, firstToLack, committed>>
+Past == PastInit /\ [][PastNext]_<<vars, firstToLack, before, committed>>
 
 PromisesTypeOK ==
   /\ firstToLack \in [Term -> [Index -> Nat]]
+  /\ before \in Seq(Term)
   /\ committed \subseteq Term \X Index
   /\ elected \subseteq Term
   /\ found \in [Term -> Seq(Term)]
@@ -66,11 +69,23 @@ CommittedHasLeader == \A <<t, n>> \in committed : t \in elected
 
 LEMMA CommittedStays => CommittedHasLeader
 
+FirstHasNoConfirmer ==
+  \A <<j, t, n>> \in confirmed :
+    IsOwn(t, n) /\ firstToLack[t][n] # 0 => <<j, firstToLack[t][n]>> \notin voted
+
+LEMMA LeaderHasConfirmed /\ OneLacksFirst => FirstHasNoConfirmer
+
 \* The first leader to lack it would have a voter that confirmed it.
+QuorumIsInherited ==
+  \A t \in Term, n \in Index, q \in Quorum :
+    IsOwn(t, n) /\ (\A j \in q : <<j, t, n>> \in confirmed) => firstToLack[t][n] = 0
+
+LEMMA FirstHasNoConfirmer /\ OneLacksFirst /\ ElectedByQuorum => QuorumIsInherited
+
 CommittedIsInherited ==
   \A <<t, n>> \in committed, u \in elected : t <= u => TermAt(u, n) = TermAt(t, n)
 
-LEMMA LeaderHasConfirmed /\ OneLacksFirst /\ ElectedByQuorum /\ UnanimousIsKept /\ CommittedStays
+LEMMA QuorumIsInherited /\ OneLacksFirst /\ UnanimousIsKept /\ CommittedStays
         => CommittedIsInherited
 
 PrefixIsInherited ==
@@ -79,22 +94,36 @@ PrefixIsInherited ==
 
 LEMMA CommittedIsInherited /\ CommittedHasLeader /\ FoundIsCopied => PrefixIsInherited
 
-ChosenIsCommitted ==
-  Len(chosen) > 0 =>
-    \E <<t, n>> \in committed :
-      Len(chosen) <= n /\ \A k \in DOMAIN chosen : chosen[k] = TermAt(t, k)
+CommitsAgree ==
+  \A <<t, n>> \in committed, <<u, m>> \in committed :
+    \A k \in 1..n : k <= m => TermAt(t, k) = TermAt(u, k)
 
+LEMMA PrefixIsInherited /\ CommittedHasLeader => CommitsAgree
+
+IsCommittedLog(l) ==
+  Len(l) > 0 =>
+    \E <<t, n>> \in committed :
+      Len(l) <= n /\ \A k \in DOMAIN l : l[k] = TermAt(t, k)
+
+ChosenIsCommitted == IsCommittedLog(chosen)
 ChosenIsCommittedUses == <<CommittedHasLeader>>
+
+BeforeIsCommitted == IsCommittedLog(before)
+BeforeIsCommittedUses == <<ChosenIsCommitted, CommittedHasLeader>>
+
+ChosenStays == \A k \in DOMAIN before : k <= Len(chosen) => chosen[k] = before[k]
+
+LEMMA ChosenIsCommitted /\ BeforeIsCommitted /\ CommitsAgree => ChosenStays
 
 Inv ==
   /\ PromisesTypeOK /\ VotersCompare /\ UnanimousIsKept /\ ElectedByQuorum
   /\ FoundWasWritten /\ FoundIsCopied /\ OneLacksFirst
-  /\ CommittedStays /\ ChosenIsCommitted
+  /\ CommittedStays /\ ChosenIsCommitted /\ BeforeIsCommitted
 
 RL == INSTANCE ReplicatedLog WITH Entry <- Term
 
 PromisesImplementLog == RL!Spec
-PromisesImplementLogUses == <<ChosenIsCommitted, CommittedHasLeader, PrefixIsInherited'>>
+PromisesImplementLogUses == <<ChosenStays'>>
 
 THEOREM Spec /\ Past => []Inv /\ PromisesImplementLog
 =============================================================================

@@ -1,0 +1,127 @@
+package dev.lockstep.conformance.consensus.raftwire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.mutants.MutantSet;
+import dev.lockstep.simulation.Subject;
+import dev.lockstep.simulation.Subjects;
+import dev.lockstep.testing.Level;
+import dev.lockstep.tlc.PackedFile;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What {@code RaftWire} says of the messages of our cores and of their mutants. */
+class WireMutantsTest {
+
+  private static final List<String> PROTOCOLS = List.of("raft", "raft-pre-vote", "raft-snapshot");
+  private static final int RUNS = Level.current() == Level.LONG ? 40 : 1;
+  private static final int MOST_RUNS_TO_FIND = 200;
+  private static final WireValidator WIRE = new WireValidator();
+
+  @AfterAll
+  static void close() {
+    WIRE.close();
+  }
+
+  record Row(
+      String protocol, String mutant, int servers, String verdict, String words, String script) {
+    Subject<Message> mutated() {
+      return Subjects.mutated(subject(protocol, servers), mutant).orElseThrow();
+    }
+  }
+
+  static Stream<Row> rows() throws IOException {
+    return PackedFile.text(WireMutantsTest.class, "mutants.csv")
+        .lines()
+        .filter(line -> !line.startsWith("#"))
+        .map(line -> line.split(" *\\| *", -1))
+        .map(
+            cells ->
+                new Row(
+                    cells[0], cells[1], Integer.parseInt(cells[2]), cells[3], cells[4], cells[5]));
+  }
+
+  static Stream<Row> safe() throws IOException {
+    return rows().filter(row -> row.verdict().equals("holds"));
+  }
+
+  static Stream<Row> unsafe() throws IOException {
+    return rows().filter(row -> !row.verdict().equals("holds"));
+  }
+
+  @ParameterizedTest
+  @FieldSource("PROTOCOLS")
+  void every_mutant_has_a_row(String protocol) throws Exception {
+    assertThat(rows().filter(row -> row.protocol().equals(protocol)).map(Row::mutant))
+        .containsExactlyInAnyOrderElementsOf(
+            MutantSet.of(protocol).orElseThrow().mutants().stream()
+                .map(mutant -> mutant.id())
+                .toList());
+  }
+
+  @ParameterizedTest
+  @FieldSource("PROTOCOLS")
+  void the_right_code_holds_also_if_it_sends_in_another_order_than_it_decides(String protocol)
+      throws Exception {
+    for (int seed = 0; seed < 8 * RUNS; seed++) {
+      Servers servers = new Servers(subject(protocol, seed % 4 < 2 ? 3 : 5), seed % 2 == 0);
+      new RandomRun(servers, seed).play();
+
+      assertThat(verdict(servers)).as("seed %d", seed).isEqualTo("holds");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("unsafe")
+  void a_mutant_that_sends_something_unsafe_is_rejected(Row row) throws Exception {
+    String verdict;
+    if (row.script().isEmpty()) {
+      verdict = firstNotHolding(row.mutated(), MOST_RUNS_TO_FIND);
+    } else {
+      assertThat(scripted(subject(row.protocol(), row.servers()), row.script())).isEqualTo("holds");
+      verdict = scripted(row.mutated(), row.script());
+    }
+    assertThat(verdict).as(row.mutant()).startsWith("violated").contains(row.words());
+  }
+
+  @ParameterizedTest
+  @MethodSource("safe")
+  void a_mutant_whose_messages_are_safe_holds(Row row) throws Exception {
+    assertThat(firstNotHolding(row.mutated(), RUNS)).as(row.words()).isEqualTo("holds");
+  }
+
+  private static String firstNotHolding(Subject<Message> subject, int runs) throws Exception {
+    for (int seed = 0; seed < runs; seed++) {
+      Servers servers = new Servers(subject, /* sendLate= */ false);
+      new RandomRun(servers, seed).play();
+      // A log needs an event, and some mutants send nothing.
+      servers.restart(servers.all().getFirst());
+      String verdict = verdict(servers);
+      if (!verdict.equals("holds")) {
+        return verdict + " (seed " + seed + ")";
+      }
+    }
+    return "holds";
+  }
+
+  private static String scripted(Subject<Message> subject, String script) throws Exception {
+    Servers servers = new Servers(subject, /* sendLate= */ false);
+    new ScriptedRun(servers).play(script);
+    return verdict(servers);
+  }
+
+  private static String verdict(Servers servers) throws Exception {
+    return WIRE.verdict(servers.all().size(), servers.log());
+  }
+
+  @SuppressWarnings("unchecked") // Raft and its extensions have one type of messages
+  private static Subject<Message> subject(String protocol, int servers) {
+    return (Subject<Message>) Subjects.of(protocol, servers).orElseThrow();
+  }
+}

@@ -1,0 +1,55 @@
+package dev.lockstep.conformance.consensus.raftwire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.trace.TraceReader;
+import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.Validator;
+import java.io.ByteArrayInputStream;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Validates logs of the servers s1, s2, … and the learner l1. */
+final class WireValidator implements AutoCloseable {
+
+  private final RunSpecs specs =
+      RunSpecs.of(Catalog.load(), Catalog.load().protocol("raft-wire"), new TreeMap<>());
+
+  /** Returns a line of a log; the arguments are JSON, with commas between them. */
+  static String event(String action, String arguments) {
+    return "{\"action\":\"" + action + "\",\"args\":[" + arguments + "]}";
+  }
+
+  /** Returns "holds", or the verdict, a colon and the reason. The first event is at line 2. */
+  String verdict(int servers, List<String> events) throws Exception {
+    String log =
+        """
+        {"lockstep-trace":1,"spec":"RaftWire","constants":{"Server":%s,"Learner":["l1"]}}
+        %s
+        """
+            .formatted(
+                IntStream.rangeClosed(1, servers).mapToObj(n -> "\"s" + n + "\"").toList(),
+                String.join("\n", events));
+    try (TraceReader reader =
+        TraceReader.of("log", new ByteArrayInputStream(log.getBytes(UTF_8)))) {
+      TraceHeader header = reader.nextRun().orElseThrow();
+      Validation found =
+          new Validator(specs.spec(header, "log"), SearchOptions.DEFAULT).validate(reader, header);
+      return switch (found.verdict()) {
+        case HOLDS -> "holds";
+        case VIOLATED -> "violated: " + found.stopped().orElseThrow().reason().sentence();
+        case INCONCLUSIVE -> "inconclusive: " + found.exhausted().orElseThrow();
+      };
+    }
+  }
+
+  @Override
+  public void close() {
+    specs.close();
+  }
+}

@@ -1,0 +1,5 @@
+/** Tests of the spec {@code RaftWire}, with written logs and with the messages of our own Raft. */
+@NullMarked
+package dev.lockstep.conformance.consensus.raftwire;
+
+import org.jspecify.annotations.NullMarked;

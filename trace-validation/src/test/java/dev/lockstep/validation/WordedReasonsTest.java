@@ -1,0 +1,76 @@
+package dev.lockstep.validation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.TraceReader;
+import java.io.ByteArrayInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A spec of one's own that uses the module {@code Reasons}. */
+class WordedReasonsTest {
+
+  private static final String MODULE =
+      """
+      ---- MODULE Seats ----
+      EXTENDS Naturals, Reasons
+      VARIABLE sold
+      Init == sold = {}
+      Sell(who, seat) == (GUARD) /\\ sold' = sold \\cup {seat}
+      Next == \\E who \\in STRING, seat \\in Nat : Sell(who, seat)
+      ====
+      """;
+
+  private static final String LOG =
+      """
+      {"lockstep-trace":1,"spec":"Seats","constants":{}}
+      {"action":"Sell","args":["ann",1]}
+      {"action":"Sell","args":["bob",2]}
+      {"action":"Sell","args":["eve",2]}
+      {"action":"Sell","args":["joe",3]}
+      """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          Require(seat \\notin sold, <<who, " at ", ThisLine, ": ", sold>>) ; VIOLATED ; eve at line 4: {1, 2}
+          \\A s \\in sold : Require(s # seat, <<LineOf("Sell", [seat |-> s])>>) ; VIOLATED ; line 3
+          seat \\in sold => Require(FALSE, <<LineOf("Sell", [seat |-> 3])>>) ; VIOLATED ; an earlier line
+          Require(seat \\notin sold, "unsaid") \\/ seat = 0 ; VIOLATED ; is not enabled
+          Supported(seat \\notin sold, "no resale") ; INCONCLUSIVE ; no resale
+          Supported(seat \\notin sold, <<seat \\div 0>>) ; INCONCLUSIVE ; cannot be evaluated
+          """)
+  void the_false_guard_gives_verdict_and_sentence(
+      String guard, Verdict verdict, String sentence, @TempDir Path directory) throws Exception {
+    Files.writeString(directory.resolve("Seats.tla"), MODULE.replace("GUARD", guard));
+    try (Spec spec =
+            Spec.load(
+                new SpecSource("Seats", List.of(directory), "Seats.cfg", "INIT Init NEXT Next"));
+        TraceReader log = TraceReader.of("log", new ByteArrayInputStream(LOG.getBytes(UTF_8)))) {
+      Validation found =
+          new Validator(spec, SearchOptions.DEFAULT).validate(log, log.nextRun().orElseThrow());
+
+      assertThat(found.verdict()).isEqualTo(verdict);
+      assertThat(found.matched()).isEqualTo(2);
+      assertThat(
+              found
+                  .stopped()
+                  .map(stop -> stop.reason().sentence())
+                  .or(found::exhausted)
+                  .orElseThrow())
+          .endsWith(sentence);
+    }
+  }
+}
