@@ -10,6 +10,13 @@ MCOnWireNext ==
 
 MCOnWireSpec == OnWireInit /\ [][MCOnWireNext]_<<vars, outbox, lacking, wireVars>>
 
+\* For random search: no limit on messages, and a new leader gets to commit.
+SteadyOnWireNext ==
+  \/ Cardinality(outbox) <= MaxWaiting /\ Next /\ Steady /\ Post
+  \/ \E m \in outbox : Transmit(m)
+
+SteadyOnWireSpec == OnWireInit /\ [][SteadyOnWireNext]_<<vars, outbox, lacking, wireVars>>
+
 \* For a twin: a Raft that RaftWire must not allow.
 AnyServers(i, servers) == TRUE
 =============================================================================

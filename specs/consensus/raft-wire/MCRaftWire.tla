@@ -28,6 +28,8 @@ MCNext ==
 
 MCSpec == Init /\ [][MCNext]_vars
 
+NoRestart == \A i \in Node : restarted[i] = 0
+
 Symmetry == Permutations(Server)
 
 -----------------------------------------------------------------------------
@@ -52,6 +54,19 @@ RivalsNext ==
          \/ \E i \in Server \ {Rival(term)} : Appended(i, Rival(term), term, n)
 
 RivalsSpec == Init /\ [][RivalsNext]_vars
+
+\* For random search: anybody stands, but only once the latest term has a leader.
+WalkNext ==
+  \/ \E i \in IF LatestTerm < MaxTerm /\ Keys(ballots) = Keys(leaders) THEN Server ELSE {} :
+       \E t \in 0..LatestTerm, n \in 0..Min(LatestTerm, MaxIndex) : RequestVote(i, i, LatestTerm + 1, n, t)
+  \/ \E term \in Keys(ballots) : \E c \in Ballot(term).claims :
+       \/ \E i \in Node \ Granters(c.server, term) : Vote(i, c.server, term, TRUE)
+       \/ \E n \in Index : Heartbeat(c.server, c.server, term, n)
+  \/ \E term \in Keys(leaders), i \in Node :
+       \E n \in Follower(leaders, term, i).confirmed + 1 .. MaxIndex :
+         Appended(i, At(leaders, term).server, term, n)
+
+WalkSpec == Init /\ [][WalkNext]_vars
 
 -----------------------------------------------------------------------------
 (* Probes. *)

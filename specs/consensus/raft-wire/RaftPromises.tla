@@ -76,4 +76,8 @@ Next ==
   /\ VotersCompare' /\ UnanimousIsKept'
 
 Spec == Init /\ [][Next]_vars
+
+RL == INSTANCE ReplicatedLog WITH Entry <- Term
+
+PromisesImplementLog == RL!Spec
 =============================================================================

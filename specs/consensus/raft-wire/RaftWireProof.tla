@@ -120,9 +120,6 @@ Inv ==
   /\ FoundWasWritten /\ FoundIsCopied /\ OneLacksFirst
   /\ CommittedStays /\ ChosenIsCommitted /\ BeforeIsCommitted
 
-RL == INSTANCE ReplicatedLog WITH Entry <- Term
-
-PromisesImplementLog == RL!Spec
 PromisesImplementLogUses == <<ChosenStays'>>
 
 THEOREM Spec /\ Past => []Inv /\ PromisesImplementLog

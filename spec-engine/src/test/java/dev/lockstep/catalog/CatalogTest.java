@@ -50,6 +50,19 @@ final class CatalogTest {
   }
 
   @Test
+  void a_spec_without_code_has_only_the_modules_of_its_base(@TempDir Path out) throws Exception {
+    Protocol wire = Catalog.load().protocol("raft-wire");
+    try (SpecFiles files = Catalog.load().extract(wire)) {
+      files.write(out);
+    }
+
+    assertThat(wire.hasCode()).isFalse();
+    assertThat(wire.substitutions()).isEmpty();
+    assertThat(out.resolve("Raft.tla")).exists();
+    assertThat(out.resolve("Reasons.tla")).exists();
+  }
+
+  @Test
   void solutions_of_one_problem_use_the_same_module() {
     Catalog catalog = Catalog.load();
     Protocol first = catalog.protocol("two-phase-commit");

@@ -123,8 +123,8 @@ final class WrongSpecsTest {
     try (SpecFiles files = CatalogProofs.files(protocol)) {
       Set<String> proved = proved(files);
       List<MutationModel> models = modelsThatCheck(proved, files);
-      MutationPlan plan =
-          MutationPlan.of(models, mutation -> mutation.module().equals(files.protocol().spec()));
+      String spec = provedModule(files);
+      MutationPlan plan = MutationPlan.of(models, mutation -> mutation.module().equals(spec));
       MutationRun.Options options =
           new MutationRun.Options(
               Runtime.getRuntime().availableProcessors(),
@@ -213,7 +213,12 @@ final class WrongSpecsTest {
 
   private static boolean isOfSpec(SpecFiles files, Model model) throws IOException {
     return ExtendedModules.of(model.module(), List.of(files.directory()))
-        .containsKey(files.protocol().spec());
+        .containsKey(provedModule(files));
+  }
+
+  /** The proof of raft-wire is about the rung above its spec. */
+  private static String provedModule(SpecFiles files) {
+    return files.protocol().name().equals("raft-wire") ? "RaftPromises" : files.protocol().spec();
   }
 
   private static Set<String> proved(SpecFiles files) {

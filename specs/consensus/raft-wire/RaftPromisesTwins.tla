@@ -1,0 +1,6 @@
+-------------------------- MODULE RaftPromisesTwins -------------------------
+(* A wrong version of RaftPromises, on which the proof must fail. *)
+EXTENDS RaftPromises
+
+AnyLog(l, t, n) == TRUE
+=============================================================================
