@@ -3,27 +3,14 @@ package dev.lockstep.raft.internal.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.catalog.Catalog;
-import dev.lockstep.causality.Order;
 import dev.lockstep.consensus.raft.Input;
 import dev.lockstep.core.NodeId;
-import dev.lockstep.corpus.LogFiles;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.LogValidator;
-import dev.lockstep.mapping.Mapping;
-import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.trace.TraceException;
-import dev.lockstep.trace.TraceReader;
-import dev.lockstep.validation.RunSpecs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -38,28 +25,27 @@ class RecorderTest {
     new Input.AskForPreVotes(), new Input.Timeout(), new Input.Lead()
   };
 
-  private static RunSpecs specs;
+  private static Recordings recordings;
 
   @TempDir Path folder;
 
   @BeforeAll
   static void findSpec() throws Exception {
-    Catalog catalog = Catalog.load();
-    specs = RunSpecs.of(catalog, catalog.protocol("raft-service"), new TreeMap<>());
+    recordings = new Recordings();
   }
 
   @AfterAll
   static void closeSpec() {
-    specs.close();
+    recordings.close();
   }
 
   @Test
   void a_run_with_crashes_and_new_names_holds() throws Exception {
     RandomRun.record(folder, SEED, 300, 5);
 
-    assertThat(verdict(folder)).as("seed %d", SEED).isEqualTo(Verdict.HOLDS);
+    assertThat(recordings.verdict(folder)).as("seed %d", SEED).isEqualTo(Verdict.HOLDS);
     StringBuilder all = new StringBuilder();
-    for (Path log : logs(folder)) {
+    for (Path log : Recordings.logs(folder)) {
       all.append(Files.readString(log));
     }
     assertThat(all)
@@ -73,7 +59,7 @@ class RecorderTest {
       Path run = folder.resolve("seed-" + seed);
       RandomRun.record(run, seed, 400, 5);
 
-      assertThat(verdict(run)).as("seed %d", seed).isEqualTo(Verdict.HOLDS);
+      assertThat(recordings.verdict(run)).as("seed %d", seed).isEqualTo(Verdict.HOLDS);
     }
   }
 
@@ -110,7 +96,7 @@ class RecorderTest {
     }
 
     assertThat(Files.readString(log())).containsOnlyOnce("ClientRequest");
-    assertThat(verdict(folder)).isEqualTo(Verdict.HOLDS);
+    assertThat(recordings.verdict(folder)).isEqualTo(Verdict.HOLDS);
   }
 
   @Test
@@ -121,7 +107,7 @@ class RecorderTest {
       node.crashAndRestart();
     }
 
-    assertThat(verdict(folder)).isEqualTo(Verdict.VIOLATED);
+    assertThat(recordings.verdict(folder)).isEqualTo(Verdict.VIOLATED);
   }
 
   @Test
@@ -138,7 +124,7 @@ class RecorderTest {
 
       assertThat(Files.readString(log())).startsWith(whole);
     }
-    assertThat(verdict(folder)).isEqualTo(Verdict.HOLDS);
+    assertThat(recordings.verdict(folder)).isEqualTo(Verdict.HOLDS);
   }
 
   @Test
@@ -181,19 +167,5 @@ class RecorderTest {
 
   private Path log() {
     return folder.resolve("a.ndjson");
-  }
-
-  private static List<Path> logs(Path run) throws TraceException {
-    return LogFiles.of(List.of(run.toString())).logs();
-  }
-
-  private static Verdict verdict(Path run) throws Exception {
-    SequencedMap<String, LogValidator.Log> logs = new LinkedHashMap<>();
-    logs(run).forEach(file -> logs.put(file.toString(), () -> TraceReader.open(file)));
-    LogReport report =
-        new LogValidator(specs, Mapping.NONE, SearchOptions.DEFAULT)
-            .validateMerged(logs, Order.AUTO, false, found -> true);
-    assertThat(report.error()).isEmpty();
-    return report.verdict().orElseThrow();
   }
 }

@@ -7,9 +7,11 @@ import dev.lockstep.raft.internal.runtime.Limits;
 import dev.lockstep.raft.internal.runtime.Worker;
 import dev.lockstep.raft.internal.wire.Change;
 import dev.lockstep.raft.internal.wire.Result;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -40,7 +42,7 @@ final class RandomRun {
   private long changes;
   private long snapshotsSent;
 
-  private RandomRun(long seed, PlantedFault fault) {
+  private RandomRun(long seed, PlantedFault fault, Optional<Path> recording) {
     scheduler = new Scheduler(seed);
     random = scheduler.random;
     Limits limits =
@@ -53,7 +55,12 @@ final class RandomRun {
             oneOf(2, 100, 100));
     cluster =
         new SimulatedCluster(
-            scheduler, oneOf(1, 2, 3, 3, 3, 3, 3, 4, 5), limits, oneOf(1, 5_000, 50_000), fault);
+            scheduler,
+            oneOf(1, 2, 3, 3, 3, 3, 3, 4, 5),
+            limits,
+            oneOf(1, 5_000, 50_000),
+            fault,
+            recording);
     network = cluster.network;
     SimulatedNetwork.Tap planted = network.tap;
     network.tap =
@@ -65,8 +72,12 @@ final class RandomRun {
   }
 
   static Summary of(long seed, PlantedFault fault) {
+    return of(seed, fault, Optional.empty());
+  }
+
+  static Summary of(long seed, PlantedFault fault, Optional<Path> recording) {
     try {
-      return new RandomRun(seed, fault).run();
+      return new RandomRun(seed, fault, recording).run();
     } catch (AssertionError | RuntimeException e) {
       throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
     }

@@ -4,6 +4,7 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.raft.internal.runtime.Limits;
 import dev.lockstep.raft.internal.runtime.Settings;
 import dev.lockstep.raft.internal.wire.Member;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +24,7 @@ final class SimulatedCluster {
   final PlantedFault fault;
   final List<Host> hosts = new ArrayList<>();
   final List<User> users = new ArrayList<>();
+  private final Optional<Path> recording;
   private final Limits limits;
   private final long snapshotAfterBytes;
 
@@ -32,6 +34,17 @@ final class SimulatedCluster {
       Limits limits,
       long snapshotAfterBytes,
       PlantedFault fault) {
+    this(scheduler, founders, limits, snapshotAfterBytes, fault, Optional.empty());
+  }
+
+  SimulatedCluster(
+      Scheduler scheduler,
+      int founders,
+      Limits limits,
+      long snapshotAfterBytes,
+      PlantedFault fault,
+      Optional<Path> recording) {
+    this.recording = recording;
     this.scheduler = scheduler;
     this.network = new SimulatedNetwork(scheduler);
     this.history = new History(scheduler);
@@ -56,7 +69,7 @@ final class SimulatedCluster {
                 Map.of(),
                 Scheduler.TIMEOUT,
                 snapshotAfterBytes,
-                Optional.empty(),
+                recording,
                 limits));
     hosts.add(host);
     host.start();

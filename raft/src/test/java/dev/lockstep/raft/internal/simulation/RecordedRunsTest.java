@@ -1,0 +1,31 @@
+package dev.lockstep.raft.internal.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.raft.internal.recording.Recordings;
+import dev.lockstep.tlc.Verdict;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What whole nodes record under random faults is a behaviour of the spec. */
+final class RecordedRunsTest {
+
+  private static final long FIRST = Long.getLong("seed", 1);
+
+  @Test
+  @Tag("long")
+  void recorded_runs_hold(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
+    try (Recordings recordings = new Recordings()) {
+      for (long seed = FIRST; seed < FIRST + 10; seed++) {
+        Path run = folder.resolve("seed-" + seed);
+        RandomRun.of(seed, PlantedFault.NONE, Optional.of(run));
+
+        assertThat(recordings.verdict(run)).as("%s", run).isEqualTo(Verdict.HOLDS);
+      }
+    }
+  }
+}
