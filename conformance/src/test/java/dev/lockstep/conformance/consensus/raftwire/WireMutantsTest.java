@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What {@code RaftWire} says of the messages of our cores and of their mutants. */
 class WireMutantsTest {
 
-  private static final List<String> PROTOCOLS = List.of("raft", "raft-pre-vote", "raft-snapshot");
+  static final List<String> PROTOCOLS = List.of("raft", "raft-pre-vote", "raft-snapshot");
   private static final int RUNS = Level.current() == Level.LONG ? 40 : 1;
   private static final int MOST_RUNS_TO_FIND = 200;
   private static final WireValidator WIRE = new WireValidator();
