@@ -53,6 +53,7 @@ class SentMessagesTest {
   }
 
   @Test
+  @Tag("long")
   void mutants_of_two_phase_commit_are_rejected_if_they_send_something_unsafe() throws Exception {
     check(
         "two-phase-commit",

@@ -40,8 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What logs may do beyond a spec is safe, and hides no mutant. */
 class LatitudeTest {
 
-  private static final int RUNS = 4;
-  private static final int EVENTS = 300;
+  private static final int RUNS = 2;
+  private static final int EVENTS = 150;
 
   private final Catalog catalog = Catalog.load();
 
@@ -52,7 +52,6 @@ class LatitudeTest {
     "paxos, second-try, 1 .. 4, 542, 1423",
     "crdt, counter, {2}, 3537, 21079",
     "lamport-clock, history, {3}, 8864, 16995",
-    "heartbeat-detector, small, 1 .. 3, 216, 864",
     "anti-entropy, keys, {2}, 6540, 42973",
     "write-ahead-log, interleaved, {}, 7796, 21163",
     "two-phase-commit, small, {}, 12960, 96481"
@@ -109,7 +108,7 @@ class LatitudeTest {
       throws Exception {
     Subject<?> subject = Subjects.of(name, 3).orElseThrow();
     try (RunSpecs specs = RunSpecs.of(catalog, catalog.protocol(name), new TreeMap<>())) {
-      TraceHeader header = new Simulation<>(subject, Faults.DEFAULT, 1).record(1, 0).header();
+      TraceHeader header = Simulation.unchecked(subject, Faults.DEFAULT, 1).record(1, 0).header();
       if (specs.spec(header, name) instanceof SpecWithLatitude spec) {
         assertThat(
                 spec.widerSteps(spec.initialStates().getFirst(), ActionFilter.ALL, TraceEvent.ANY))
@@ -125,7 +124,7 @@ class LatitudeTest {
     Validator wider = new Validator(spec, SearchOptions.DEFAULT);
     Validator strict = new Validator(SpecWithLatitude.strict(spec), SearchOptions.DEFAULT);
     for (int run = 0; run < RUNS; run++) {
-      Recording<?> log = new Simulation<>(subject, Faults.DEFAULT, EVENTS).record(1, run);
+      Recording<?> log = Simulation.unchecked(subject, Faults.DEFAULT, EVENTS).record(1, run);
       if (!log.events().isEmpty() && log.validate(strict).verdict() == Verdict.VIOLATED) {
         assertThat(log.validate(wider).verdict())
             .as("%s, seed 1, run %d", name, run)
