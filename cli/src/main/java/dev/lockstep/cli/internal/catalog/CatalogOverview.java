@@ -157,7 +157,7 @@ final class CatalogOverview {
     String start = NO_CHAPTER + INDENT + " ".repeat(width) + INDENT;
     String line = "";
     List<String> lines = new ArrayList<>();
-    for (Protocol member : catalog.withExtensions(protocol)) {
+    for (Protocol member : catalog.protocols()) {
       if (family(member).filter(protocol::equals).isEmpty()) {
         continue;
       }
