@@ -2,17 +2,20 @@ package dev.lockstep.benchmarks.raft;
 
 import java.io.File;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -27,8 +30,11 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.NetUtils;
 import org.apache.ratis.util.TimeDuration;
 
-/** Apache Ratis over gRPC, with its asynchronous client. */
-public record RatisService(RaftClient client) implements Service {
+/** Apache Ratis over gRPC, with its asynchronous clients. */
+public record RatisService(List<RaftClient> clients) implements Service {
+
+  /** A server takes one client's requests one at a time, and has this many threads for clients. */
+  private static final int CLIENTS = 32;
 
   /** Starts the servers. */
   public static Service start(Servers servers) throws IOException, InterruptedException {
@@ -36,15 +42,20 @@ public record RatisService(RaftClient client) implements Service {
     for (int i = 0; i < Servers.FOUNDERS; i++) {
       servers.startJava(RatisService.class, MapMachine.HEAP_MEGABYTES, addresses);
     }
-    RaftClient client =
+    RaftClient.Builder builder =
         RaftClient.newBuilder()
             .setProperties(properties())
             .setRaftGroup(group(addresses))
             .setRetryPolicy(
-                RetryPolicies.retryUpToMaximumCountWithFixedSleep(10, TimeDuration.ONE_SECOND))
-            .build();
-    servers.await("a leader", () -> Optional.of(client.io().send(message(new byte[Long.BYTES]))));
-    return new RatisService(client);
+                RetryPolicies.retryUpToMaximumCountWithFixedSleep(10, TimeDuration.ONE_SECOND));
+    List<RaftClient> clients = new ArrayList<>();
+    while (clients.size() < CLIENTS) {
+      RaftClient client = builder.setClientId(ClientId.randomId()).setClientRpc(null).build();
+      servers.await("a leader", () -> Optional.of(client.io().send(message(new byte[Long.BYTES]))));
+      builder.setLeaderId(client.getLeaderId());
+      clients.add(client);
+    }
+    return new RatisService(clients);
   }
 
   /** Runs a server. */
@@ -68,9 +79,8 @@ public record RatisService(RaftClient client) implements Service {
 
   private static RaftProperties properties() {
     RaftProperties properties = new RaftProperties();
-    // The defaults allow 100 open requests, wait 1 ms between appends, and log each commit index.
+    // The defaults allow 100 open requests, and log each commit index.
     RaftClientConfigKeys.Async.setOutstandingRequestsMax(properties, 4096);
-    RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
     // Busy processors must cause neither elections nor repeated requests.
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.ONE_SECOND.multiply(2));
@@ -94,7 +104,8 @@ public record RatisService(RaftClient client) implements Service {
 
   @Override
   public CompletableFuture<?> write(byte[] keyAndValue) {
-    return client
+    return clients
+        .get(ThreadLocalRandom.current().nextInt(CLIENTS))
         .async()
         .send(message(keyAndValue))
         .thenAccept(
@@ -107,7 +118,9 @@ public record RatisService(RaftClient client) implements Service {
 
   @Override
   public void close() throws IOException {
-    client.close();
+    for (RaftClient client : clients) {
+      client.close();
+    }
   }
 
   private static final class Machine extends BaseStateMachine {
