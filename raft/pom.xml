@@ -28,10 +28,6 @@
       <artifactId>lockstep-parts</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-recorder</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

@@ -152,7 +152,7 @@ class ArrowsTest {
         .whereLayer("durable")
         .mayOnlyAccessLayers("core", "impl", "recorder")
         .whereLayer("raft")
-        .mayOnlyAccessLayers("core", "impl", "parts", "recorder")
+        .mayOnlyAccessLayers("core", "impl", "parts")
         .whereLayer("parts")
         .mayOnlyAccessLayers("core", "impl")
         .check(CLASSES);
