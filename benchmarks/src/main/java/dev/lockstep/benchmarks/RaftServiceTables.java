@@ -23,8 +23,9 @@ final class RaftServiceTables {
   private static final String FIGURES =
       "writes a second | writes a processor second | 99th percentile";
   private static final int WARM_UP_STEP_SECONDS = 5;
+  private static final int MANY_KEYS = 1_000_000;
 
-  /** A service with the seconds that its compilers need on two cores. */
+  /** A service and its warm-up, which is longer where there is more code to compile. */
   private record Setup(String name, Service.Starter starter, int keys, int warmUpSeconds) {}
 
   private RaftServiceTables() {}
@@ -39,7 +40,7 @@ final class RaftServiceTables {
             new Setup("Ratis 3.3.0", RatisService::start, 100, 85),
             new Setup("SOFAJRaft 1.4.1", JRaftService::start, 100, 45),
             new Setup("etcd " + etcd, EtcdService::start, 100, 5))) {
-      results.put(setup.name(), measure(folder, setup, OPEN, Duration.ofSeconds(4)));
+      results.put(setup.name(), measure(folder, setup, 1, OPEN, Duration.ofSeconds(4)));
     }
     Table table = new Table("open requests | service | " + FIGURES + " | ratio");
     for (int open : OPEN.reversed()) {
@@ -64,9 +65,10 @@ final class RaftServiceTables {
     for (Setup setup :
         List.of(
             lockstep("100 keys", 100, false),
-            lockstep("1,000,000 keys", 1_000_000, false),
+            lockstep("1,000,000 keys", MANY_KEYS, false),
             lockstep("100 keys, recorded", 100, true))) {
-      Load.Result result = measure(folder, setup, List.of(100), Duration.ofSeconds(10)).getFirst();
+      Load.Result result =
+          measure(folder, setup, MANY_KEYS, List.of(100), Duration.ofSeconds(10)).getFirst();
       table.row(
           setup.name(),
           result.perSecond(),
@@ -99,14 +101,16 @@ final class RaftServiceTables {
   }
 
   private static List<Load.Result> measure(
-      Path folder, Setup setup, List<Integer> opens, Duration time)
+      Path folder, Setup setup, int firstWrites, List<Integer> opens, Duration time)
       throws IOException, InterruptedException {
     try (Servers servers = new Servers(folder);
         Service service = setup.starter().start(servers)) {
       Load load = new Load(servers, service, setup.keys());
+      load.fill(OPEN.getFirst(), firstWrites);
       // Every load comes up early, so that none is new to the compiled code when it is measured.
+      // After that come only the two heavy loads, which warm up faster.
       for (int step = 0; step < setup.warmUpSeconds() / WARM_UP_STEP_SECONDS; step++) {
-        int open = OPEN.get(step % OPEN.size());
+        int open = step < OPEN.size() ? OPEN.get(step) : OPEN.get(step % 2);
         System.err.printf(
             "%s warms up, %d open: %.0f writes a second%n",
             setup.name(),

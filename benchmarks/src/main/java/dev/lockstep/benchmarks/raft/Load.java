@@ -34,10 +34,15 @@ public final class Load {
     this.keys = keys;
   }
 
-  /** Writes for a time, and at least until every key has a value. */
+  /** Writes until there have been this many writes, and at least once. */
+  public void fill(int open, int writes) throws IOException, InterruptedException {
+    runUntil(open, () -> written >= writes);
+  }
+
+  /** Writes for a time. */
   public Result run(int open, Duration time) throws IOException, InterruptedException {
     long began = System.nanoTime();
-    return runUntil(open, () -> written >= keys && System.nanoTime() - began > time.toNanos());
+    return runUntil(open, () -> System.nanoTime() - began > time.toNanos());
   }
 
   Result runUntil(int open, BooleanSupplier done) throws IOException, InterruptedException {
