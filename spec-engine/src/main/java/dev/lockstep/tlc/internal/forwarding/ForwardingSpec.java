@@ -1,4 +1,4 @@
-package dev.lockstep.tlc.internal;
+package dev.lockstep.tlc.internal.forwarding;
 
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
