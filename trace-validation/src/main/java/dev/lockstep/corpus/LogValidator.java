@@ -165,7 +165,9 @@ public final class LogValidator {
       Optional<TraceHeader> header = runs.nextRun();
       while (header.isPresent()) {
         Spec spec = prepare(header.get(), logs.firstEntry().getKey(), names);
-        Validation validation = validator(spec).validate(runs.logs(), header.get(), runs::schedule);
+        MissingCauses causes = new MissingCauses(header.get(), sources);
+        Validation found = validator(spec).validate(runs.logs(), header.get(), runs::schedule);
+        Validation validation = causes.judge(found, runs.order());
         List<String> warnings = new ArrayList<>(specs.warnings(header.get(), spec));
         warnings.addAll(runs.warnings());
         RunReport run =

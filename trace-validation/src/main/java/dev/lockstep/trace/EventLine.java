@@ -3,6 +3,7 @@ package dev.lockstep.trace;
 import dev.lockstep.catalog.Nearest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,13 +30,14 @@ final class EventLine {
           "delta");
 
   /** No object is taken for an event by these alone: other programs use such names, too. */
-  private static final List<String> FURTHER_FIELDS = List.of("like", "claims", "hidden");
+  private static final List<String> FURTHER_FIELDS = List.of("like", "claims", "hidden", "causes");
 
   private final JsonLine json;
   private final CallFields single;
   private Optional<String> node = Optional.empty();
   private Optional<Long> clock = Optional.empty();
   private final SortedMap<String, Long> vector = new TreeMap<>();
+  private final Map<String, Long> causes;
   private List<String> sent = List.of();
   private List<String> received = List.of();
   private Optional<List<LoggedCall>> steps = Optional.empty();
@@ -46,7 +48,8 @@ final class EventLine {
   private final List<Claim> claims = new ArrayList<>();
   private TiedSteps tied = TiedSteps.NONE;
 
-  private EventLine(JsonLine json) {
+  private EventLine(JsonLine json, Map<String, Long> causes) {
+    this.causes = causes;
     this.json = json;
     this.single = new CallFields(json);
   }
@@ -65,9 +68,11 @@ final class EventLine {
     }
   }
 
-  static TraceEvent read(Origin origin, String text) throws TraceException {
+  /** Reads an event, and adds its causes to the map. */
+  static TraceEvent read(Origin origin, String text, Map<String, Long> causes)
+      throws TraceException {
     try (JsonLine json = new JsonLine(origin.file(), origin.line(), text)) {
-      EventLine event = new EventLine(json);
+      EventLine event = new EventLine(json, causes);
       json.object("event", event::field);
       Steps steps = event.steps();
       json.end();
@@ -88,6 +93,7 @@ final class EventLine {
       case "node" -> node = Optional.of(json.string(name));
       case "clock" -> clock = Optional.of(json.integer(name));
       case "vector" -> json.object(name, other -> vector.put(other, counter(other)));
+      case "causes" -> json.object(name, other -> causes.put(other, json.integer(other)));
       case "sent" -> sent = texts(name);
       case "received" -> received = texts(name);
       case "action", "args", "like" -> single.field(name);

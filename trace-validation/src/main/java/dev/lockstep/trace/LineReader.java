@@ -124,6 +124,11 @@ public final class LineReader implements Closeable {
     return lineNumber;
   }
 
+  /** Says whether the line returned last had an end. */
+  boolean lineEnded() {
+    return lineEnded;
+  }
+
   /** Returns the next line that is not blank, without its end. */
   public Optional<String> next() throws TraceException {
     return next(object -> true);

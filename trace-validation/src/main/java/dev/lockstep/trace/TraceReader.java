@@ -3,7 +3,10 @@ package dev.lockstep.trace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * Reads trace format v1: one JSON object a line, first a header, then the events of its run; a
@@ -17,6 +20,9 @@ public final class TraceReader implements TraceSource {
   private final LineReader lines;
   private Optional<String> pending = Optional.empty();
   private boolean started;
+  private boolean hasCauses;
+  private boolean unfinished;
+  private BiConsumer<TraceEvent, Map<String, Long>> listener = (event, causes) -> {};
 
   private TraceReader(LineReader lines) {
     this.lines = lines;
@@ -75,7 +81,17 @@ public final class TraceReader implements TraceSource {
   public Optional<TraceHeader> nextRun() throws TraceException {
     boolean more = started;
     while (more) {
-      more = nextEvent().isPresent();
+      try {
+        more = nextEvent().isPresent();
+      } catch (TraceException e) {
+        if (!e.isInconclusive()) {
+          throw e;
+        }
+      }
+    }
+    // What a growing log has gained since its end was read begins no run.
+    if (hasCauses && pending.isEmpty()) {
+      return Optional.empty();
     }
     Optional<String> text = pending.isPresent() ? pending : nextLine();
     pending = Optional.empty();
@@ -105,18 +121,37 @@ public final class TraceReader implements TraceSource {
     if (!started) {
       throw new IllegalStateException("call nextRun first");
     }
-    if (pending.isPresent()) {
+    if (pending.isPresent() || unfinished) {
       return Optional.empty();
     }
     Optional<String> text = nextLine();
-    if (text.isEmpty()) {
+    try {
+      return text.isEmpty() ? Optional.empty() : event(text.get());
+    } catch (TraceException e) {
+      // By naming causes, a log says that it may be incomplete.
+      if (hasCauses && !lines.lineEnded()) {
+        unfinished = true;
+        throw TraceException.inconclusive(new Origin(name(), lines.lineNumber()), e.problem());
+      }
+      throw e;
+    }
+  }
+
+  private Optional<TraceEvent> event(String text) throws TraceException {
+    if (HeaderLine.isHeader(name(), lines.lineNumber(), text)) {
+      pending = Optional.of(text);
       return Optional.empty();
     }
-    if (HeaderLine.isHeader(name(), lines.lineNumber(), text.get())) {
-      pending = text;
-      return Optional.empty();
-    }
-    return Optional.of(EventLine.read(new Origin(name(), lines.lineNumber()), text.get()));
+    Map<String, Long> causes = new TreeMap<>();
+    TraceEvent event = EventLine.read(new Origin(name(), lines.lineNumber()), text, causes);
+    hasCauses |= !causes.isEmpty();
+    listener.accept(event, causes);
+    return Optional.of(event);
+  }
+
+  @Override
+  public void reportCauses(BiConsumer<TraceEvent, Map<String, Long>> listener) {
+    this.listener = listener;
   }
 
   /**

@@ -4,9 +4,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.BiConsumer;
 
 /**
  * The runs of a log, read as a stream: first the header of a run, then its events. Not safe for use
@@ -22,6 +24,12 @@ public interface TraceSource extends Closeable {
 
   /** Returns the next event of the current run, if any. */
   Optional<TraceEvent> nextEvent() throws TraceException;
+
+  /**
+   * From now on tells {@code listener} each event as it is read, with its field {@code causes}:
+   * Lamport clocks by node. A format without that field tells nothing.
+   */
+  default void reportCauses(BiConsumer<TraceEvent, Map<String, Long>> listener) {}
 
   /** Returns the fields seen so far that have no part in the verdict. */
   default SortedSet<String> unusedFields() {

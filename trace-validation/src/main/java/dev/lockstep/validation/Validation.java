@@ -55,6 +55,24 @@ public record Validation(
     return nodes.stream().map(Node::state).toList();
   }
 
+  /** Returns the same as inconclusive for a reason, in a sentence, unless it is so already. */
+  public Validation inconclusive(String reason) {
+    return verdict == Verdict.INCONCLUSIVE
+        ? this
+        : new Validation(
+            Verdict.INCONCLUSIVE,
+            matched,
+            Optional.empty(),
+            stopped,
+            Optional.of(reason),
+            nodes,
+            stateCount,
+            peakStates,
+            examined,
+            warnings,
+            elapsed);
+  }
+
   /** Returns the same without the ways to the states, which keep a long run in memory. */
   public Validation withoutPaths() {
     return new Validation(

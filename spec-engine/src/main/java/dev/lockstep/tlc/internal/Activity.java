@@ -3,6 +3,7 @@ package dev.lockstep.tlc.internal;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -31,6 +32,7 @@ public final class Activity {
   public record Exhausted(String reason) {}
 
   private final Map<Class<?>, Object> kept = new ConcurrentHashMap<>();
+  private final Set<Class<?>> withheld = ConcurrentHashMap.newKeySet();
   private volatile String phase;
   private volatile long start = System.nanoTime();
   private volatile long count;
@@ -103,7 +105,14 @@ public final class Activity {
 
   /** Keeps a provisional result, in the place of the last one of its class. */
   public void keep(Record result) {
-    kept.put(result.getClass(), result);
+    if (!withheld.contains(result.getClass())) {
+      kept.put(result.getClass(), result);
+    }
+  }
+
+  /** Keeps no further result of a class, because the final one may contradict it. */
+  public void withhold(Class<? extends Record> type) {
+    withheld.add(type);
   }
 
   /** Returns the provisional result of a class. */
@@ -114,6 +123,7 @@ public final class Activity {
   /** Drops the count and the provisional results, once there is a final one. */
   public void forget() {
     kept.clear();
+    withheld.clear();
     count = 0;
   }
 }

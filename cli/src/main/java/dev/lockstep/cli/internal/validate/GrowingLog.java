@@ -11,8 +11,10 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,6 +152,11 @@ final class GrowingLog implements Closeable {
                 .nextEvent()
                 .filter(event -> read <= taken || event.clock().orElse(clock) <= clock)
             : Optional.empty();
+      }
+
+      @Override
+      public void reportCauses(BiConsumer<TraceEvent, Map<String, Long>> listener) {
+        whole.reportCauses(listener);
       }
 
       @Override

@@ -247,21 +247,7 @@ public final class WatchCommand implements Callable<Integer> {
 
   private static RunReport inDoubt(RunReport run, Optional<String> doubt, List<String> warnings) {
     Validation found = run.validation();
-    Validation validation =
-        doubt.isEmpty() || found.verdict() == Verdict.INCONCLUSIVE
-            ? found
-            : new Validation(
-                Verdict.INCONCLUSIVE,
-                found.matched(),
-                Optional.empty(),
-                found.stopped(),
-                doubt,
-                found.nodes(),
-                found.stateCount(),
-                found.peakStates(),
-                found.examined(),
-                found.warnings(),
-                found.elapsed());
+    Validation validation = doubt.map(found::inconclusive).orElse(found);
     return new RunReport(run.number(), run.header(), validation, warnings, run.order());
   }
 

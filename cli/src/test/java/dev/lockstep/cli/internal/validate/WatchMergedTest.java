@@ -77,6 +77,21 @@ class WatchMergedTest {
     assertThat(watch().exitCode()).isEqualTo(3);
   }
 
+  @Test
+  void only_a_violation_before_a_missing_cause_counts() throws Exception {
+    log("rm1", event(5, "RMPrepare", "\"rm1\"").replace("}", ",\"causes\":{\"tm\":4}}"));
+    log("tm", "");
+    CommandRun run = watch();
+    assertThat(run.exitCode()).isEqualTo(3);
+    assertThat(run.out()).contains("the event of tm with the clock 4");
+
+    log("tm", event(1, "TMCommit", ""));
+    assertThat(watch().exitCode()).isEqualTo(1);
+
+    log("tm", "{\"node\":\"tm\",\"clock\":4,\"steps\":[]}\n");
+    assertThat(watch().exitCode()).isEqualTo(1);
+  }
+
   private CommandRun watch() {
     return CommandRun.of(
         "watch", "two-phase-commit", "--merge", "--patience", "0", directory.toString());

@@ -20,13 +20,18 @@ record DiskSummary(long term, NodeId votedFor, long snapshotIndex, long lastInde
         log.lastTerm());
   }
 
-  /** Says whether this disk has something that a node with the other one has yet to get. */
+  /**
+   * Says whether this disk has something that a node with the other one has yet to get. That can be
+   * an entry of an earlier term, with which a leader has overwritten those of another leader.
+   */
   boolean isAheadOf(DiskSummary other) {
     if (term != other.term) {
       return term > other.term;
     }
     return snapshotIndex > other.snapshotIndex
         || (!votedFor.equals(Raft.NOBODY) && other.votedFor.equals(Raft.NOBODY))
-        || (lastTerm == other.lastTerm ? lastIndex > other.lastIndex : lastTerm > other.lastTerm);
+        || (lastTerm == other.lastTerm
+            ? lastIndex > other.lastIndex
+            : lastTerm > other.lastTerm || other.lastTerm < term);
   }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -37,8 +38,9 @@ final class EventJson {
 
   private static final int VALUES = 256;
   private static final int READS = 64;
+  private static final int RESTART_ENTRIES = 32;
   private static final String HEADER =
-      "{\"lockstep-trace\":1,\"spec\":\"RaftService\",\"protocol\":\"raft-service\",\"constants\":{%s}}\n";
+      "{\"lockstep-trace\":1,\"spec\":\"RaftService\",\"protocol\":\"raft-service\",%s\"constants\":{%s}}\n";
 
   private static final ClassValue<RecordComponent[]> COMPONENTS =
       new ClassValue<>() {
@@ -52,6 +54,7 @@ final class EventJson {
   private final Consumer<NodeId> onNewName;
   private final Map<NodeId, String> names = new HashMap<>();
   private final Map<Object, Value> reads = new HashMap<>();
+  private final Map<String, Long> causes = new TreeMap<>();
   private final String node;
 
   /** The name of the node as a segment of a place. */
@@ -65,16 +68,31 @@ final class EventJson {
   }
 
   static String declaration(NodeId server) {
-    return HEADER.formatted("\"Server+\":[\"" + text(server) + "\"]");
+    return HEADER.formatted("", "\"Server+\":[\"" + text(server) + "\"]");
   }
 
-  String header(Collection<NodeId> founders) {
+  String header(long run, Collection<NodeId> founders) {
     return HEADER.formatted(
+        "\"run\":" + run + ",",
         (founders.isEmpty() ? "" : "\"InitialVoters\":" + value(new TreeSet<>(founders)) + ",")
+            + "\"Server+\":["
+            + node
+            + "],"
             + "\"NoOp\":\"NoOp\",\"Nobody\":\"Nobody\",\"Read\":"
             + value(numbered("r", READS).toList())
             + ",\"Value\":"
             + value(numbered("v", VALUES).toList()));
+  }
+
+  /** The next line depends on this event of a peer. */
+  void cause(NodeId peer, long clock) {
+    causes.put(name(peer), clock);
+  }
+
+  String firstStart(long clock, Disk disk) {
+    StringBuilder line = begin(clock).append("\"steps\":[]");
+    observe(line, disk);
+    return end(line.append('}'));
   }
 
   String step(long clock, Step<State, Message> step) {
@@ -93,10 +111,7 @@ final class EventJson {
     append(line.append("\",\"args\":"), arguments);
     observe(line, state.disk());
     place(line, ",\"role/", "\":\"").append(state.role().name().toLowerCase(Locale.ROOT));
-    return place(line, "\",\"commitIndex/", "\":")
-        .append(state.commitIndex())
-        .append("}}\n")
-        .toString();
+    return end(place(line, "\",\"commitIndex/", "\":").append(state.commitIndex()).append('}'));
   }
 
   String restart(long clock, Disk disk) {
@@ -106,18 +121,16 @@ final class EventJson {
             .formatted(node, node));
     observe(line, disk);
     append(place(line, ",\"snapshot/", "\":"), disk.log().snapshot());
-    if (!disk.log().entries().isEmpty()) {
-      place(line, ",\"last(log/", ")/term\":").append(disk.log().lastTerm());
+    List<Entry> entries = disk.log().entries();
+    for (int n = Math.max(0, entries.size() - RESTART_ENTRIES); n < entries.size(); n++) {
+      append(place(line, ",\"log/", "/" + (n + 1) + "\":"), entries.get(n));
     }
-    return line.append("}}\n").toString();
+    return end(line.append('}'));
   }
 
   String loss(long clock, String message) {
-    return begin(clock)
-        .append("\"action\":\"LoseMessage\",\"args\":[")
-        .append(message)
-        .append("]}\n")
-        .toString();
+    return end(
+        begin(clock).append("\"action\":\"LoseMessage\",\"args\":[").append(message).append(']'));
   }
 
   String value(Object value) {
@@ -133,6 +146,16 @@ final class EventJson {
         .append(",\"clock\":")
         .append(clock)
         .append(',');
+  }
+
+  private String end(StringBuilder line) {
+    if (!causes.isEmpty()) {
+      line.append(",\"causes\":{");
+      causes.forEach((peer, clock) -> line.append(peer).append(':').append(clock).append(','));
+      line.setCharAt(line.length() - 1, '}');
+      causes.clear();
+    }
+    return line.append("}\n").toString();
   }
 
   private void observe(StringBuilder line, Disk disk) {
@@ -206,10 +229,12 @@ final class EventJson {
     return names.computeIfAbsent(
         server,
         added -> {
+          String name = '"' + text(added) + '"';
           if (!added.equals(Raft.NOBODY)) {
             onNewName.accept(added);
+            causes.put(name, 0L);
           }
-          return '"' + text(added) + '"';
+          return name;
         });
   }
 

@@ -22,7 +22,11 @@ final class FileRecorder implements Recorder {
   /** Each name has its own remainder, mostly. Events with equal clocks are tried in every order. */
   private static final int CLOCK_STEP = 997;
 
+  /** Each start has another remainder, so no clock of an event that a power loss took recurs. */
+  private static final int RESTART_SHIFT = 101;
+
   private final NodeId node;
+  private final int remainder;
   private final EventJson json;
   private final NodeLog log;
   private final Channels channels;
@@ -31,6 +35,7 @@ final class FileRecorder implements Recorder {
 
   FileRecorder(
       RecordingFolder folder,
+      long run,
       NodeId node,
       Collection<NodeId> founders,
       Disk recovered,
@@ -39,12 +44,22 @@ final class FileRecorder implements Recorder {
     this.node = node;
     json = new EventJson(node, checksum, folder::declare);
     disk = DiskSummary.of(recovered);
-    log = NodeLog.open(folder, node, json.header(founders), disk);
+    log = NodeLog.open(folder, node, json.header(run, founders), disk);
     channels = log.channels();
     clock = log.clock();
-    if (clock > 0) {
-      add(json.restart(tick(), recovered), List.of(), List.of());
-      release(clock);
+    boolean first = clock == 0;
+    remainder = Math.floorMod(first ? node.name().hashCode() : clock + RESTART_SHIFT, CLOCK_STEP);
+    tick();
+    add(
+        first ? json.firstStart(clock, recovered) : json.restart(clock, recovered),
+        List.of(),
+        List.of());
+    try {
+      log.release(clock);
+      log.sync();
+    } catch (IOException e) {
+      log.close();
+      throw e;
     }
   }
 
@@ -59,6 +74,7 @@ final class FileRecorder implements Recorder {
       return false;
     }
     clock = Math.max(clock, stamp.clock());
+    json.cause(peer, stamp.clock());
     for (Sent old : channels.sentUpTo(peer, stamp.seen())) {
       add(json.loss(tick(), old.json()), List.of(), List.of(old));
     }
@@ -90,8 +106,7 @@ final class FileRecorder implements Recorder {
   }
 
   private long tick() {
-    clock =
-        (clock / CLOCK_STEP + 1) * CLOCK_STEP + Math.floorMod(node.name().hashCode(), CLOCK_STEP);
+    clock = (clock / CLOCK_STEP + 1) * CLOCK_STEP + remainder;
     return clock;
   }
 

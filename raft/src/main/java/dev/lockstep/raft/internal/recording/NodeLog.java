@@ -6,6 +6,7 @@ import dev.lockstep.core.NodeId;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import java.util.List;
  * <p>In the spec, a step and its save are one. A node takes steps first and saves later, and only
  * its next start shows how many of the last ones reached the disk. So events wait in a {@link
  * Journal} until the node says that they are saved, or comes back with their disk. The others had
- * no effect on anybody, and are left out. Nothing is synced: this survives the end of a process,
+ * no effect on anybody, and are left out. Steps are not synced: they survive the end of a process,
  * and not that of the machine.
  */
 final class NodeLog implements Closeable {
@@ -31,7 +32,7 @@ final class NodeLog implements Closeable {
   private static final int BYTES_PER_JOURNAL = 1 << 20;
 
   private final Path journalFile;
-  private final OutputStream log;
+  private final FileOutputStream log;
   private final Deque<Event> waiting = new ArrayDeque<>();
   private final List<Event> unwritten = new ArrayList<>();
   private final Channels channels = new Channels();
@@ -68,6 +69,12 @@ final class NodeLog implements Closeable {
       Journal first = new Journal(header.length(), List.of(new Channels().summary(0, disk)));
       RecordingFolder.replace(journalFile, first.bytes());
       RecordingFolder.replace(logFile, header.getBytes(UTF_8));
+    }
+    try (InputStream in = Files.newInputStream(logFile)) {
+      if (!header.equals(new String(in.readNBytes(header.length()), UTF_8))) {
+        throw new IOException(
+            logFile + " is no recording of this cluster; record into an empty folder");
+      }
     }
     Journal earlier =
         Files.exists(journalFile) ? Journal.read(journalFile) : new Journal(0, List.of());
@@ -144,6 +151,10 @@ final class NodeLog implements Closeable {
         renewJournal();
       }
     }
+  }
+
+  void sync() throws IOException {
+    log.getFD().sync();
   }
 
   /** A blank line fills the page if the event fits only into the next one. */

@@ -25,6 +25,7 @@ public interface Recorder extends Closeable {
    * Begins the log of a node, or continues it with a crash and a restart.
    *
    * @param folder is created if necessary; the nodes of one run may share it
+   * @param run tells this cluster from others with the same names
    * @param founders the initial voters; empty if the node does not know them
    * @param disk what the node has recovered
    * @param checksum of the payload behind a value of the log; the same on all nodes
@@ -32,12 +33,13 @@ public interface Recorder extends Closeable {
    */
   static Recorder open(
       Path folder,
+      long run,
       NodeId node,
       Collection<NodeId> founders,
       Disk disk,
       ToIntFunction<Object> checksum)
       throws IOException {
-    return new FileRecorder(new RecordingFolder(folder), node, founders, disk, checksum);
+    return new FileRecorder(new RecordingFolder(folder), run, node, founders, disk, checksum);
   }
 
   /**

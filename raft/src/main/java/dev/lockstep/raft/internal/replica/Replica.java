@@ -68,6 +68,7 @@ public final class Replica {
             : tasks.opened(
                 Recorder.open(
                     settings.recording().get(),
+                    founders.getFirst().disk(),
                     core.i(),
                     names,
                     disk,

@@ -20,6 +20,7 @@ final class RecordedNode implements Closeable {
   final RaftService core;
   State state;
   Disk disk;
+  long run;
 
   private final Path folder;
   private final List<NodeId> founders;
@@ -33,7 +34,7 @@ final class RecordedNode implements Closeable {
     core = new RaftService(name, founders);
     state = core.initial();
     disk = state.disk();
-    recorder = Recorder.open(folder, name, founders, disk, Object::hashCode);
+    recorder = Recorder.open(folder, run, name, founders, disk, Object::hashCode);
   }
 
   /** Takes a step for each input that is enabled. */
@@ -77,7 +78,7 @@ final class RecordedNode implements Closeable {
     held.clear();
     mark = 0;
     state = core.restart(disk).state();
-    recorder = Recorder.open(folder, core.i(), founders, disk, Object::hashCode);
+    recorder = Recorder.open(folder, run, core.i(), founders, disk, Object::hashCode);
   }
 
   @Override

@@ -111,6 +111,18 @@ class RecorderTest {
   }
 
   @Test
+  void a_node_that_recovers_another_command_is_violated() throws Exception {
+    try (RecordedNode node = leader()) {
+      node.disk = node.core.step(node.state, new Input.Request(2)).orElseThrow().state().disk();
+      node.give(new Input.Request(1));
+      node.release();
+      node.crashAndRestart();
+    }
+
+    assertThat(recordings.verdict(folder)).isEqualTo(Verdict.VIOLATED);
+  }
+
+  @Test
   void torn_ends_of_log_and_journal_are_repaired() throws Exception {
     try (RecordedNode node = leader()) {
       String whole = Files.readString(log());
@@ -154,6 +166,70 @@ class RecorderTest {
       assertThatThrownBy(node::crashAndRestart).hasMessageContaining("lacks steps");
       Files.delete(log());
       assertThatThrownBy(node::crashAndRestart).hasMessageContaining("lacks steps");
+    }
+  }
+
+  @Test
+  void a_run_with_a_file_that_is_missing_or_cut_is_inconclusive() throws Exception {
+    RandomRun.record(folder, SEED, 300, 5);
+    String whole = Files.readString(log());
+
+    for (int length : List.of(4096, 2 * 4096, 2 * 4096 + 30)) {
+      Files.writeString(log(), whole.substring(0, length));
+      assertThat(recordings.verdict(folder)).as("%d bytes", length).isEqualTo(Verdict.INCONCLUSIVE);
+    }
+    Files.delete(log());
+    assertThat(recordings.verdict(folder)).isEqualTo(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void a_run_without_the_file_of_a_name_is_inconclusive() throws Exception {
+    try (RecordedNode node = leader()) {
+      node.give(new Input.Commit(), new Input.AddLearner(new NodeId("b")));
+      node.save();
+      node.release();
+    }
+    Files.delete(folder.resolve("names/b.ndjson"));
+
+    assertThat(recordings.verdict(folder)).isEqualTo(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void a_run_that_goes_on_after_a_power_loss_took_a_step_is_inconclusive() throws Exception {
+    List<NodeId> both = List.of(A, new NodeId("b"));
+    try (RecordedNode a = new RecordedNode(folder, A, both);
+        RecordedNode b = new RecordedNode(folder, both.getLast(), both)) {
+      Path journal = folder.resolve(".a.journal");
+      byte[] syncedLog = Files.readAllBytes(log());
+      byte[] syncedJournal = Files.readAllBytes(journal);
+      a.give(ELECTION);
+      b.receive(a.release().getFirst());
+      b.release();
+      Files.write(log(), syncedLog);
+      Files.write(journal, syncedJournal);
+      a.crashAndRestart();
+      a.crashAndRestart();
+    }
+
+    assertThat(recordings.verdict(folder)).isEqualTo(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void entries_of_an_earlier_term_can_replace_those_of_a_former_leader_only() {
+    DiskSummary overwritten = new DiskSummary(5, A, 0, 7, 2);
+
+    assertThat(overwritten.isAheadOf(new DiskSummary(5, A, 0, 7, 3))).isTrue();
+    assertThat(overwritten.isAheadOf(new DiskSummary(5, A, 0, 8, 5))).isFalse();
+  }
+
+  @Test
+  void the_folder_of_another_cluster_is_refused() throws Exception {
+    try (RecordedNode node = leader()) {
+      node.disk = node.core.initial().disk();
+      node.run++;
+
+      assertThatThrownBy(node::crashAndRestart)
+          .hasMessageContaining("no recording of this cluster");
     }
   }
 

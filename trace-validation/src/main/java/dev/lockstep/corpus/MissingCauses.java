@@ -1,0 +1,145 @@
+package dev.lockstep.corpus;
+
+import dev.lockstep.causality.Order;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Origin;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.trace.TraceSource;
+import dev.lockstep.validation.Validation;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Finds out whether the logs of a run lack an event that another one names in {@code causes}. From
+ * there on, a correct run can look impossible.
+ */
+final class MissingCauses {
+
+  private record Cause(String node, long clock, Origin effect, long effectClock) {
+    String describe() {
+      return "the logs are incomplete: line %s of %s depends on %s. Name all files of the run; if they are still growing, use watch"
+          .formatted(
+              effect.line(),
+              effect.file(),
+              clock == 0
+                  ? node + ", which no header names"
+                  : "the event of " + node + " with the clock " + clock + ", which no log has");
+    }
+  }
+
+  private static final Comparator<Cause> BY_EFFECT = Comparator.comparingLong(Cause::effectClock);
+
+  /** The rising clocks of one node, and the causes that were not among them. */
+  private static final class Clocks {
+    final Queue<Cause> awaited = new PriorityQueue<>(Comparator.comparingLong(Cause::clock));
+    private long[] kept = new long[16];
+    private int size;
+    private long forgotten;
+
+    void add(long clock, boolean keep) {
+      if (!keep) {
+        forgotten = Math.max(forgotten, clock);
+        return;
+      }
+      if (size == kept.length) {
+        kept = Arrays.copyOf(kept, 2 * size);
+      }
+      // Only a node with several logs is read out of order.
+      int at = size++;
+      for (; at > 0 && kept[at - 1] > clock; at--) {
+        kept[at] = kept[at - 1];
+      }
+      kept[at] = clock;
+      while (!awaited.isEmpty() && has(awaited.element().clock())) {
+        awaited.remove();
+      }
+    }
+
+    boolean has(long clock) {
+      return clock <= forgotten || Arrays.binarySearch(kept, 0, size, clock) >= 0;
+    }
+  }
+
+  private final TraceHeader header;
+  private final List<TraceSource> sources;
+  private final Map<String, Clocks> nodes = new TreeMap<>();
+  private final Map<String, Cause> unnamed = new TreeMap<>();
+
+  /** Runs without causes need no memory for each event. */
+  private boolean hasCauses;
+
+  /** Follows the events of the run whose headers the sources have just returned. */
+  MissingCauses(TraceHeader header, List<TraceSource> sources) {
+    this.header = header;
+    this.sources = sources;
+    sources.forEach(source -> source.reportCauses(this::read));
+  }
+
+  private void read(TraceEvent event, Map<String, Long> causes) {
+    if (!hasCauses && !causes.isEmpty()) {
+      hasCauses = true;
+      // If time runs out, a violation that was not judged here must not become the verdict.
+      Activity.note(activity -> activity.withhold(Validation.class));
+    }
+    long now = event.clock().orElse(0L);
+    event.node().ifPresent(node -> clocks(node).add(now, hasCauses));
+    causes.forEach((node, clock) -> await(new Cause(node, clock, event.origin(), now)));
+  }
+
+  private void await(Cause cause) {
+    if (cause.clock() == 0 && !isNamed(cause.node())) {
+      unnamed.merge(cause.node(), cause, BinaryOperator.minBy(BY_EFFECT));
+    } else if (!clocks(cause.node()).has(cause.clock())) {
+      clocks(cause.node()).awaited.add(cause);
+    }
+  }
+
+  private Clocks clocks(String node) {
+    return nodes.computeIfAbsent(node, added -> new Clocks());
+  }
+
+  private boolean isNamed(String node) {
+    return header.constants().values().stream()
+        .anyMatch(
+            constant ->
+                constant instanceof LoggedValue.Items set
+                    && set.values().contains(new LoggedValue.Text(node)));
+  }
+
+  /** Makes a violation inconclusive unless all causes up to it are there. */
+  Validation judge(Validation found, Order order) throws TraceException {
+    if (!hasCauses || found.verdict() != Verdict.VIOLATED) {
+      return found;
+    }
+    if (order == Order.LAMPORT) {
+      return upTo(found.stopped().flatMap(stop -> stop.event().clock()).orElse(0L), found);
+    }
+    // In other orders, a cause need not have been read before its effect.
+    for (TraceSource source : sources) {
+      while (source.nextEvent().isPresent()) {}
+    }
+    return upTo(Long.MAX_VALUE, found);
+  }
+
+  private Validation upTo(long clock, Validation found) {
+    Stream<Cause> unread =
+        nodes.values().stream()
+            .flatMap(node -> node.awaited.stream().filter(cause -> !node.has(cause.clock())));
+    return Stream.concat(unnamed.values().stream(), unread)
+        .min(BY_EFFECT)
+        .filter(first -> first.effectClock() <= clock)
+        .map(first -> found.inconclusive(first.describe()))
+        .orElse(found);
+  }
+}
