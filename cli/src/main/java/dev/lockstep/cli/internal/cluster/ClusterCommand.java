@@ -3,6 +3,7 @@ package dev.lockstep.cli.internal.cluster;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OpenOption;
 import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Phases;
 import dev.lockstep.cli.internal.output.Progress;
 import dev.lockstep.cli.internal.shutdown.Interruption;
 import dev.lockstep.cluster.internal.analysis.RunJudge;
@@ -14,6 +15,7 @@ import dev.lockstep.cluster.internal.run.RunSettings;
 import dev.lockstep.cluster.internal.store.Manifest;
 import dev.lockstep.cluster.internal.store.RunFolder;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,25 +94,38 @@ public final class ClusterCommand implements Callable<Integer> {
       throw InputException.of("--budget-seconds must be positive");
     }
     output.phases().end();
-    RunFolder folder = saved.isPresent() ? new RunFolder(saved.get()) : running.folder();
     try {
-      if (saved.isPresent()) {
-        reopen(folder);
-      } else {
-        run(folder);
+      if (saved.isEmpty()) {
+        return runAll();
       }
-      return report(judge(new SavedRun(folder, folder.readManifest())));
+      RunFolder folder = new RunFolder(saved.get());
+      reopen(folder);
+      return report(judge(folder), /* isLast= */ true);
     } catch (IOException e) {
-      throw InputException.ofFile(folder.path(), e);
+      throw InputException.ofFile(saved.orElse(running.root()), e);
     }
   }
 
-  private void run(RunFolder folder) throws InputException, SpecException, IOException {
+  private int runAll() throws InputException, SpecException, IOException, InterruptedException {
+    for (int number = 1; !wasInterrupted; number++) {
+      ClusterResult result = judge(run(number));
+      boolean isLast = number == running.testCount || result.verdict() != Verdict.HOLDS;
+      int exitCode = report(result, isLast);
+      if (isLast) {
+        return exitCode;
+      }
+      // An early end must not show the verdicts of this run as those of the next.
+      output.phases().ifEndedEarly((cause, members) -> {});
+    }
+    return output.phases().conclude(Phases.INTERRUPTED);
+  }
+
+  private RunFolder run(int number) throws InputException, SpecException, IOException {
     Workload workload = running.workload(running.workload, judging.consistencyModels);
-    Manifest manifest = running.manifest(judging.words());
+    Manifest manifest = running.manifest(number, judging.words());
     RunSettings settings = running.settings(judging.requiredAvailability().isPresent());
-    judging.check(folder, budget());
-    Files.createDirectories(folder.path());
+    judging.check(new RunFolder(running.root()), budget());
+    RunFolder folder = running.createFolder(number);
     announce(manifest, folder);
     try (Interruption interruption = Interruption.watch();
         Progress progress = output.progress();
@@ -121,6 +136,7 @@ public final class ClusterCommand implements Callable<Integer> {
       run.run();
       wasInterrupted = interruption.isAsked();
     }
+    return folder;
   }
 
   private void reopen(RunFolder folder) throws InputException, SpecException, IOException {
@@ -146,7 +162,8 @@ public final class ClusterCommand implements Callable<Integer> {
     }
   }
 
-  private ClusterResult judge(SavedRun run) throws InputException {
+  private ClusterResult judge(RunFolder folder) throws InputException, IOException {
+    SavedRun run = new SavedRun(folder, folder.readManifest());
     RunJudge judge = new RunJudge(run);
     String name = run.manifest().workload();
     Workload workload = running.workload(name, judging.consistencyModels);
@@ -188,19 +205,20 @@ public final class ClusterCommand implements Callable<Integer> {
             });
   }
 
-  private int report(ClusterResult result) throws InterruptedException {
+  /** Only the last run has its document printed and its report opened. */
+  private int report(ClusterResult result, boolean isLast) throws InterruptedException {
     Path file = result.run().folder().path().resolve("report.html");
     if (!output.isJson()) {
       result.print(output);
     }
     boolean isWritten =
         output.save(file, () -> new ClusterPage(result).write(file, result.document(output)));
-    if (output.isJson()) {
+    if (output.isJson() && isLast) {
       output.print(result.document(output).put("report", isWritten ? file.toString() : null));
-    } else if (isWritten) {
+    } else if (!output.isJson() && isWritten) {
       output.line("report: " + file);
     }
-    if (isWritten) {
+    if (isWritten && isLast) {
       opening.show(file, output);
     }
     return result.verdict().exitCode();

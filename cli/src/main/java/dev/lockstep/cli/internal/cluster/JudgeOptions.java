@@ -117,7 +117,8 @@ final class JudgeOptions {
     } catch (CommandLine.ParameterException e) {
       throw InputException.in(file, "its options are damaged: " + e.getMessage());
     }
-    if (specName().isEmpty()) {
+    boolean isSameSpec = conforms.equals(saved.conforms) && specFile().equals(saved.specFile());
+    if (specName().isEmpty() || isSameSpec) {
       conforms = saved.conforms;
       own.spec = saved.own.spec;
       own.config = own.config.or(() -> saved.own.config);
@@ -127,6 +128,10 @@ final class JudgeOptions {
     }
     consistencyModels = consistencyModels.isEmpty() ? saved.consistencyModels : consistencyModels;
     availability = availability.or(() -> saved.availability);
+  }
+
+  private Optional<Path> specFile() {
+    return own.spec.map(file -> file.toAbsolutePath().normalize());
   }
 
   private List<String> files() {

@@ -12,7 +12,9 @@ import dev.lockstep.cluster.internal.store.Manifest;
 import dev.lockstep.cluster.internal.store.RunFolder;
 import dev.lockstep.cluster.internal.workload.WorkloadOptions;
 import dev.lockstep.cluster.internal.workload.Workloads;
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,8 +28,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options that say what is run. Where Maelstrom has an option, it has the same name. */
 final class RunOptions {
@@ -35,6 +39,7 @@ final class RunOptions {
   private static final int MAX_SECONDS = 86_400;
   private static final int MAX_CLIENTS = 10_000;
   private static final int MAX_RATE = 1_000_000;
+  private static final int MAX_RUNS = 1_000_000;
   private static final Pattern CONCURRENCY = Pattern.compile("([0-9]{1,6})(n?)");
 
   @Parameters(
@@ -59,8 +64,16 @@ final class RunOptions {
   @Option(
       names = {"--nodes", "--node-count"},
       paramLabel = "N",
+      converter = NodeCount.class,
       description = "The number of nodes (default: 5).")
   int nodes = 5;
+
+  @Option(
+      names = "--test-count",
+      paramLabel = "N",
+      description =
+          "Make so many runs, with consecutive seeds, until one does not hold (default: 1).")
+  int testCount = 1;
 
   @Option(
       names = "--time-limit",
@@ -186,7 +199,26 @@ final class RunOptions {
           "A new or empty folder for the run and its report (default: one in lockstep-runs).")
   Optional<Path> out = Optional.empty();
 
-  Manifest manifest(List<String> judgeOptions) throws InputException {
+  private final long randomSeed = new SplittableRandom().nextLong(1_000_000_000);
+
+  /** Also counts a list of names, which Maelstrom's {@code --nodes} takes. */
+  static final class NodeCount implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String text) {
+      if (text.matches("-?[0-9]{1,9}")) {
+        return Integer.valueOf(text);
+      }
+      List<String> names = List.of(text.split(",", -1));
+      if (!names.stream().allMatch(name -> name.strip().matches("n[0-9]+"))) {
+        throw new TypeConversionException("'" + text + "' is not a number of nodes");
+      }
+      return names.size();
+    }
+  }
+
+  /** Describes the run with this number, from 1. */
+  Manifest manifest(int run, List<String> judgeOptions) throws InputException {
+    require("--test-count", testCount, 1, MAX_RUNS);
     require("--nodes", nodes, 1, Manifest.MAX_NODES);
     require("--latency", latency, 0, 60_000);
     double seconds = timeout.orElse(Math.max(workload.equals("lin-kv") ? 1 : 5, latency / 100));
@@ -194,7 +226,7 @@ final class RunOptions {
         Manifest.VERSION,
         workload,
         nodes,
-        seed.orElseGet(() -> new SplittableRandom().nextLong(1_000_000_000)),
+        seed.orElse(randomSeed) + run - 1,
         millis("--timeout", seconds, 0.001),
         command(),
         judgeOptions,
@@ -233,23 +265,32 @@ final class RunOptions {
     }
   }
 
-  /** Returns the folder of the run, which is not created yet. */
-  RunFolder folder() throws InputException {
-    int number = 1;
-    while (Files.exists(numbered(number))) {
-      number++;
-    }
-    Path path = out.orElse(numbered(number));
-    String[] files = path.toFile().list();
-    if (Files.exists(path) && (files == null || files.length > 0)) {
-      throw InputException.in(path, "--out must be a new or empty folder")
-          .hint("A saved run is never overwritten; --judge judges it again.");
-    }
-    return new RunFolder(path);
+  /** Returns the folder in which, or below which, runs are saved. */
+  Path root() {
+    return out.orElse(Path.of("lockstep-runs"));
   }
 
-  private Path numbered(int number) {
-    return Path.of("lockstep-runs", workload + "-" + number);
+  /** Creates the folder of the run with this number, from 1. */
+  RunFolder createFolder(int run) throws InputException, IOException {
+    Path root = root();
+    String[] files = root.toFile().list();
+    if (run == 1 && out.isPresent() && Files.exists(root) && (files == null || files.length > 0)) {
+      throw InputException.in(root, "--out must be a new or empty folder")
+          .hint("A saved run is never overwritten; --judge judges it again.");
+    }
+    Files.createDirectories(root);
+    if (out.isPresent() && testCount == 1) {
+      return new RunFolder(root);
+    }
+    // Only the creation can tell that a name is free, since other commands may run beside this one.
+    int number = run;
+    while (true) {
+      try {
+        return new RunFolder(Files.createDirectory(root.resolve(workload + "-" + number)));
+      } catch (FileAlreadyExistsException taken) {
+        number++;
+      }
+    }
   }
 
   private List<String> command() throws InputException {

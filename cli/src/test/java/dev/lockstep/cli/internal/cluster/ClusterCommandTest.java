@@ -54,6 +54,20 @@ final class ClusterCommandTest {
   }
 
   @Test
+  void runs_are_repeated_with_the_next_seed_until_one_does_not_hold() throws IOException {
+    String script = INIT + "case $LOCKSTEP_NODE_DIR in */echo-2/*) exit;; esac" + SERVE;
+    CommandRun run =
+        ShellNode.run(folder, script, "--test-count=3", "--nodes=n1,n2", "--format=json");
+    JsonNode json = Json.MAPPER.readTree(run.out());
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(3);
+    assertThat(json.path("seed").asInt()).isEqualTo(2);
+    assertThat(json.path("nodes").asInt()).isEqualTo(2);
+    assertThat(folder.toFile().list()).containsExactlyInAnyOrder("echo-1", "echo-2");
+    assertThat(folder.resolve("echo-1/report.html")).exists();
+  }
+
+  @Test
   void a_run_in_which_nothing_succeeds_does_not_hold() {
     CommandRun run =
         ShellNode.run(
@@ -143,11 +157,14 @@ final class ClusterCommandTest {
         ShellNode.run(folder, INIT + sends + SERVE, "--spec=" + spec, "--mapping=" + mapping);
 
     assertThat(run.out()).as(run.err()).contains("history: holds", "messages: " + verdict);
+    assertThat(judge("--spec=" + spec).out()).as("keeps the mapping").isEqualTo(run.out());
   }
 
   @ParameterizedTest
   @CsvSource({
     "--nodes=0 sh, --nodes must be from 1 to 100",
+    "--nodes=five sh, not a number of nodes",
+    "--test-count=0 sh, --test-count must be",
     "--rate=NaN sh, --rate must be",
     "--concurrency=many sh, such as 10 or 2n",
     "--nemesis=fire sh, there is no fault",
