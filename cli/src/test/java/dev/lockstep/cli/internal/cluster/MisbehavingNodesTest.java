@@ -33,6 +33,9 @@ final class MisbehavingNodesTest {
           """
           echo hello => in line 3 of its standard output: hello
           echo '{} {}' => other than one JSON value
+          echo '{"x":NaN}' => (Non-standard token 'NaN') in line 3
+          printf '{"x":1%01000d}\\n' 0 => exceeds the maximum allowed (1000))
+          exit 0 => its last message is at line
           echo '[1]' => without an object as its body
           echo '{"src":"n0","dest":"n9","body":{}}' => whose dest is no node
           echo '{"dest":"n0","body":{}}' => whose src is no node

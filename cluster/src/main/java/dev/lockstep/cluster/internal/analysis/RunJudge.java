@@ -38,7 +38,20 @@ public final class RunJudge {
 
   /** Judges what the clients saw. */
   public Judgement history(Workload workload, Duration budget) {
-    return judge(() -> workload.judge(run.calls(), Names.nodes(run.manifest().nodes()), budget));
+    Judgement found =
+        judge(() -> workload.judge(run.calls(), Names.nodes(run.manifest().nodes()), budget));
+    List<Integer> lines = run.history().firstDifferingReplies();
+    if (found.verdict() != HistoryVerdict.HOLDS || lines.isEmpty()) {
+      return found;
+    }
+    // Both may be true, as of a read that was executed twice.
+    return new Judgement(
+        HistoryVerdict.INCONCLUSIVE,
+        "a request has two different replies, at lines %s and %s, and only the first was checked"
+            .formatted(lines.getFirst(), lines.getLast()),
+        List.of("Answer each request once, or repeat the same answer."),
+        lines,
+        found.warnings());
   }
 
   /** Returns the result of a check, unless the state of the run takes its meaning away. */
@@ -84,7 +97,9 @@ public final class RunJudge {
                 .flatMap(reply -> ErrorCode.of(reply.body()))
                 .filter(ANSWERS::contains)
                 .isPresent();
-    return isAnswered && Latencies.millis(call) <= run.manifest().timeoutMillis();
+    return isAnswered
+        && !run.history().wasGivenUp(call)
+        && Latencies.millis(call) <= run.manifest().timeoutMillis();
   }
 
   /** Returns why the run proves little; {@code expectsLeader} if elections should be part of it. */
@@ -92,7 +107,7 @@ public final class RunJudge {
     Statistics figures = run.statistics();
     List<String> gaps = new ArrayList<>();
     if (figures.ok() < FEW_SUCCESSES || figures.ok() < figures.operations() / 10) {
-      gaps.add(figures.ok() + " of " + figures.operations() + " operations succeeded");
+      gaps.add("only " + figures.ok() + " of the operations succeeded");
     }
     if (figures.faults().isEmpty()) {
       gaps.add("there was no fault");
@@ -101,6 +116,8 @@ public final class RunJudge {
           "another node took over "
               + (figures.takeovers() == 0 ? "at no time" : "only once")
               + ", so logs may never have conflicted");
+    } else if (run.logConflicts().areAbsent()) {
+      gaps.add("no two leaders sent conflicting entries");
     }
     List<String> warnings = new ArrayList<>();
     if (!gaps.isEmpty()) {
@@ -112,10 +129,10 @@ public final class RunJudge {
       warnings.add(
           "no node was killed; by default, that needs nodes that keep files in $LOCKSTEP_NODE_DIR");
     }
-    if (run.firstStrayReply() > 0) {
+    if (run.history().firstStrayReply() > 0) {
       warnings.add(
-          "messages to clients that answer no open request were ignored, the first at line "
-              + run.firstStrayReply());
+          "messages to clients that answer none of their requests were ignored, the first at line "
+              + run.history().firstStrayReply());
     }
     return warnings;
   }

@@ -1,6 +1,5 @@
 package dev.lockstep.cluster.internal.analysis;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cluster.internal.protocol.Call;
 import dev.lockstep.cluster.internal.protocol.Message;
 import dev.lockstep.cluster.internal.protocol.Names;
@@ -11,10 +10,7 @@ import dev.lockstep.history.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,14 +19,14 @@ public final class SavedRun {
 
   private final RunFolder folder;
   private final Manifest manifest;
-  private final Map<Long, Call> calls = new LinkedHashMap<>();
+  private final ClientHistory history = new ClientHistory();
+  private final LogConflicts logConflicts = new LogConflicts();
   private final List<RunEvent> clusterEvents = new ArrayList<>();
   private final SortedMap<String, Integer> faults = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
   private final boolean isDamaged;
   private int messages;
   private int serverMessages;
-  private int firstStrayReply;
   private long micros;
 
   /** Reads the run that {@code manifest} describes. */
@@ -58,32 +54,13 @@ public final class SavedRun {
     if (Names.isClient(message.src())) {
       Manifest.End end = manifest.end();
       boolean isFinal = end != null && message.line() > end.finalAfter();
-      calls.put(
-          message.body().path("msg_id").asLong(), new Call(message, Optional.empty(), isFinal));
+      history.addRequest(message, isFinal);
     } else if (Names.isClient(message.dest())) {
-      addReply(message);
+      history.addReply(message);
     } else if (!List.of(message.src(), message.dest()).contains(Names.SETUP_CLIENT)) {
       serverMessages++;
+      logConflicts.add(message.body());
     }
-  }
-
-  private void addReply(Message reply) {
-    long id = reply.body().path("in_reply_to").asLong();
-    Call call = calls.get(id);
-    if (call != null && call.reply().isEmpty() && call.request().src().equals(reply.dest())) {
-      calls.put(id, new Call(call.request(), Optional.of(reply), call.isFinal()));
-    } else if (firstStrayReply == 0 && (call == null || !repeats(reply, call))) {
-      firstStrayReply = reply.line();
-    }
-  }
-
-  /** A new leader may rightly give an answer again. */
-  private static boolean repeats(Message reply, Call call) {
-    return call.reply().map(SavedRun::content).equals(Optional.of(content(reply)));
-  }
-
-  private static ObjectNode content(Message reply) {
-    return reply.body().deepCopy().remove(List.of("msg_id", "text"));
   }
 
   private void addEvent(RunEvent event) {
@@ -107,7 +84,7 @@ public final class SavedRun {
 
   /** Returns the calls in the order of their requests. */
   public List<Call> calls() {
-    return List.copyOf(calls.values());
+    return history.calls();
   }
 
   /** Returns the events that do not concern a single message. */
@@ -125,9 +102,12 @@ public final class SavedRun {
     return isDamaged;
   }
 
-  /** Returns the line of the first message to a client that answers no open request, or 0. */
-  int firstStrayReply() {
-    return firstStrayReply;
+  ClientHistory history() {
+    return history;
+  }
+
+  LogConflicts logConflicts() {
+    return logConflicts;
   }
 
   /** Counts what has happened. */
@@ -136,7 +116,7 @@ public final class SavedRun {
         clusterEvents.stream().filter(event -> event.name().equals(RunEvent.TAKEOVER)).count();
     return new Statistics(
         micros / 1e6,
-        calls.size(),
+        calls().size(),
         count(Outcome.OK),
         count(Outcome.FAILED),
         count(Outcome.PENDING),
@@ -144,10 +124,10 @@ public final class SavedRun {
         serverMessages,
         takeovers,
         Collections.unmodifiableSortedMap(faults),
-        Latencies.of(calls.values()));
+        Latencies.of(calls()));
   }
 
   long count(Outcome outcome) {
-    return calls.values().stream().filter(call -> call.outcome() == outcome).count();
+    return calls().stream().filter(call -> call.outcome() == outcome).count();
   }
 }

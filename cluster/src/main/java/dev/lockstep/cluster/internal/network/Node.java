@@ -1,5 +1,6 @@
 package dev.lockstep.cluster.internal.network;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cluster.internal.process.ErrorLog;
@@ -248,7 +249,7 @@ public final class Node implements Closeable {
         message = Json.MAPPER.readTree(line.bytes());
       } catch (IOException | NumberFormatException e) {
         throw malformed(
-            number, line, "something other than one JSON value (logs belong on standard error)");
+            number, line, "something other than one JSON value (" + cause(line, e) + ")");
       }
       if (message.isMissingNode()) {
         return;
@@ -267,7 +268,19 @@ public final class Node implements Closeable {
 
     @Override
     public void failed(String text) {
-      throw problem(text);
+      throw problem(
+          text + (lastLine == 0 ? "" : " (its last message is at line " + lastLine + ")"));
+    }
+
+    /** In what is meant as a message, the mistake may lie beyond the excerpt. */
+    private static String cause(LineInput.Line line, Exception failure) {
+      return line.text().startsWith("{") && failure instanceof JsonProcessingException json
+          ? LineInput.excerpt(
+              json.getOriginalMessage()
+                  .replaceFirst(
+                      "(?s)(: enable | \\(start marker| \\(bound as| \\(of type).*|, from `.*`",
+                      ""))
+          : "logs belong on standard error";
     }
 
     private RunAbortedException malformed(long number, LineInput.Line line, String what) {

@@ -164,6 +164,7 @@ public final class Router {
     String caller = message.path("src").asText();
     ObjectNode request = (ObjectNode) message.path("body");
     ObjectNode reply = service.handle(caller, request);
+    limits.checkStored(packet, service.storedBytes());
     if (request.has("msg_id")) {
       reply.set("in_reply_to", request.get("msg_id"));
     }

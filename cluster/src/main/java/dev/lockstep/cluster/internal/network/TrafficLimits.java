@@ -12,6 +12,7 @@ final class TrafficLimits {
 
   private static final long MAX_BYTES = 2L << 30;
   private static final long MAX_BYTES_IN_FLIGHT = 128 << 20;
+  private static final long MAX_STORED_BYTES = 128 << 20;
 
   /** The checkers keep these in memory. */
   private static final long MAX_CLIENT_BYTES = 128 << 20;
@@ -45,6 +46,14 @@ final class TrafficLimits {
     require(bytes <= MAX_BYTES, "more than 2 GiB of messages");
     require(bytesInFlight <= MAX_BYTES_IN_FLIGHT, "more than 128 MiB in flight");
     require(clientBytes <= MAX_CLIENT_BYTES, "more than 128 MiB of requests and replies");
+  }
+
+  void checkStored(Packet request, long storedBytes) {
+    if (storedBytes > MAX_STORED_BYTES) {
+      throw new RunAbortedException(
+          "%s flooded %s at line %s: it stores more than 128 MiB"
+              .formatted(request.from(), request.to(), request.line()));
+    }
   }
 
   private void require(boolean isKept, String limit) {

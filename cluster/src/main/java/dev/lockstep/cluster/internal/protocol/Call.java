@@ -5,10 +5,10 @@ import dev.lockstep.history.Outcome;
 import java.util.Optional;
 
 /**
- * A client's request with its first reply, even one that came after the timeout.
+ * A client's request with its reply, even one that came after the timeout.
  *
  * @param request from a client, whose calls never overlap, to a node
- * @param reply empty if there was none
+ * @param reply the first that tells the outcome, or else an indefinite error, or empty
  * @param isFinal whether it was sent after the recovery
  */
 public record Call(Message request, Optional<Message> reply, boolean isFinal) {

@@ -7,4 +7,9 @@ public interface Service {
 
   /** Returns the body of the reply, without {@code in_reply_to}; an error if the request is bad. */
   ObjectNode handle(String sender, ObjectNode request);
+
+  /** Returns the size of its keys and their last values, as JSON. */
+  default long storedBytes() {
+    return 0;
+  }
 }

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cluster.internal.protocol.Bodies;
 import dev.lockstep.cluster.internal.protocol.ErrorCode;
+import dev.lockstep.cluster.internal.protocol.Json;
 import dev.lockstep.cluster.internal.protocol.Service;
 import dev.lockstep.history.Value;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The requests read, write and cas. A subclass decides which version of a key they meet. */
@@ -25,6 +28,14 @@ abstract class KeyValueStore implements Service {
   /** The reply to a request, and the value that it writes, if any. */
   record Effect(ObjectNode reply, @Nullable JsonNode written) {}
 
+  private final Map<Value, Integer> bytesByKey = new HashMap<>();
+  private long storedBytes;
+
+  @Override
+  public final long storedBytes() {
+    return storedBytes;
+  }
+
   @Override
   public final ObjectNode handle(String sender, ObjectNode request) {
     List<String> fields = FIELDS.get(request.path("type").asText());
@@ -36,7 +47,15 @@ abstract class KeyValueStore implements Service {
         return ErrorCode.MALFORMED_REQUEST.body("the request has no field '" + field + "'");
       }
     }
-    return execute(sender, Bodies.value(request.path("key")), request);
+    Value key = Bodies.value(request.path("key"));
+    ObjectNode reply = execute(sender, key, request);
+    String type = reply.path("type").asText();
+    if (type.equals("write_ok") || type.equals("cas_ok")) {
+      JsonNode value = request.path(type.equals("cas_ok") ? "to" : "value");
+      int bytes = Json.bytes(request.path("key")).length + Json.bytes(value).length;
+      storedBytes += bytes - Objects.requireNonNullElse(bytesByKey.put(key, bytes), 0);
+    }
+    return reply;
   }
 
   abstract ObjectNode execute(String sender, Value key, ObjectNode request);

@@ -46,12 +46,13 @@ final class LastWriteWinsStore extends KeyValueStore {
   @Override
   ObjectNode execute(String sender, Value key, ObjectNode request) {
     now++;
-    Replicas replicas = keys.computeIfAbsent(key, absent -> new Replicas());
+    Replicas replicas = keys.getOrDefault(key, new Replicas());
     exchange(replicas);
     int replica = random.nextInt(REPLICAS);
     Version version = replicas.versions.get(replica);
     Effect effect = effect(request, version.value());
     if (effect.written() != null) {
+      keys.put(key, replicas);
       long timestamp = Math.max(version.timestamp() + 1, now + random.nextInt(CLOCK_SKEW));
       replicas.versions.set(replica, new Version(timestamp, replica, effect.written()));
     }

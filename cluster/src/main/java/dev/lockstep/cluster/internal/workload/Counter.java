@@ -67,6 +67,26 @@ final class Counter extends ConvergingWorkload {
     if (values.size() > 1) {
       findings.notConverged("the final reads differ: " + values);
     }
+    if (minDelta >= 0) {
+      checkEarlierReads(calls, reads, findings);
+    }
+  }
+
+  /** An add that a client has seen must stay, even if it was never acknowledged. */
+  private static void checkEarlierReads(
+      List<Call> calls, Collection<Call> reads, Findings findings) {
+    List<Call> all = Calls.acknowledged(calls, "read");
+    for (Call last : reads) {
+      all.stream()
+          .filter(read -> !read.isFinal() && value(read) > value(last))
+          .findFirst()
+          .ifPresent(
+              read ->
+                  findings.notConverged(
+                      "%s has %s, but the reply at line %s had %s"
+                          .formatted(
+                              nameOf(last), value(last), Calls.reply(read).line(), value(read))));
+    }
   }
 
   private static void checkRanges(List<Call> calls, Findings findings) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,16 @@ class ServicesTest {
           .doesNotContain(0);
       assertThat(readsAfterWrites(service(name, seed))).isEqualTo(reads);
     }
+  }
+
+  @Test
+  void aStoreCountsTheLastValueOfEachKey() {
+    Service store = new SequentialStore(0, new SplittableRandom(1));
+    store.handle("n0", Bodies.of("write").put("key", 1).put("value", 12345));
+    store.handle("n0", Bodies.of("write").put("key", 2).put("value", 1));
+    store.handle("n0", Bodies.of("cas").put("key", 1).put("from", 12345).put("to", 12));
+    store.handle("n0", Bodies.of("cas").put("key", 2).put("from", 0).put("to", 12345));
+    assertThat(store.storedBytes()).isEqualTo(3 + 2);
   }
 
   @Test

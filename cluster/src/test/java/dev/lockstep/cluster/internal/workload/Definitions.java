@@ -30,7 +30,7 @@ record Definitions(List<Call> calls) {
       case "g-set" -> set("add", "element", "value");
       case "kafka" -> kafka();
       case "lin-kv" -> verdict(!hasOrder(calls, Map.of()), true);
-      default -> counter();
+      default -> counter(workload.equals("g-counter"));
     };
   }
 
@@ -62,7 +62,7 @@ record Definitions(List<Call> calls) {
                         .allMatch(read -> elements.apply(last).containsAll(elements.apply(read)))));
   }
 
-  private HistoryVerdict counter() {
+  private HistoryVerdict counter(boolean onlyGrows) {
     boolean violated =
         ok("read")
             .anyMatch(
@@ -77,6 +77,8 @@ record Definitions(List<Call> calls) {
                 all("add").filter(add -> add.outcome() != Outcome.FAILED),
                 add -> add.outcome() == Outcome.PENDING)
             .stream()
+            .filter(
+                sum -> !onlyGrows || ok("read").allMatch(read -> got(read, "value").asInt() <= sum))
             .anyMatch(sum -> atEachNode("read", last -> got(last, "value").asInt() == sum)));
   }
 

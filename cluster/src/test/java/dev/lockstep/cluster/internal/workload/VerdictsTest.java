@@ -48,6 +48,7 @@ class VerdictsTest {
           g-counter | malformed | add delta:1 >; !read > value:1.5
           g-counter | all nodes | add delta:1 >; add delta:2 > code:1000; !read > value:3.0
           g-counter | the final read | add delta:1 >; add delta:2 > code:13; !read > value:2
+          g-counter | the final read | add delta:1 >; add delta:2 > code:13; read > value:3; !read > value:1
           g-counter | out-of-range | add delta:1 >; add delta:2 > code:14; !read > value:3
           lin-kv | not-linearizable | write key:0,value:1 >; read key:0 > code:20
           lin-kv | not-linearizable | write key:0,value:1 >; cas key:0,from:1,to:2 > code:22

@@ -1,0 +1,74 @@
+package dev.lockstep.cluster.internal.analysis;
+
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.ErrorCode;
+import dev.lockstep.cluster.internal.protocol.Message;
+import dev.lockstep.history.Outcome;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Pairs each request of a client with the first reply that tells its outcome. */
+final class ClientHistory {
+
+  private final Map<Long, Call> calls = new LinkedHashMap<>();
+  private final BitSet requestsWithIndefiniteError = new BitSet();
+  private List<Integer> firstDifferingReplies = List.of();
+  private int firstStrayReply;
+
+  void addRequest(Message request, boolean isFinal) {
+    calls.put(request.body().path("msg_id").asLong(), new Call(request, Optional.empty(), isFinal));
+  }
+
+  void addReply(Message reply) {
+    long id = reply.body().path("in_reply_to").asLong();
+    Call call = calls.get(id);
+    if (call == null || !call.request().src().equals(reply.dest())) {
+      firstStrayReply = firstStrayReply == 0 ? reply.line() : firstStrayReply;
+      return;
+    }
+    boolean isDefinite = Call.outcomeOf(reply.body()) != Outcome.PENDING;
+    if (call.outcome() == Outcome.PENDING) {
+      calls.put(id, new Call(call.request(), Optional.of(reply), call.isFinal()));
+      if (!isDefinite) {
+        requestsWithIndefiniteError.set(call.request().line());
+      }
+    } else if (isDefinite && firstDifferingReplies.isEmpty()) {
+      Message first = call.reply().orElseThrow();
+      if (!repeats(reply, first)) {
+        firstDifferingReplies = List.of(first.line(), reply.line());
+      }
+    }
+  }
+
+  /** A new leader may rightly give an answer again. */
+  private static boolean repeats(Message reply, Message first) {
+    return first.isError()
+        ? ErrorCode.of(first.body()).equals(ErrorCode.of(reply.body()))
+        : Bodies.value(first.body().deepCopy().without("msg_id"))
+            .equals(Bodies.value(reply.body().deepCopy().without("msg_id")));
+  }
+
+  /** Returns the calls in the order of their requests. */
+  List<Call> calls() {
+    return List.copyOf(calls.values());
+  }
+
+  /** Says whether an indefinite error made the client give up, whatever came after it. */
+  boolean wasGivenUp(Call call) {
+    return requestsWithIndefiniteError.get(call.request().line());
+  }
+
+  /** Returns the lines of two definite replies to one request that differ, or no lines. */
+  List<Integer> firstDifferingReplies() {
+    return firstDifferingReplies;
+  }
+
+  /** Returns the line of the first message to a client that answers none of its requests, or 0. */
+  int firstStrayReply() {
+    return firstStrayReply;
+  }
+}

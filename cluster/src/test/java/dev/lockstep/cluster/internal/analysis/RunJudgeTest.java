@@ -1,0 +1,92 @@
+package dev.lockstep.cluster.internal.analysis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cluster.internal.protocol.Workload;
+import dev.lockstep.cluster.internal.store.Journal;
+import dev.lockstep.cluster.internal.store.Manifest;
+import dev.lockstep.cluster.internal.store.RunEvent;
+import dev.lockstep.cluster.internal.store.RunFolder;
+import dev.lockstep.cluster.internal.workload.WorkloadOptions;
+import dev.lockstep.cluster.internal.workload.Workloads;
+import dev.lockstep.history.HistoryVerdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class RunJudgeTest {
+
+  private RunFolder folder;
+  private Journal journal;
+
+  @BeforeEach
+  void begin(@TempDir Path path) throws IOException {
+    folder = new RunFolder(path);
+    journal =
+        new Journal(folder, new Manifest(1, "echo", 2, 1, 1, List.of(), List.of(), null), () -> 0);
+  }
+
+  /** A reply is the text of an echo, or the code of an error. */
+  @ParameterizedTest
+  @CsvSource({
+    "right right, HOLDS, HOLDS",
+    "right 13, HOLDS, HOLDS",
+    "0 right, HOLDS, VIOLATED",
+    "11 11, HOLDS, VIOLATED",
+    "0 13 wrong, VIOLATED, VIOLATED",
+    "wrong right, VIOLATED, HOLDS",
+    "right right wrong, INCONCLUSIVE, HOLDS",
+    "right 11, INCONCLUSIVE, HOLDS",
+    "11 right, INCONCLUSIVE, VIOLATED"
+  })
+  void a_history_holds_only_if_each_reply_is_checked(
+      String replies, HistoryVerdict history, HistoryVerdict availability) throws IOException {
+    call(1, "right");
+    call(2, replies);
+    RunJudge judge = end();
+    Workload echo = Workloads.create("echo", WorkloadOptions.DEFAULT);
+
+    assertThat(judge.history(echo, Duration.ofMinutes(5)).verdict()).isEqualTo(history);
+    assertThat(judge.availability(1).verdict()).isEqualTo(availability);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 2, false", "1, 1, true", "2, 2, true"})
+  void elections_without_conflicting_entries_exercise_little(int previous, int term, boolean warns)
+      throws IOException {
+    journal.event("partition", "n0");
+    journal.event(RunEvent.TAKEOVER, "n0");
+    send("n0", "n1", "{'prev_log_index':0,'entries':[{'term':1},{'term':1}]}");
+    journal.event(RunEvent.TAKEOVER, "n1");
+    send("n1", "n0", "{'prev_log_index':%s,'entries':[{'term':%s}]}".formatted(previous, term));
+
+    assertThat(end().warnings(true).getFirst().contains("conflicting entries")).isEqualTo(warns);
+  }
+
+  private void call(int id, String replies) {
+    send("c1", "n0", "{'type':'echo','echo':'right','msg_id':" + id + "}");
+    for (String reply : replies.split(" ", -1)) {
+      String rest =
+          reply.matches("[0-9]+") ? "'error','code':" + reply : "'echo_ok','echo':'" + reply + "'";
+      send(
+          "n0",
+          "c1",
+          "{'msg_id':%s,'in_reply_to':%s,'type':%s}".formatted(journal.lines(), id, rest));
+    }
+  }
+
+  private void send(String src, String dest, String body) {
+    journal.message(src, src, dest, body.replace('\'', '"').getBytes(UTF_8));
+  }
+
+  private RunJudge end() throws IOException {
+    journal.end(List.of(), journal.lines());
+    return new RunJudge(new SavedRun(folder, folder.readManifest()));
+  }
+}
