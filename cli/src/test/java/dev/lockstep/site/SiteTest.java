@@ -107,7 +107,7 @@ class SiteTest {
     Project project = Project.around(catalog, catalog.protocols());
     JavaCode code = JavaCode.read(project);
 
-    for (Protocol protocol : catalog.protocols().stream().filter(Protocol::hasCode).toList()) {
+    for (Protocol protocol : catalog.protocols().stream().filter(catalog::hasCode).toList()) {
       assertThat(Pairs.of(project, protocol, code).modules())
           .as(protocol.name())
           .flatExtracting(Pairs.Side::pairs)

@@ -65,7 +65,7 @@ class ProtocolCodeTest {
     assertThat(Bindings.all().stream().map(Binding::protocol))
         .containsExactlyInAnyOrderElementsOf(
             Catalog.load().protocols().stream()
-                .filter(Protocol::hasCode)
+                .filter(Catalog.load()::hasCode)
                 .map(Protocol::name)
                 .toList());
     assertThat(ServiceLoader.load(SubjectFactory.class)).isEmpty();

@@ -46,7 +46,7 @@ class SelectionTest {
               List<Model> quick = Level.QUICK.models(protocol);
               assertThat(quick)
                   .singleElement()
-                  .matches(model -> model.conform() == protocol.hasCode());
+                  .matches(model -> model.conform() == Catalog.load().hasCode(protocol));
               assertThat(Level.CI.models(protocol)).containsAll(quick);
               assertThat(Level.LONG.models(protocol)).isEqualTo(protocol.models());
             });

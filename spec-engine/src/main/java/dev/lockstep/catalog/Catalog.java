@@ -1,5 +1,6 @@
 package dev.lockstep.catalog;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.catalog.internal.ModuleForLogs;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,11 +17,13 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,12 +53,15 @@ public final class Catalog {
   private static @Nullable Catalog packed;
 
   private final SequencedMap<String, Protocol> protocols;
+  private final Set<String> withoutCode;
   private final ProtocolNames names;
   private final Extensions extensions;
   private final ClassLoader resources;
 
-  private Catalog(SortedMap<String, Protocol> protocols, ClassLoader resources) {
-    this.extensions = new Extensions(protocols);
+  private Catalog(
+      SortedMap<String, Protocol> protocols, Set<String> withoutCode, ClassLoader resources) {
+    this.withoutCode = withoutCode;
+    this.extensions = new Extensions(protocols, withoutCode);
     this.protocols = extensions.complete();
     this.names = new ProtocolNames(this.protocols);
     this.resources = resources;
@@ -98,16 +104,21 @@ public final class Catalog {
    */
   static Catalog load(ClassLoader resources) {
     SortedMap<String, Protocol> protocols = new TreeMap<>();
+    Set<String> withoutCode = new HashSet<>();
     try {
       for (URL root : Collections.list(resources.getResources(ROOT))) {
         for (Map.Entry<String, byte[]> file : read(root, FILE, 3).entrySet()) {
-          Protocol protocol = ModelsFile.parse(file.getKey(), file.getValue());
+          JsonNode tree = ModelsFile.tree(file.getKey(), file.getValue());
+          Protocol protocol = ModelsFile.parse(file.getKey(), tree);
+          if (!ModelsFile.hasCode(file.getKey(), tree)) {
+            withoutCode.add(protocol.name());
+          }
           if (protocols.putIfAbsent(protocol.name(), protocol) != null) {
             throw new IllegalStateException("two protocols are called " + protocol.name());
           }
         }
       }
-      return new Catalog(protocols, resources);
+      return new Catalog(protocols, withoutCode, resources);
     } catch (IOException e) {
       throw new UncheckedIOException("the specs on the class path cannot be read", e);
     } catch (IllegalStateException e) {
@@ -132,7 +143,7 @@ public final class Catalog {
   public List<Protocol> withExtensions(Protocol protocol) {
     return protocols().stream()
         .filter(
-            other -> other.equals(protocol) || (other.hasCode() && bases(other).contains(protocol)))
+            other -> other.equals(protocol) || (hasCode(other) && bases(other).contains(protocol)))
         .toList();
   }
 
@@ -361,6 +372,14 @@ public final class Catalog {
       throw new UncheckedIOException("the files of " + protocol.name() + " cannot be read", e);
     }
     throw new IllegalArgumentException("not a protocol of this catalog: " + protocol.name());
+  }
+
+  /**
+   * Says whether {@code protocol} has Java of its own. A spec that only judges other people's code
+   * is more abstract than its bases: it has their modules, but not their constants or diagram.
+   */
+  public boolean hasCode(Protocol protocol) {
+    return !withoutCode.contains(protocol.name());
   }
 
   /** Says whether the folder of {@code protocol} has its {@link Protocol#proofModule}. */

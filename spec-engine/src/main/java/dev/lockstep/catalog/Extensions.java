@@ -6,12 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
 
 /** Which protocol extends which. */
 final class Extensions {
 
   private final SortedMap<String, Protocol> protocols;
+  private final Set<String> withoutCode;
 
   /**
    * Checks what the protocols say they extend.
@@ -19,7 +21,8 @@ final class Extensions {
    * @throws IllegalStateException if one extends a protocol that there is not, or itself by way of
    *     others
    */
-  Extensions(SortedMap<String, Protocol> protocols) {
+  Extensions(SortedMap<String, Protocol> protocols, Set<String> withoutCode) {
+    this.withoutCode = withoutCode;
     this.protocols = protocols;
     for (Protocol protocol : protocols.values()) {
       check(protocol, protocol, List.of(protocol.name()));
@@ -80,7 +83,7 @@ final class Extensions {
     Protocol whole = protocol;
     for (String name : protocol.bases()) {
       Protocol base = complete.get(name);
-      whole = base == null ? whole : whole.on(base);
+      whole = base == null || withoutCode.contains(protocol.name()) ? whole : whole.on(base);
     }
     complete.put(protocol.name(), whole);
     protocols.values().stream()

@@ -41,8 +41,16 @@ final class ModelsFile {
    * @throws IllegalStateException if it is malformed
    */
   static Protocol parse(String path, byte[] text) {
+    return parse(path, tree(path, text));
+  }
+
+  static Protocol parse(String path, JsonNode file) {
+    return new ModelsFile(path).protocol(file);
+  }
+
+  static JsonNode tree(String path, byte[] text) {
     try {
-      return new ModelsFile(path).protocol(JSON.readTree(text));
+      return JSON.readTree(text);
     } catch (IOException e) {
       throw new IllegalStateException(path + " is not JSON: " + e.getMessage(), e);
     }
@@ -130,8 +138,7 @@ final class ModelsFile {
             new TreeMap<>(words(node, "unbroken")),
             bases.stream().skip(1).toList(),
             optionalText(node, "about").orElse(""),
-            aliases(node),
-            hasCode(node));
+            aliases(node));
     if (!path.equals(protocol.file())) {
       throw new IllegalStateException(
           path + " names itself " + protocol.chapter() + "/" + protocol.name());
@@ -139,7 +146,8 @@ final class ModelsFile {
     return protocol;
   }
 
-  private boolean hasCode(JsonNode node) {
+  /** Says whether the protocol of the file at {@code path} has Java of its own. */
+  static boolean hasCode(String path, JsonNode node) {
     JsonNode code = node.path("code");
     if (!code.isMissingNode() && !code.isBoolean()) {
       throw new IllegalStateException(path + ": \"code\" is true or false, not " + code);
@@ -177,7 +185,7 @@ final class ModelsFile {
 
   /** An extension cannot define what its base defines already, such as {@code Spec}. */
   private String specification(JsonNode node, List<String> bases) {
-    if (node.has("specification") || bases.isEmpty() || !hasCode(node)) {
+    if (node.has("specification") || bases.isEmpty() || !hasCode(path, node)) {
       return node.has("specification") ? text(node, "specification") : "Spec";
     }
     throw new IllegalStateException(

@@ -29,9 +29,6 @@ import java.util.stream.Stream;
  * @param otherBases the names of further protocols that it extends
  * @param about what it does, in a few words; may be empty
  * @param aliases other names under which people know it, the most usual first
- * @param hasCode false for a spec that judges other people's code and has no Java of its own. Such
- *     a spec is more abstract than its bases: it has their modules, but not their constants or
- *     diagram
  */
 public record Protocol(
     String name,
@@ -48,8 +45,7 @@ public record Protocol(
     SortedMap<String, String> unbroken,
     List<String> otherBases,
     String about,
-    List<String> aliases,
-    boolean hasCode) {
+    List<String> aliases) {
 
   /** Copies the collections. */
   public Protocol {
@@ -58,42 +54,6 @@ public record Protocol(
     unbroken = Collections.unmodifiableSortedMap(new TreeMap<>(unbroken));
     otherBases = List.copyOf(otherBases);
     aliases = List.copyOf(aliases);
-  }
-
-  /** A protocol that has code. */
-  public Protocol(
-      String name,
-      String chapter,
-      int chapterNumber,
-      String title,
-      String spec,
-      String specification,
-      Optional<String> base,
-      SortedMap<String, String> substitutions,
-      Optional<String> problem,
-      Optional<Diagram> diagram,
-      List<Model> models,
-      SortedMap<String, String> unbroken,
-      List<String> otherBases,
-      String about,
-      List<String> aliases) {
-    this(
-        name,
-        chapter,
-        chapterNumber,
-        title,
-        spec,
-        specification,
-        base,
-        substitutions,
-        problem,
-        diagram,
-        models,
-        unbroken,
-        otherBases,
-        about,
-        aliases,
-        /* hasCode= */ true);
   }
 
   /** A protocol that extends one other at most, and whose properties can all be broken. */
@@ -165,9 +125,6 @@ public record Protocol(
 
   /** Returns this protocol with what it has from one that it extends. */
   Protocol on(Protocol extended) {
-    if (!hasCode) {
-      return this;
-    }
     SortedMap<String, String> all = new TreeMap<>(extended.substitutions);
     all.putAll(substitutions);
     return new Protocol(

@@ -6,7 +6,7 @@ import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
-import dev.lockstep.tlc.Wording;
+import dev.lockstep.tlc.internal.explanation.Wording;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,6 +41,7 @@ public final class SpecFiles implements AutoCloseable {
   private final SortedSet<String> inherited;
   private final Optional<AuxiliaryInvariants> invariants;
   private final List<WalkModel> walks;
+  private final boolean hasCode;
 
   /** Those that were read: many models are like the same one. */
   private final Map<SpecSource, Configuration> configurations = new ConcurrentHashMap<>();
@@ -49,6 +50,7 @@ public final class SpecFiles implements AutoCloseable {
     this.protocol = protocol;
     try {
       this.invariants = ModelsFile.invariants(protocol, modelsFile);
+      this.hasCode = ModelsFile.hasCode(protocol.file(), modelsFile);
       this.walks = ModelsFile.walks(protocol, modelsFile);
     } catch (IllegalStateException e) {
       throw CatalogException.of(e);
@@ -185,9 +187,9 @@ public final class SpecFiles implements AutoCloseable {
       }
     }
     String reasons = Wording.MODULE + ".tla";
-    if (!protocol.hasCode() && !Files.exists(directory.resolve(reasons))) {
+    if (!hasCode && !Files.exists(directory.resolve(reasons))) {
       Files.writeString(
-          target.resolve(reasons), PackedFile.text(Wording.class, "modules/" + reasons));
+          target.resolve(reasons), PackedFile.text(PackedFile.class, "modules/" + reasons));
     }
     for (Model model :
         Stream.concat(protocol.models().stream(), walks.stream().map(WalkModel::model)).toList()) {

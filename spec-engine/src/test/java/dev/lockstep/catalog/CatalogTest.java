@@ -56,7 +56,7 @@ final class CatalogTest {
       files.write(out);
     }
 
-    assertThat(wire.hasCode()).isFalse();
+    assertThat(Catalog.load().hasCode(wire)).isFalse();
     assertThat(wire.substitutions()).isEmpty();
     assertThat(out.resolve("Raft.tla")).exists();
     assertThat(out.resolve("Reasons.tla")).exists();

@@ -41,12 +41,14 @@ final class Expander {
   private final Meter meter;
   private final ActionFilter hiddenActions;
   private final @Nullable LatitudeSteps latitude;
+  private final UnsupportedSteps unsupported;
 
   Expander(Spec spec, Observations observations, SearchOptions options, Meter meter) {
     this.spec = spec;
     this.observations = observations;
     this.options = options;
     this.meter = meter;
+    this.unsupported = new UnsupportedSteps(spec);
     this.hiddenActions = new HiddenFilter(options.hidden());
     this.latitude =
         spec instanceof SpecWithLatitude wider ? new LatitudeSteps(wider, observations) : null;
@@ -62,6 +64,10 @@ final class Expander {
     public boolean wants(String name, List<TlaValue> arguments) {
       return wantsName(name);
     }
+  }
+
+  UnsupportedSteps unsupported() {
+    return unsupported;
   }
 
   /** Returns the nodes of the initial states. */
@@ -202,6 +208,7 @@ final class Expander {
           return before.agrees(target);
         };
     List<SpecStep> steps = spec.successors(node.searched(), call, agrees);
+    unsupported.note(node.searched(), call, event, !steps.isEmpty());
     for (SpecStep step : steps) {
       sink.accept(after(node, step.action(), event, step.target(), number));
     }
@@ -223,7 +230,9 @@ final class Expander {
       throws SpecException, OutOfBudgetException {
     boolean last = calls.size() == 1;
     boolean taken = false;
-    for (SpecStep step : successors.of(node.searched(), calls.getFirst())) {
+    List<SpecStep> steps = successors.of(node.searched(), calls.getFirst());
+    unsupported.note(node.searched(), calls.getFirst(), event, !steps.isEmpty());
+    for (SpecStep step : steps) {
       meter.step(event, number);
       if (!last || before.agrees(step.target())) {
         Node next = after(node, step.action(), event, step.target(), number);
@@ -286,7 +295,9 @@ final class Expander {
       throws SpecException, OutOfBudgetException {
     List<Node> found = new ArrayList<>();
     for (Node node : nodes) {
-      for (SpecStep step : spec.successors(node.searched(), actions)) {
+      List<SpecStep> steps = spec.successors(node.searched(), actions);
+      unsupported.note(node.searched(), actions, event, !steps.isEmpty());
+      for (SpecStep step : steps) {
         meter.step(event, number);
         if (!reached.isSettled(step.target())) {
           Node next = after(node, step.action(), null, step.target(), number);

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param reached the nodes after that many events; of one witness only, if {@code witnessOnly}
  * @param peak the most nodes after any number of events
  * @param examined how many steps of the spec were compared with the log
- * @param budget the budget that ran out, in a sentence
+ * @param budget the budget that ran out, in a sentence; with another ending, the step that the spec
+ *     cannot judge, so that the run is not violated
  * @param witnessOnly whether it stopped at the first behaviour that agrees with all events
  * @param exchangeable names that were treated as exchangeable: the nodes stand for those that
  *     differ from them only in these names
@@ -61,5 +62,11 @@ public record Outcome(
   /** Returns all nodes that were reached. */
   public List<Node> nodes() {
     return reached.stream().flatMap(group -> group.nodes().stream()).toList();
+  }
+
+  /** Returns this outcome with the reason why it shows no violation. */
+  Outcome inconclusive(String reason) {
+    return new Outcome(
+        ending, matched, reached, peak, examined, Optional.of(reason), witnessOnly, exchangeable);
   }
 }

@@ -81,7 +81,23 @@ public final class Search {
   /** Searches the whole run. */
   public Outcome run(Schedule schedule, Collection<SpecState> initialStates)
       throws TraceException, SpecException {
-    return new Attempt(schedule).run(initialStates, Long.MAX_VALUE);
+    Attempt attempt = new Attempt(schedule);
+    Outcome outcome = attempt.run(initialStates, Long.MAX_VALUE);
+    boolean hasFailed =
+        switch (outcome.ending()) {
+          case BLOCKED -> true;
+          case EXHAUSTED -> false;
+          case ACCEPTED, STOPPED ->
+              outcome.nodes().stream().allMatch(node -> node.broken().isPresent());
+        };
+    return hasFailed
+        ? attempt
+            .expander
+            .unsupported()
+            .reason(options.maxTime())
+            .map(outcome::inconclusive)
+            .orElse(outcome)
+        : outcome;
   }
 
   /** Searches the first {@code events} events of the run. */

@@ -24,7 +24,7 @@ public final class Advice {
       case Reason.UnknownArgument ignored ->
           "log the values of the spec's constants, or translate them with --mapping, or add the"
               + " value to the constant in the configuration.";
-      case Reason.NotEnabled step when step.wording().isPresent() ->
+      case Reason.NotEnabled step when EventLines.wording(step).isPresent() ->
           "look at what the implementation did at these lines, and whether the log has all events"
               + " from the start, in their order.";
       case Reason.NotEnabled step when Offer.isIn(step.note()) ->

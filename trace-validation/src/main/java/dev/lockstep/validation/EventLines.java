@@ -1,7 +1,7 @@
 package dev.lockstep.validation;
 
 import dev.lockstep.tlc.Spec;
-import dev.lockstep.tlc.Wording;
+import dev.lockstep.tlc.internal.explanation.Wording;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Origin;
@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Where the latest events of a run stand, so that a spec's reasons can cite them. A log may be a
@@ -59,41 +60,44 @@ final class EventLines {
 
   /** Returns the reason against an event, with text for its {@code LineOf} and {@code ThisLine}. */
   Reason resolve(Reason reason, TraceEvent event) {
-    if (!(reason instanceof Reason.NotEnabled step) || step.wording().isEmpty()) {
+    if (!(reason instanceof Reason.NotEnabled step)) {
       return reason;
     }
     return new Reason.NotEnabled(
         step.call(),
-        step.conjuncts(),
-        step.note(),
-        step.wording()
-            .map(
-                words ->
-                    new Wording(
-                        words.parts().stream().map(part -> resolve(part, event.origin())).toList(),
-                        words.unsupported())));
+        step.conjuncts().stream().map(guard -> resolve(guard, event.origin())).toList(),
+        step.note());
   }
 
-  private TlaValue resolve(TlaValue part, Origin here) {
-    if (!(part instanceof TlaValue.RecordOf line
-        && line.fields().get("lineOfAction") instanceof TlaValue.Str action)) {
-      return part;
-    }
-    if (action.value().isEmpty()) {
-      return TlaValue.of(text(here, here));
-    }
-    Map<String, TlaValue> wanted =
-        line.fields().get("arguments") instanceof TlaValue.RecordOf some ? some.fields() : Map.of();
-    List<String> parameters = spec.actions().getOrDefault(action.value(), List.of());
-    return TlaValue.of(
-        calls.stream()
-            .filter(call -> call.action().equals(action.value()) && fits(call, parameters, wanted))
-            .map(Call::origin)
-            // The search reads ahead.
-            .filter(origin -> !origin.file().equals(here.file()) || origin.line() <= here.line())
-            .findFirst()
-            .map(origin -> text(origin, here))
-            .orElse("an earlier line"));
+  private Reason.FalseConjunct resolve(Reason.FalseConjunct guard, Origin here) {
+    return Wording.of(guard.conjunct())
+        .map(words -> words.at(here.line(), (action, wanted) -> lineOf(action, wanted, here)))
+        .map(
+            words ->
+                new Reason.FalseConjunct(
+                    words.on(guard.conjunct()),
+                    guard.falseIn(),
+                    guard.candidates(),
+                    guard.instance()))
+        .orElse(guard);
+  }
+
+  /** Returns the spec's own words for a reason: those of its first false guard. */
+  static Optional<Wording> wording(Reason reason) {
+    return reason instanceof Reason.NotEnabled step
+        ? step.conjuncts().stream().findFirst().flatMap(guard -> Wording.of(guard.conjunct()))
+        : Optional.empty();
+  }
+
+  private Optional<String> lineOf(String action, Map<String, TlaValue> wanted, Origin here) {
+    List<String> parameters = spec.actions().getOrDefault(action, List.of());
+    return calls.stream()
+        .filter(call -> call.action().equals(action) && fits(call, parameters, wanted))
+        .map(Call::origin)
+        // The search reads ahead.
+        .filter(origin -> !origin.file().equals(here.file()) || origin.line() <= here.line())
+        .findFirst()
+        .map(origin -> text(origin, here));
   }
 
   private static boolean fits(Call call, List<String> parameters, Map<String, TlaValue> wanted) {

@@ -8,7 +8,6 @@ import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.Wording;
 import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.value.TlaValue;
@@ -187,18 +186,8 @@ final class FalseGuards {
                 .toList(),
             sorted.isEmpty()
                 ? "all its guards hold, but what it says about the next state cannot be met"
-                : note,
-            wording(candidates, sorted.stream().findFirst().map(Seen::candidate))),
+                : note),
         sorted.stream().findFirst().map(one -> one.candidate().node()));
-  }
-
-  /** If the spec cannot judge one of the candidates, the event may be that one. */
-  private static Optional<Wording> wording(List<Candidate> all, Optional<Candidate> shown) {
-    return all.stream()
-        .flatMap(candidate -> candidate.explanation().wording().stream())
-        .filter(Wording::unsupported)
-        .findFirst()
-        .or(() -> shown.flatMap(candidate -> candidate.explanation().wording()));
   }
 
   /** How much a guard lacks: its notes list what is missing, so the shortest lack least. */

@@ -3,7 +3,7 @@ package dev.lockstep.validation;
 import dev.lockstep.observation.Difference;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Conjunct;
-import dev.lockstep.tlc.Wording;
+import dev.lockstep.tlc.internal.explanation.Wording;
 import dev.lockstep.trace.TraceEvent;
 import java.util.List;
 import java.util.Optional;
@@ -16,11 +16,6 @@ public sealed interface Reason {
 
   /** Returns one sentence for people. */
   String sentence();
-
-  /** Returns the spec's own words for it, if it has some. */
-  default Optional<Wording> wording() {
-    return Optional.empty();
-  }
 
   /**
    * The spec has no action of that name.
@@ -71,19 +66,11 @@ public sealed interface Reason {
    * @param call the action as logged
    * @param conjuncts the guards that are false, the one that is false most often first
    * @param note what is worth saying besides; may be empty
-   * @param wording the spec's own words for it, which are then the sentence
    */
-  record NotEnabled(
-      String call, List<FalseConjunct> conjuncts, String note, Optional<Wording> wording)
-      implements Reason {
+  record NotEnabled(String call, List<FalseConjunct> conjuncts, String note) implements Reason {
     /** Copies the conjuncts. */
     public NotEnabled {
       conjuncts = List.copyOf(conjuncts);
-    }
-
-    /** Creates a reason without words of the spec. */
-    public NotEnabled(String call, List<FalseConjunct> conjuncts, String note) {
-      this(call, conjuncts, note, Optional.empty());
     }
 
     @Override
@@ -93,7 +80,9 @@ public sealed interface Reason {
 
     @Override
     public String sentence() {
-      return wording.map(Wording::sentence).orElseGet(() -> call + " is not enabled");
+      return EventLines.wording(this)
+          .map(Wording::sentence)
+          .orElseGet(() -> call + " is not enabled");
     }
   }
 

@@ -119,7 +119,7 @@ public final class RunSpecs implements AutoCloseable {
       throw new UncheckedIOException(Catalog.origin(file) + ": " + e.getMessage(), e);
     }
     Optional<String> base = files.protocol().base();
-    if (own.isPresent() || base.isEmpty() || !files.protocol().hasCode()) {
+    if (own.isPresent() || base.isEmpty() || !catalog.hasCode(files.protocol())) {
       return own;
     }
     try (SpecFiles extended = catalog.extract(catalog.protocol(base.get()))) {

@@ -10,8 +10,8 @@ import dev.lockstep.search.Search;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
-import dev.lockstep.tlc.Wording;
 import dev.lockstep.tlc.internal.TimeLimit;
+import dev.lockstep.tlc.internal.explanation.Wording;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
@@ -170,14 +170,14 @@ final class Stops {
       List<String> exchangeable,
       Validation.Prefix prefix)
       throws SpecException {
-    // With a spec that words its reasons, the verdict depends on the reason.
+    // With a spec that words its reasons, the words are all that a user gets.
     Explained explained =
         isWorded
             ? explain(event, number, nodes, exchangeable)
             : TimeLimit.within(timeLeft(), () -> explain(event, number, nodes, exchangeable))
                 .orElseGet(() -> unexplained(event));
     Diagnosis.Allowed allowed =
-        explained.reason().wording().isPresent()
+        EventLines.wording(explained.reason()).isPresent()
             ? new Diagnosis.Allowed(List.of(), true)
             : TimeLimit.within(
                     Collections.min(List.of(timeLeft(), TIME_FOR_ALLOWED)),
@@ -223,7 +223,7 @@ final class Stops {
   static Optional<String> unsupported(Reason reason) {
     return reason instanceof Reason.OrderImpossible order
         ? order.blocked().stream().flatMap(next -> unsupported(next.reason()).stream()).findFirst()
-        : reason.wording().filter(Wording::unsupported).map(Wording::sentence);
+        : EventLines.wording(reason).filter(Wording::unsupported).map(Wording::sentence);
   }
 
   /** Says for which other states {@code asked} stand. */

@@ -227,16 +227,17 @@ public final class Validator {
       return switch (outcome.ending()) {
         case EXHAUSTED ->
             result(Verdict.INCONCLUSIVE, outcome, stops.furthest(outcome, schedule, names()));
-        case BLOCKED -> blocked(outcome, stops.blocked(outcome, schedule, names()));
+        case BLOCKED -> failed(outcome, stops.blocked(outcome, schedule, names()));
         case ACCEPTED, STOPPED ->
             holds(outcome)
                 ? result(Verdict.HOLDS, outcome, Optional.empty())
-                : result(Verdict.VIOLATED, outcome, Optional.of(stops.broken(outcome)));
+                : failed(outcome, stops.broken(outcome));
       };
     }
 
-    private Validation blocked(Outcome outcome, Validation.Stop stop) {
-      Optional<String> unsupported = Stops.unsupported(stop.reason());
+    private Validation failed(Outcome outcome, Validation.Stop stop) {
+      // The words of the stop come first, since they can cite earlier lines.
+      Optional<String> unsupported = Stops.unsupported(stop.reason()).or(outcome::budget);
       return unsupported.isPresent()
           ? result(Verdict.INCONCLUSIVE, outcome, Optional.empty(), unsupported)
           : result(Verdict.VIOLATED, outcome, Optional.of(stop));

@@ -4,7 +4,7 @@ import dev.lockstep.catalog.Nearest;
 import dev.lockstep.search.Outcome;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.Wording;
+import dev.lockstep.tlc.internal.explanation.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package dev.lockstep.validation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.search.Hidden;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecSource;
@@ -12,6 +13,8 @@ import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +29,9 @@ class WordedReasonsTest {
       VARIABLE sold
       Init == sold = {}
       Sell(who, seat) == (GUARD) /\\ sold' = sold \\cup {seat}
-      Next == \\E who \\in STRING, seat \\in Nat : Sell(who, seat)
+      Refund == Supported(2 \\notin sold, <<"no refund before ", ThisLine>>) /\\ UNCHANGED sold
+      Wait == UNCHANGED sold
+      Next == Refund \\/ Wait \\/ \\E who \\in STRING, seat \\in 1..3 : Sell(who, seat)
       ====
       """;
 
@@ -39,6 +44,8 @@ class WordedReasonsTest {
       {"action":"Sell","args":["joe",3]}
       """;
 
+  @TempDir Path directory;
+
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
@@ -49,28 +56,57 @@ class WordedReasonsTest {
           \\A s \\in sold : Require(s # seat, <<LineOf("Sell", [seat |-> s])>>) ; VIOLATED ; line 3
           seat \\in sold => Require(FALSE, <<LineOf("Sell", [seat |-> 3])>>) ; VIOLATED ; an earlier line
           Require(seat \\notin sold, "unsaid") \\/ seat = 0 ; VIOLATED ; is not enabled
+          Supported(seat \\notin sold, "either") \\/ seat = 0 ; INCONCLUSIVE ; either
+          \\E s \\in {seat} : Supported(s \\notin sold, "some") /\\ sold' = sold \\cup {s} ; INCONCLUSIVE ; some
           Supported(seat \\notin sold, "no resale") ; INCONCLUSIVE ; no resale
           Supported(seat \\notin sold, <<seat \\div 0>>) ; INCONCLUSIVE ; cannot be evaluated
           """)
-  void the_false_guard_gives_verdict_and_sentence(
-      String guard, Verdict verdict, String sentence, @TempDir Path directory) throws Exception {
+  void the_false_guard_gives_verdict_and_sentence(String guard, Verdict verdict, String sentence)
+      throws Exception {
+    Validation found = validate(guard, LOG, SearchOptions.DEFAULT);
+
+    assertThat(found.verdict()).isEqualTo(verdict);
+    assertThat(found.matched()).isEqualTo(2);
+    assertThat(sentence(found)).endsWith(sentence);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Refund, INCONCLUSIVE, no refund before line 4", "Wait, VIOLATED, taken"})
+  void a_hidden_step_that_cannot_be_judged_may_explain_the_log(
+      String hidden, Verdict verdict, String sentence) throws Exception {
+    Validation found =
+        validate(
+            "Require(seat \\notin sold, \"taken\")",
+            LOG,
+            SearchOptions.DEFAULT.withHidden(new Hidden(new TreeSet<>(List.of(hidden)), 1)));
+
+    assertThat(found.verdict()).isEqualTo(verdict);
+    assertThat(sentence(found)).isEqualTo(sentence);
+  }
+
+  @Test
+  void so_may_another_reading_of_an_earlier_event() throws Exception {
+    Validation found =
+        validate(
+            "Supported(seat < 3, ThisLine) /\\ seat \\notin sold",
+            LOG.replace("\"bob\",2", "\"bob\",null"),
+            SearchOptions.DEFAULT);
+
+    assertThat(found.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(sentence(found)).isEqualTo("line 3");
+  }
+
+  private static String sentence(Validation found) {
+    return found.stopped().map(stop -> stop.reason().sentence()).or(found::exhausted).orElseThrow();
+  }
+
+  private Validation validate(String guard, String text, SearchOptions options) throws Exception {
     Files.writeString(directory.resolve("Seats.tla"), MODULE.replace("GUARD", guard));
     try (Spec spec =
             Spec.load(
                 new SpecSource("Seats", List.of(directory), "Seats.cfg", "INIT Init NEXT Next"));
-        TraceReader log = TraceReader.of("log", new ByteArrayInputStream(LOG.getBytes(UTF_8)))) {
-      Validation found =
-          new Validator(spec, SearchOptions.DEFAULT).validate(log, log.nextRun().orElseThrow());
-
-      assertThat(found.verdict()).isEqualTo(verdict);
-      assertThat(found.matched()).isEqualTo(2);
-      assertThat(
-              found
-                  .stopped()
-                  .map(stop -> stop.reason().sentence())
-                  .or(found::exhausted)
-                  .orElseThrow())
-          .endsWith(sentence);
+        TraceReader log = TraceReader.of("log", new ByteArrayInputStream(text.getBytes(UTF_8)))) {
+      return new Validator(spec, options).validate(log, log.nextRun().orElseThrow());
     }
   }
 }

@@ -123,7 +123,7 @@ final class CatalogOverview {
   /** The first of the protocols that this one extends, and whose names its own begins with. */
   private Optional<Protocol> family(Protocol protocol) {
     return catalog.bases(protocol).stream()
-        .filter(base -> protocol.hasCode() && protocol.name().startsWith(base.name() + "-"))
+        .filter(base -> catalog.hasCode(protocol) && protocol.name().startsWith(base.name() + "-"))
         .reduce((nearer, farther) -> farther);
   }
 

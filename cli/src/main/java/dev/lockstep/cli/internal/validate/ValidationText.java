@@ -10,6 +10,7 @@ import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
+import dev.lockstep.tlc.internal.explanation.Wording;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
@@ -150,13 +151,19 @@ final class ValidationText {
     if (!initial) {
       printPrefix(stop.prefix());
     }
-    if (!initial && stop.reason().wording().isEmpty()) {
+    if (!initial && !isWorded(stop.reason())) {
       printState(stop, validation);
       if (!(stop.reason() instanceof Reason.InvariantBroken)) {
         printAllowed(stop);
       }
     }
     lines.accept("  What to do: " + Advice.of(stop.reason()));
+  }
+
+  private static boolean isWorded(Reason reason) {
+    return reason instanceof Reason.NotEnabled step
+        && !step.conjuncts().isEmpty()
+        && Wording.of(step.conjuncts().getFirst().conjunct()).isPresent();
   }
 
   /**
@@ -216,7 +223,7 @@ final class ValidationText {
                   .map(nearest -> "    Did you mean " + nearest + "?")
                   .orElseGet(() -> "    Its actions: " + String.join(", ", unknown.known())));
       case Reason.UnknownArgument ignored -> {}
-      case Reason.NotEnabled worded when worded.wording().isPresent() ->
+      case Reason.NotEnabled worded when isWorded(worded) ->
           worded
               .conjuncts()
               .forEach(guard -> lines.accept("    false: " + heading(guard.conjunct())));

@@ -4,15 +4,16 @@ import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.Wording;
 import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
 import dev.lockstep.tlc.engine.internal.evaluation.TlcValues;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
+import dev.lockstep.tlc.internal.explanation.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
@@ -46,11 +47,15 @@ public final class Explainer {
   private final FastTool tool;
   private final TlcValues values;
   private final NextRelation next;
+  private final boolean isWorded;
 
   public Explainer(FastTool tool, TlcValues values, NextRelation next) {
     this.tool = tool;
     this.values = values;
     this.next = next;
+    this.isWorded =
+        Stream.of(tool.getSpecProcessor().getModuleTbl().getModuleNodes())
+            .anyMatch(module -> module.getName().toString().equals(Wording.MODULE));
   }
 
   public List<ActionExplanation> explain(TLCState state, ActionFilter filter) throws SpecException {
@@ -61,8 +66,7 @@ public final class Explainer {
         (leaf, context, path) -> {
           Instance instance = new Instance(state);
           boolean enabled = instance.examine(leaf, context);
-          explanations.add(
-              new ActionExplanation(path.action(), instance.conjuncts, enabled, instance.wording));
+          explanations.add(new ActionExplanation(path.action(), instance.conjuncts, enabled));
         });
     return List.copyOf(explanations);
   }
@@ -79,8 +83,6 @@ public final class Explainer {
 
     /** The conjuncts about the next state that stand before the guard that is being looked at. */
     private final List<Bound> skipped = new ArrayList<>();
-
-    private Optional<Wording> wording = Optional.empty();
 
     Instance(TLCState state) {
       this.state = state;
@@ -151,11 +153,20 @@ public final class Explainer {
     }
 
     private Conjunct falseGuard(Bound guard, GuardScore progress) {
-      Optional<WordedGuards.Worded> worded = new WordedGuards(formulas).in(guard);
-      wording = worded.map(WordedGuards.Worded::wording);
-      return worded.isPresent()
-          ? descriptions.plain(worded.get().condition(), false, List.of(), progress)
-          : descriptions.falseOne(guard, List.of(), progress);
+      return wordedGuards()
+          .flatMap(guards -> guards.in(guard))
+          .map(worded -> describe(worded, progress))
+          .orElseGet(() -> descriptions.falseOne(guard, List.of(), progress));
+    }
+
+    private Optional<WordedGuards> wordedGuards() {
+      return isWorded ? Optional.of(new WordedGuards(formulas)) : Optional.empty();
+    }
+
+    private Conjunct describe(WordedGuards.Worded worded, GuardScore progress) {
+      return worded
+          .wording()
+          .on(descriptions.plain(worded.condition(), false, List.of(), progress));
     }
 
     private GuardScore held() {
@@ -167,7 +178,11 @@ public final class Explainer {
         Bound formula = skipped.get(index);
         try {
           if (formulas.satisfying(skipped.subList(0, index + 1)) == null) {
-            return descriptions.falseOne(formula, skipped.subList(0, index), held());
+            Optional<WordedGuards.Worded> unsupported =
+                wordedGuards().flatMap(guards -> guards.unsupportedIn(formula));
+            return unsupported.isPresent()
+                ? describe(unsupported.get(), held())
+                : descriptions.falseOne(formula, skipped.subList(0, index), held());
           }
         } catch (RuntimeException | StackOverflowError e) {
           return descriptions.plain(

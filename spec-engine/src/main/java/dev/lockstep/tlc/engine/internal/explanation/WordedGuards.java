@@ -1,13 +1,15 @@
 package dev.lockstep.tlc.engine.internal.explanation;
 
-import dev.lockstep.tlc.Wording;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.Bound;
 import dev.lockstep.tlc.engine.internal.syntax.Branch;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import dev.lockstep.tlc.internal.explanation.Wording;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
@@ -28,7 +30,7 @@ final class WordedGuards {
     this.formulas = formulas;
   }
 
-  /** Looks into a false formula about the state, as far as one part is to blame for it. */
+  /** Looks into a false formula, as far as one part is to blame for it. */
   Optional<Worded> in(Bound guard) {
     try {
       for (Bound part = guard; part != null; part = falsePart(part)) {
@@ -36,10 +38,13 @@ final class WordedGuards {
             && call.getArgs().length == 2
             && call.getOperator() instanceof OpDefNode definition
             && isGuard(definition.getSource())) {
+          if (!formulas.speaksOfNext(part) && formulas.truth(call, part.context())) {
+            break;
+          }
           return Optional.of(
               new Worded(
                   new Bound(call.getArgs()[0], part.context()),
-                  new Wording(
+                  Wording.of(
                       parts(call.getArgs()[1], part.context()),
                       definition.getSource().getName().toString().equals("Supported"))));
         }
@@ -50,18 +55,38 @@ final class WordedGuards {
     return Optional.empty();
   }
 
+  /** Finds a false {@code Supported} in a formula, which may speak of the next state. */
+  Optional<Worded> unsupportedIn(Bound formula) {
+    return formulas.speaksOfNext(formula) || !formulas.truth(formula.node(), formula.context())
+        ? in(formula).filter(worded -> worded.wording().unsupported())
+        : Optional.empty();
+  }
+
+  /** Of a part about the next state, only its guards can be asked. */
+  private boolean isToBlame(Bound part) {
+    return formulas.speaksOfNext(part)
+        ? unsupportedIn(part).isPresent()
+        : !formulas.truth(part.node(), part.context());
+  }
+
+  /**
+   * No single alternative is the reason of a violation, but one that cannot be judged is enough.
+   */
+  private boolean isUnsupported(Bound alternative) {
+    return unsupportedIn(alternative).isPresent();
+  }
+
   private static boolean isGuard(OpDefNode definition) {
     return List.of("Require", "Supported").contains(definition.getName().toString())
         && Wording.MODULE.equals(definition.getLocation().source());
   }
 
   /** A mistake in the words must not change the verdict. */
-  private List<TlaValue> parts(SemanticNode reason, Context context) {
+  private TlaValue parts(SemanticNode reason, Context context) {
     try {
-      TlaValue value = formulas.value(reason, context);
-      return value instanceof TlaValue.SequenceOf parts ? parts.elements() : List.of(value);
+      return formulas.value(reason, context);
     } catch (RuntimeException | StackOverflowError e) {
-      return List.of(TlaValue.of("the reason at " + reason.getLocation() + " cannot be evaluated"));
+      return TlaValue.of("the reason at " + reason.getLocation() + " cannot be evaluated");
     }
   }
 
@@ -72,7 +97,10 @@ final class WordedGuards {
     }
     Context context = formula.context();
     return switch (ReadScope.opcode(call)) {
-      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> falseConjunct(call, context);
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
+          firstOperand(call, context, this::isToBlame);
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->
+          firstOperand(call, context, this::isUnsupported);
       case ToolGlobals.OPCODE_implies -> new Bound(call.getArgs()[1], context);
       case ToolGlobals.OPCODE_ite ->
           SourceText.of(call.getArgs()[2]).equals("FALSE")
@@ -80,18 +108,19 @@ final class WordedGuards {
               ? new Bound(call.getArgs()[0], context)
               : takenBranch(call, context);
       case ToolGlobals.OPCODE_case -> takenBranch(call, context);
-      case ToolGlobals.OPCODE_bf -> falseBinding(call, context);
+      case ToolGlobals.OPCODE_bf -> firstBinding(call, context, this::isToBlame);
+      case ToolGlobals.OPCODE_be -> firstBinding(call, context, this::isUnsupported);
       default -> null;
     };
   }
 
-  private @Nullable Bound falseConjunct(OpApplNode conjunction, Context context) {
-    for (SemanticNode conjunct : conjunction.getArgs()) {
-      if (!formulas.truth(conjunct, context)) {
-        return new Bound(conjunct, context);
-      }
-    }
-    return null;
+  private static @Nullable Bound firstOperand(
+      OpApplNode junction, Context context, Predicate<Bound> wanted) {
+    return Stream.of(junction.getArgs())
+        .map(operand -> new Bound(operand, context))
+        .filter(wanted)
+        .findFirst()
+        .orElse(null);
   }
 
   private @Nullable Bound takenBranch(OpApplNode choice, Context context) {
@@ -104,11 +133,12 @@ final class WordedGuards {
     return null;
   }
 
-  private @Nullable Bound falseBinding(OpApplNode quantifier, Context context) {
+  private @Nullable Bound firstBinding(
+      OpApplNode quantifier, Context context, Predicate<Bound> wanted) {
     SemanticNode body = quantifier.getArgs()[0];
     IContextEnumerator bindings = formulas.bindings(quantifier, context);
     for (Context next = bindings.nextElement(); next != null; next = bindings.nextElement()) {
-      if (!formulas.truth(body, next)) {
+      if (wanted.test(new Bound(body, next))) {
         return new Bound(body, next);
       }
     }

@@ -1,10 +1,10 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
 import dev.lockstep.tlc.PackedFile;
-import dev.lockstep.tlc.Wording;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.operators.SequenceOperators;
 import dev.lockstep.tlc.engine.internal.operators.SetOperators;
+import dev.lockstep.tlc.internal.explanation.Wording;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

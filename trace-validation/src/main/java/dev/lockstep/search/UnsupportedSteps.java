@@ -1,0 +1,108 @@
+package dev.lockstep.search;
+
+import dev.lockstep.observation.EventFilter;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.TimeLimit;
+import dev.lockstep.tlc.internal.explanation.Wording;
+import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.ValuePattern;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Finds out whether a false {@code Supported} has cut off a way of one search. The run may have
+ * gone that way, so it is not violated if all others fail. Asking the spec why a step is refused is
+ * slow, so that waits until they have failed.
+ */
+final class UnsupportedSteps {
+
+  private static final int MAX_TRIED = 20_000;
+
+  private static final String UNKNOWN =
+      "no behaviour agrees with the log, but it leaves too many steps open to see whether the spec"
+          + " can judge them all; log more";
+
+  private record Tried(SpecState state, ActionFilter actions, long line) {}
+
+  private final Spec spec;
+  private final boolean isWorded;
+  private final List<Tried> tried = new ArrayList<>();
+  private boolean areTooMany;
+
+  UnsupportedSteps(Spec spec) {
+    this.spec = spec;
+    this.isWorded = spec.imports(Wording.MODULE);
+  }
+
+  /**
+   * Notes that {@code actions} were tried at or before {@code event}, and whether one was taken.
+   */
+  void note(SpecState state, ActionFilter actions, TraceEvent event, boolean taken) {
+    if (!isWorded || areTooMany || (taken && isOneInstance(actions))) {
+      return;
+    }
+    tried.add(new Tried(state, actions, event.line()));
+    if (tried.size() > MAX_TRIED) {
+      areTooMany = true;
+      tried.clear();
+    }
+  }
+
+  /** Returns why the failure of the search is no violation, if there is such a reason. */
+  Optional<String> reason(Duration limit) throws SpecException {
+    if (tried.isEmpty()) {
+      return areTooMany ? Optional.of(UNKNOWN) : Optional.empty();
+    }
+    return TimeLimit.within(limit, this::latest).orElse(Optional.of(UNKNOWN));
+  }
+
+  private Optional<String> latest() throws SpecException {
+    for (Tried step : tried.reversed()) {
+      Optional<Wording> words =
+          spec.explain(step.state(), step.actions()).stream()
+              .flatMap(instance -> instance.conjuncts().stream())
+              .flatMap(guard -> Wording.of(guard).stream())
+              .filter(Wording::unsupported)
+              .findFirst();
+      if (words.isPresent()) {
+        return Optional.of(
+            words.get().at(step.line(), (action, arguments) -> Optional.empty()).sentence());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isOneInstance(ActionFilter actions) {
+    if (!(actions instanceof EventFilter(LoggedCall call))) {
+      return false;
+    }
+    if (call.arguments().isEmpty()) {
+      return spec.actions().getOrDefault(call.action(), List.of()).isEmpty();
+    }
+    List<LoggedValue> arguments = call.arguments().get();
+    return IntStream.range(0, arguments.size())
+        .allMatch(
+            index ->
+                !(arguments.get(index) instanceof LoggedValue.Nothing)
+                    || (call.like().containsKey(index) && isOneValue(call.like().get(index))));
+  }
+
+  private static boolean isOneValue(ValuePattern pattern) {
+    return switch (pattern) {
+      case ValuePattern.Is ignored -> true;
+      case ValuePattern.Listed list ->
+          list.elements().stream().allMatch(UnsupportedSteps::isOneValue);
+      case ValuePattern.RecordOf record ->
+          record.fields().values().stream().allMatch(UnsupportedSteps::isOneValue);
+      default -> false;
+    };
+  }
+}
