@@ -113,9 +113,8 @@ public final class RunJudge {
       gaps.add("there was no fault");
     } else if (expectsLeader && figures.takeovers() < FEW_TAKEOVERS) {
       gaps.add(
-          "another node took over "
-              + (figures.takeovers() == 0 ? "at no time" : "only once")
-              + ", so logs may never have conflicted");
+          (figures.takeovers() == 0 ? "no" : "only one")
+              + " takeover was noticed, so logs may never have conflicted");
     } else if (run.logConflicts().areAbsent()) {
       gaps.add("no two leaders sent conflicting entries");
     }
