@@ -5,7 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The stream from which a state machine reads a snapshot. Closing it does nothing. */
+/**
+ * The stream from which a state machine reads a snapshot. As with a file, a read is short and
+ * nothing is available only at the end: code that relies on this would lose state without a sign.
+ * Closing it does nothing.
+ */
 final class SnapshotInput extends InputStream {
 
   private final InputStream file;
@@ -26,11 +30,20 @@ final class SnapshotInput extends InputStream {
 
   @Override
   public int read(byte[] bytes, int offset, int length) throws IOException {
+    int count = rememberingFailure(() -> file.readNBytes(bytes, offset, length));
+    size += count;
+    return count == 0 && length > 0 ? -1 : count;
+  }
+
+  @Override
+  public int available() throws IOException {
+    return rememberingFailure(file::available);
+  }
+
+  private int rememberingFailure(Tasks.Work<Integer> work) throws IOException {
     try {
       tasks.checkRunning();
-      int count = file.read(bytes, offset, length);
-      size += Math.max(0, count);
-      return count;
+      return work.run();
     } catch (IOException e) {
       failure = e;
       throw e;

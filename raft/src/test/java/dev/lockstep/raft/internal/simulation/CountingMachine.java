@@ -1,6 +1,7 @@
 package dev.lockstep.raft.internal.simulation;
 
 import dev.lockstep.raft.internal.apply.Application;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -45,7 +46,12 @@ final class CountingMachine implements Application {
 
   @Override
   public void restore(InputStream in) throws IOException {
-    byte[] image = in.readAllBytes();
+    // As much code for files does it.
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    while (in.available() > 0) {
+      all.write(in.readNBytes(in.available()));
+    }
+    byte[] image = all.toByteArray();
     count = ByteBuffer.wrap(image).getInt();
     if (!Arrays.equals(image, image(count))) {
       throw new IOException("the snapshot differs from what was written");
