@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
@@ -51,6 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class RaftNode implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
+  private static final int CALLBACK_SECONDS = 5;
 
   private final String threadName;
   private final Map<Worker, SerialThread> workers = new EnumMap<>(Worker.class);
@@ -142,7 +144,8 @@ public final class RaftNode implements AutoCloseable {
 
   /**
    * Stops the node, and waits until its port and directory are free, which includes a running call
-   * of the state machine. Open calls fail. The node stays a member, and can be started again.
+   * of the state machine. It waits up to 5 s more for the callbacks of {@link #stopped}. Open calls
+   * fail. The node stays a member, and can be started again.
    */
   @Override
   public void close() {
@@ -177,6 +180,8 @@ public final class RaftNode implements AutoCloseable {
       cause = Objects.requireNonNullElse(failure, e);
     }
 
+    // A callback may wait for the thread that closes, as System.exit waits for a shutdown hook.
+    var unused = released.completeOnTimeout(null, CALLBACK_SECONDS, TimeUnit.SECONDS);
     if (cause == null) {
       stopped.complete(null);
     } else {

@@ -17,7 +17,10 @@ public interface StateMachine {
   @FunctionalInterface
   interface Snapshot {
 
-    /** Writes the state. Called at most once, by another thread, while commands are applied. */
+    /**
+     * Writes the state. Called at most once, by another thread, while commands are applied. Flush
+     * or close any stream that you put around {@code out}.
+     */
     void writeTo(OutputStream out) throws IOException;
   }
 
@@ -33,13 +36,16 @@ public interface StateMachine {
   byte[] apply(byte[] command);
 
   /**
-   * Answers a query without changing the state. An exception fails this query alone.
+   * Answers a query without changing the state. Whatever it throws fails this query alone.
    *
    * @return the result for the client, of at most 4 MiB
    */
   byte[] query(byte[] query);
 
-  /** Returns the present state, as a copy or a view that later commands do not change. */
+  /**
+   * Returns the present state, as a copy or a view that later commands and {@link #restore} do not
+   * change.
+   */
   Snapshot snapshot();
 
   /** Replaces the whole state by what a {@link Snapshot} of this or another node wrote. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -136,6 +137,7 @@ final class RaftNodeTest {
   void an_exception_fails_a_query_alone_but_stops_the_node_in_a_command() throws Exception {
     RaftNode node = start(builder("a").members(members("a")));
     assertRejected(node.query(new byte[0]), "BufferUnderflowException");
+    assertRejected(node.query(number(-1)), "StackOverflowError");
     assertThatThrownBy(node.submit(new byte[0])::join)
         .hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThatThrownBy(node.stopped()::join).hasMessageContaining("StateMachine.apply threw");
@@ -153,6 +155,17 @@ final class RaftNodeTest {
     b.complete(start(builder("b").members(members("a", "b"))));
     assertThat(other.join()).isEqualTo(number(2));
     assertThatThrownBy(own::join).hasMessageContaining("thenCompose");
+  }
+
+  @Test
+  void close_returns_although_a_callback_of_stopped_waits_for_it() throws Exception {
+    RaftNode node = start(builder("a").join(address("a")));
+    CompletableFuture<Boolean> returned =
+        new CompletableFuture<Boolean>().completeOnTimeout(false, 1, TimeUnit.MINUTES);
+    CompletableFuture<Boolean> callback = node.stopped().thenApply(nothing -> returned.join());
+    node.close();
+    returned.complete(true);
+    assertThat(callback.join()).isTrue();
   }
 
   @Test
@@ -237,6 +250,9 @@ final class RaftNodeTest {
 
   /** A command is added; a query says how long its result is to be. */
   private static final class Counter implements StateMachine {
+    /** More than a chunk of the file. */
+    private static final int PADDING = 70_000;
+
     private long sum;
 
     @Override
@@ -247,18 +263,23 @@ final class RaftNodeTest {
 
     @Override
     public byte[] query(byte[] query) {
+      if (Arrays.equals(query, number(-1))) {
+        throw new StackOverflowError();
+      }
       return Arrays.copyOf(number(sum), (int) ByteBuffer.wrap(query).getLong());
     }
 
     @Override
     public StateMachine.Snapshot snapshot() {
-      byte[] copy = number(sum);
+      byte[] copy = Arrays.copyOf(number(sum), Long.BYTES + PADDING);
       return out -> out.write(copy);
     }
 
     @Override
     public void restore(InputStream in) throws IOException {
       sum = new DataInputStream(in).readLong();
+      assertThat(in.read(new byte[PADDING])).isEqualTo(PADDING);
+      assertThat(in.read()).isEqualTo(-1);
     }
   }
 }

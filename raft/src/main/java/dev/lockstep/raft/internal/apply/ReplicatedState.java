@@ -46,7 +46,7 @@ public final class ReplicatedState {
   /** Applies a committed request, and gives its answers to the client. */
   public void apply(Request request, Consumer<ClientFrame> client) {
     if (request.operation() == Operation.OPEN_SESSION) {
-      byte[] id = new Encoder().number(sessions.open()).toBytes();
+      byte[] id = new Encoder().number(sessions.open(request.sequence())).toBytes();
       client.accept(new Reply(request.id(), 0, List.of(Result.done(id))));
       return;
     }
@@ -99,7 +99,8 @@ public final class ReplicatedState {
     try {
       return checked(
           requireNonNull(application.query(query), "it returned null"), Result::rejected);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
+      // Errors too: if the node stopped, the client would take the query to each next leader.
       LOG.debug("a query failed", e);
       return Result.rejected("StateMachine.query failed: %.1000s".formatted(e));
     }

@@ -20,6 +20,7 @@ final class Sessions {
 
   private static final long MAX_BYTES = 4 * Session.MAX_BYTES;
   private static final int VERSION = 1;
+  private static final long MAX_STEP = (1 << 24) - 3;
 
   private final int maxSessions;
   private final LinkedHashMap<Long, Session> byLastUse = new LinkedHashMap<>();
@@ -31,9 +32,15 @@ final class Sessions {
     this.maxSessions = maxSessions;
   }
 
-  /** Returns the number of a new session. No number is given twice. */
-  long open() {
-    put(++opened, new Session());
+  /**
+   * Returns the number of a new session. No number is given twice.
+   *
+   * @param nonce of the client, so that a cluster that is restored from a backup gives other
+   *     numbers than the first time, which running clients still use
+   */
+  long open(long nonce) {
+    opened += 1 + nonce % MAX_STEP;
+    put(opened, new Session());
     return opened;
   }
 
