@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ public final class Client {
       int batchBytes) {}
 
   private static final long MAX_OPEN_BYTES = 32 << 20;
+  private static final long MAX_UNREAD_BYTES = 48 << 20;
 
   /** In the place of the id of a request for a session: ask again at the next tick. */
   private static final long REFUSED = -1;
@@ -56,6 +58,7 @@ public final class Client {
   private final LeaderConnection leader;
   private final Map<Operation, Pipeline> pipelines = new EnumMap<>(Operation.class);
   private List<Call> ended = new ArrayList<>();
+  private final AtomicLong unreadBytes = new AtomicLong();
   private long lastId;
   private long sessionRequest;
   private boolean stopped;
@@ -171,6 +174,12 @@ public final class Client {
 
   private void advance() {
     takeArrived();
+    if (unreadBytes.get() > MAX_UNREAD_BYTES) {
+      // A later tick connects again.
+      leader.leave("was left, because 48 MiB of results wait for a slow callback");
+      deliver();
+      return;
+    }
     for (Pipeline pipeline : pipelines.values()) {
       if (!pipeline.isIdle()) {
         leader.connect();
@@ -181,8 +190,9 @@ public final class Client {
         && sessionRequest == 0
         && leader.hasRoom(Long.MAX_VALUE)) {
       sessionRequest = ++lastId;
+      long nonce = loop.nanos() & Long.MAX_VALUE;
       leader.send(
-          new ClientFrame.Request(Operation.OPEN_SESSION, sessionRequest, 0, 0, 0, List.of()));
+          new ClientFrame.Request(Operation.OPEN_SESSION, sessionRequest, 0, nonce, 0, List.of()));
     }
     deliver();
   }
@@ -191,7 +201,14 @@ public final class Client {
     if (!ended.isEmpty()) {
       List<Call> calls = ended;
       ended = new ArrayList<>();
-      callbacks.execute(() -> runCallbacks(calls));
+      long bytes =
+          calls.stream().mapToLong(call -> requireNonNull(call.result).value().length).sum();
+      unreadBytes.addAndGet(bytes);
+      callbacks.execute(
+          () -> {
+            runCallbacks(calls);
+            unreadBytes.addAndGet(-bytes);
+          });
     }
   }
 

@@ -42,6 +42,7 @@ final class LeaderConnection implements Receiver {
   private long heardNanos;
   private int attempts;
   private int silences;
+  private long incarnation = ClientFrame.NO_INCARNATION;
 
   LeaderConnection(
       EventLoop loop, Client.Connector connector, Client.Options options, Listener listener) {
@@ -92,6 +93,11 @@ final class LeaderConnection implements Receiver {
     }
   }
 
+  void leave(String problem) {
+    problems.put(target, problem);
+    close();
+  }
+
   void close() {
     if (connection != null) {
       connection.close();
@@ -128,6 +134,16 @@ final class LeaderConnection implements Receiver {
   }
 
   private void learn(ClientFrame.Leader leader) {
+    if (incarnation == ClientFrame.NO_INCARNATION) {
+      incarnation = leader.incarnation();
+    } else if (leader.incarnation() != ClientFrame.NO_INCARNATION
+        && leader.incarnation() != incarnation) {
+      moveOn(
+          "has other data than the cluster that this client knew, which was founded twice: check"
+              + " the directories of the founders, and then make a new client",
+          Raft.NOBODY);
+      return;
+    }
     timeoutNanos = leader.electionTimeoutNanos();
     leader.members().forEach(member -> addresses.put(member.name(), member.address()));
     addresses.putAll(given);
@@ -146,8 +162,7 @@ final class LeaderConnection implements Receiver {
   }
 
   private void moveOn(String problem, NodeId hint) {
-    problems.put(target, problem);
-    close();
+    leave(problem);
     target =
         addresses.containsKey(hint) && !hint.equals(target)
             ? hint

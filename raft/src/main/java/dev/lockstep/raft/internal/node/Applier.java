@@ -6,7 +6,6 @@ import dev.lockstep.raft.internal.replica.Replica;
 import dev.lockstep.raft.internal.runtime.Tasks;
 import dev.lockstep.raft.internal.runtime.Worker;
 import dev.lockstep.raft.internal.wire.ClientFrame;
-import dev.lockstep.raft.internal.wire.Member;
 import dev.lockstep.raft.internal.wire.Payload;
 import java.io.InputStream;
 import java.util.ArrayDeque;
@@ -38,12 +37,12 @@ final class Applier {
   private long queryBytes;
   private boolean loading;
 
-  Applier(Context context, Application application, List<Member> founders) {
+  Applier(Context context, Application application, long incarnation) {
     this.context = context;
     this.replica = context.replica();
     this.tasks = context.tasks();
     // A client that outlives its cluster must not get into a session of the next one.
-    long sessionBase = founders.getFirst().disk() / 2;
+    long sessionBase = incarnation / 2;
     this.state =
         new ReplicatedState(
             application, sessionBase, context.limits().sessions(), context.limits().frameBytes());

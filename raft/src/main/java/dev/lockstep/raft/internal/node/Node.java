@@ -164,7 +164,7 @@ public final class Node implements Receiver {
   private void tick() {
     if (server == null) {
       admission.tick();
-      peers.tick(new PeerFrame.Alive(0, Raft.NOBODY));
+      peers.tick(new PeerFrame.Alive(0, Raft.NOBODY, 0));
       peers.connectTo(admission.founders());
     } else {
       server.tick();
@@ -186,10 +186,17 @@ public final class Node implements Receiver {
         now.leader().equals(now.name()),
         now.leader(),
         settings.electionTimeoutNanos(),
-        now.voters());
+        now.voters(),
+        admission.incarnation());
   }
 
   private final class FromPeers implements Peers.Listener {
+    @Override
+    public void seenWith(long stableIndex) {
+      if (server != null) {
+        server.seenWith(stableIndex);
+      }
+    }
 
     @Override
     public void connected(NodeId to) {

@@ -40,7 +40,7 @@ final class Server implements Peers.Listener {
     this.admission = admission;
     this.clients = clients;
     this.election = new Election(context);
-    this.applier = new Applier(context, application, admission.founders());
+    this.applier = new Applier(context, application, admission.incarnation());
     this.snapshots = new SnapshotReceiver(context);
   }
 
@@ -51,6 +51,13 @@ final class Server implements Peers.Listener {
   @Override
   public void connected(NodeId to) {
     replicator(to).ifPresent(Replicator::connected);
+  }
+
+  @Override
+  public void seenWith(long stableIndex) {
+    if (stableIndex > replica.lastIndex()) {
+      admission.retireOutdatedDisk();
+    }
   }
 
   @Override
@@ -69,6 +76,12 @@ final class Server implements Peers.Listener {
   }
 
   private void receive(PeerFrame.Envelope envelope) {
+    CommittedPrefix committed =
+        new CommittedPrefix(replica.state(), replica.stableIndex(), admission.disputedIndex());
+    if (committed.isContradictedBy(envelope.message())) {
+      admission.stopToKeep(committed.lastIndex(), envelope.message().from());
+      return;
+    }
     if (!canTake(envelope.message()) || !replica.receive(envelope)) {
       return;
     }
@@ -118,7 +131,8 @@ final class Server implements Peers.Listener {
         .tick(
             new PeerFrame.Alive(
                 replica.state().currentTerm(),
-                replica.isStalled() ? Raft.NOBODY : election.leader()));
+                replica.isStalled() ? Raft.NOBODY : election.leader(),
+                replica.stableIndex()));
     connect();
   }
 

@@ -5,6 +5,7 @@ import dev.lockstep.raft.internal.io.Storage;
 import dev.lockstep.raft.internal.runtime.Settings;
 import dev.lockstep.raft.internal.runtime.Tasks;
 import dev.lockstep.raft.internal.runtime.Worker;
+import dev.lockstep.raft.internal.wire.ClientFrame;
 import dev.lockstep.raft.internal.wire.Decoder;
 import dev.lockstep.raft.internal.wire.Member;
 import dev.lockstep.raft.internal.wire.PeerFrame.Hello;
@@ -37,7 +38,7 @@ public final class Admission {
   private final Set<NodeId> agreeing = new TreeSet<>();
   private Identity latest;
   private Identity saved;
-  private int ticks;
+  private long ticks;
 
   /**
    * Checks the identity on a disk, or gives it one. Blocks.
@@ -91,9 +92,9 @@ public final class Admission {
     return founders;
   }
 
-  /** A sole founder has nobody to ask, so it gives members of an earlier life time to object. */
+  /** Time passes. Founders give the members of an earlier cluster an election timeout to object. */
   public void tick() {
-    if (latest.founders().size() == 1 && ++ticks > Settings.TICKS) {
+    if (++ticks > Settings.TICKS && latest.founders().size() == 1) {
       save(latest.with(latest.founders(), true));
     }
   }
@@ -108,21 +109,53 @@ public final class Admission {
     return saved.founders();
   }
 
+  /** Returns what tells this cluster from one that was founded again with the same id. */
+  public long incarnation() {
+    return isAdmitted() ? founders().getFirst().disk() : ClientFrame.NO_INCARNATION;
+  }
+
+  /** Returns the index of the last {@link #stopToKeep}, also after a restart; 0 without one. */
+  public long disputedIndex() {
+    return latest.disputedIndex();
+  }
+
+  /** Notes that the log is committed up to an index, and stops before a leader replaces it. */
+  public void stopToKeep(long index, NodeId leader) {
+    saveAndStop(
+        latest.asDisputed(index),
+        "the leader "
+            + leader
+            + " lacks committed entries up to index "
+            + index
+            + ", so another member has lost data, as after restoring a backup. Keep this"
+            + " directory: it may have the only copy");
+  }
+
   /** Marks the disk as one that has lost data, and then stops the node. */
   public void retireOutdatedDisk() {
-    latest = latest.asOutdated();
-    Identity marked = latest;
+    saveAndStop(latest.asOutdated(), OUTDATED);
+  }
+
+  /** The disk works in order, so no later vote or entry is saved or answered. */
+  private void saveAndStop(Identity marked, String reason) {
+    latest = marked;
     tasks.run(
         Worker.DISK,
         () -> {
           write(marked);
-          throw new IOException(OUTDATED);
+          throw new IOException(reason);
         });
   }
 
-  Hello hello(NodeId to, long expectedDisk) {
+  Hello hello(NodeId to, long expectedDisk, long seenIndex) {
     return new Hello(
-        saved.name(), saved.disk(), to, expectedDisk, saved.founders(), saved.admitted());
+        saved.name(),
+        saved.disk(),
+        to,
+        expectedDisk,
+        saved.founders(),
+        saved.admitted(),
+        seenIndex);
   }
 
   /**
@@ -142,6 +175,13 @@ public final class Admission {
               && other.expectedDisk() == diskOf(other.founders(), latest.name());
       if (latest.admitted() && !foundedTwice) {
         return Optional.of(problem);
+      }
+      if (latest.admitted()) {
+        // Neither node can tell which of the two clusters is the first.
+        throw new IllegalStateException(
+            problem
+                + ": the cluster was founded twice. Delete nothing, stop all nodes, and start"
+                + " them with the directories of the first time");
       }
       throw new IllegalStateException(
           problem
@@ -189,7 +229,7 @@ public final class Admission {
           && !disks(founders).contains(Member.UNKNOWN_DISK)) {
         agreeing.add(other.from());
       }
-      save(latest.with(founders, agreeing.size() == founders.size() - 1));
+      save(latest.with(founders, ticks > Settings.TICKS && agreeing.size() == founders.size() - 1));
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.random.RandomGenerator;
  * @param founders sorted by name; their disks tell this cluster from any other
  * @param admitted whether the founders are settled, and the node takes part
  * @param outdated whether the disk was found to lack what the node had confirmed
+ * @param disputedIndex up to where the log was committed when a leader contradicted it; else 0
  */
 record Identity(
     String cluster,
@@ -23,21 +24,27 @@ record Identity(
     long disk,
     List<Member> founders,
     boolean admitted,
-    boolean outdated) {
+    boolean outdated,
+    long disputedIndex) {
 
   private static final int VERSION = 1;
 
   static Identity fresh(Settings settings, RandomGenerator random) {
     long disk = random.nextLong(1, Long.MAX_VALUE);
-    return new Identity(settings.cluster(), settings.name(), disk, List.of(), false, false);
+    return new Identity(settings.cluster(), settings.name(), disk, List.of(), false, false, 0);
   }
 
   Identity with(List<Member> others, boolean isAdmitted) {
-    return new Identity(cluster, name, disk, List.copyOf(others), isAdmitted, outdated);
+    return new Identity(
+        cluster, name, disk, List.copyOf(others), isAdmitted, outdated, disputedIndex);
   }
 
   Identity asOutdated() {
-    return new Identity(cluster, name, disk, founders, admitted, true);
+    return new Identity(cluster, name, disk, founders, admitted, true, disputedIndex);
+  }
+
+  Identity asDisputed(long index) {
+    return new Identity(cluster, name, disk, founders, admitted, outdated, index);
   }
 
   byte[] encode() {
@@ -49,6 +56,7 @@ record Identity(
         .list(founders, Member::write)
         .flag(admitted)
         .flag(outdated)
+        .number(disputedIndex)
         .toBytes();
   }
 
@@ -58,6 +66,12 @@ record Identity(
       throw new MalformedException("the identity has version " + version);
     }
     return new Identity(
-        in.text(), in.name(), in.number(), in.list(Member::read), in.flag(), in.flag());
+        in.text(),
+        in.name(),
+        in.number(),
+        in.list(Member::read),
+        in.flag(),
+        in.flag(),
+        in.number());
   }
 }

@@ -35,6 +35,9 @@ public final class Peers implements Receiver {
     /** There is a new connection for requests. Earlier ones, and their answers, may be lost. */
     void connected(NodeId to);
 
+    /** Another node has seen this one with a stable index. Comes before its other frames. */
+    void seenWith(long stableIndex);
+
     /** A frame has arrived. */
     void received(NodeId from, PeerFrame frame);
   }
@@ -68,6 +71,7 @@ public final class Peers implements Receiver {
   private final Map<NodeId, Link> outgoing = new HashMap<>();
   private final Map<NodeId, Link> incoming = new HashMap<>();
   private final Map<NodeId, String> problems = new HashMap<>();
+  private final Map<Long, Long> stableIndexByDisk = new HashMap<>();
   private Map<NodeId, Member> wanted = Map.of();
 
   /** Begins without connections. */
@@ -102,7 +106,7 @@ public final class Peers implements Receiver {
       }
       if (!link.ready && !link.asked) {
         link.asked = true;
-        link.connection.send(admission.hello(link.name, member.disk()).encode());
+        link.connection.send(hello(link, member.disk()));
       }
     }
   }
@@ -165,6 +169,9 @@ public final class Peers implements Receiver {
             greet(link == null ? new Link(connection, hello.from(), false) : link, hello);
           } else if (link != null && link.ready) {
             link.silentTicks = 0;
+            if (frame instanceof PeerFrame.Alive alive) {
+              stableIndexByDisk.merge(link.disk, alive.stableIndex(), Math::max);
+            }
             listener.received(link.name, frame);
           }
         });
@@ -187,9 +194,10 @@ public final class Peers implements Receiver {
       return;
     }
     links.put(link.connection, link);
+    link.disk = hello.disk();
     // The other node finds the same problem in the answer, and reports it.
-    link.ready = admission.meet(hello).isEmpty() && hello.admitted() && admission.isAdmitted();
-    link.connection.send(admission.hello(link.name, Member.UNKNOWN_DISK).encode());
+    link.ready = meet(hello).isEmpty() && hello.admitted() && admission.isAdmitted();
+    link.connection.send(hello(link, Member.UNKNOWN_DISK));
     if (link.ready && !link.equals(incoming.get(link.name))) {
       close(incoming.put(link.name, link));
     }
@@ -203,7 +211,7 @@ public final class Peers implements Receiver {
     } else if (Admission.differs(expected.disk(), hello.disk())) {
       problem = Optional.of("it has lost its directory, and needs a new name");
     } else {
-      problem = admission.meet(hello);
+      problem = meet(hello);
     }
     link.asked = false;
     if (problem.isPresent()) {
@@ -219,10 +227,24 @@ public final class Peers implements Receiver {
         && admission.isAdmitted()
         && expected.disk() == hello.disk()) {
       // This node may have been admitted only since it asked.
-      link.connection.send(admission.hello(link.name, expected.disk()).encode());
+      link.connection.send(hello(link, expected.disk()));
       link.ready = true;
       listener.connected(link.name);
     }
+  }
+
+  private byte[] hello(Link link, long expectedDisk) {
+    return admission
+        .hello(link.name, expectedDisk, stableIndexByDisk.getOrDefault(link.disk, 0L))
+        .encode();
+  }
+
+  private Optional<String> meet(Hello hello) {
+    Optional<String> problem = admission.meet(hello);
+    if (problem.isEmpty()) {
+      listener.seenWith(hello.seenIndex());
+    }
+    return problem;
   }
 
   private void lose(Link link, String reason) {

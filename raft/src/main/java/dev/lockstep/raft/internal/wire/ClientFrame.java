@@ -12,6 +12,9 @@ public sealed interface ClientFrame {
   /** The size of the largest request, as a frame. */
   int MAX_REQUEST_BYTES = MAX_ITEM_BYTES + 64;
 
+  /** The incarnation that a node tells before it is part of a cluster. */
+  long NO_INCARNATION = 0;
+
   /** The client's first frame: who leads? */
   record FindLeader() implements ClientFrame {}
 
@@ -21,8 +24,14 @@ public sealed interface ClientFrame {
    * @param isSender whether the sender leads, and takes requests
    * @param name {@code Nobody} if the sender knows no leader
    * @param members where a client can ask next
+   * @param incarnation what tells this cluster from one that was founded again with the same id
    */
-  record Leader(boolean isSender, NodeId name, long electionTimeoutNanos, List<Member> members)
+  record Leader(
+      boolean isSender,
+      NodeId name,
+      long electionTimeoutNanos,
+      List<Member> members,
+      long incarnation)
       implements ClientFrame {}
 
   /**
@@ -30,7 +39,8 @@ public sealed interface ClientFrame {
    *
    * @param id what the answers name
    * @param session for commands, the session; else 0
-   * @param sequence for commands, the number of the batch in its session, from 1
+   * @param sequence for commands, the number of the batch in its session, from 1; for a new
+   *     session, a nonce
    * @param firstOpen for commands, the lowest such number that the client still waits for
    */
   record Request(
@@ -61,7 +71,8 @@ public sealed interface ClientFrame {
               .flag(f.isSender)
               .text(f.name.name())
               .number(f.electionTimeoutNanos)
-              .list(f.members, Member::write);
+              .list(f.members, Member::write)
+              .number(f.incarnation);
       case Request f ->
           out.tag(3)
               .tag(Operation.ALL.indexOf(f.operation))
@@ -86,7 +97,7 @@ public sealed interface ClientFrame {
     int tag = in.tag();
     return switch (tag) {
       case 1 -> new FindLeader();
-      case 2 -> new Leader(in.flag(), in.name(), in.number(), in.list(Member::read));
+      case 2 -> new Leader(in.flag(), in.name(), in.number(), in.list(Member::read), in.number());
       case 3 ->
           new Request(
               in.oneOf(Operation.ALL),

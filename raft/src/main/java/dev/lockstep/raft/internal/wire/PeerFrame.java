@@ -14,9 +14,16 @@ public sealed interface PeerFrame {
    * @param expectedDisk the disk by which the sender knows the receiver, if it does
    * @param founders as far as the sender knows them; none if it waits to be added
    * @param admitted whether the sender takes part in the cluster of these founders
+   * @param seenIndex the highest stable index that the receiver has told the sender
    */
   record Hello(
-      NodeId from, long disk, NodeId to, long expectedDisk, List<Member> founders, boolean admitted)
+      NodeId from,
+      long disk,
+      NodeId to,
+      long expectedDisk,
+      List<Member> founders,
+      boolean admitted,
+      long seenIndex)
       implements PeerFrame {}
 
   /**
@@ -24,8 +31,9 @@ public sealed interface PeerFrame {
    * it.
    *
    * @param leader whom the sender takes for the leader, or {@code Nobody}
+   * @param stableIndex up to where its log is committed and saved, so that it can never be shorter
    */
-  record Alive(long term, NodeId leader) implements PeerFrame {}
+  record Alive(long term, NodeId leader, long stableIndex) implements PeerFrame {}
 
   /**
    * A message of the core.
@@ -68,8 +76,9 @@ public sealed interface PeerFrame {
               .text(f.to.name())
               .number(f.expectedDisk)
               .list(f.founders, Member::write)
-              .flag(f.admitted);
-      case Alive f -> out.tag(17).number(f.term).text(f.leader.name());
+              .flag(f.admitted)
+              .number(f.seenIndex);
+      case Alive f -> out.tag(17).number(f.term).text(f.leader.name()).number(f.stableIndex);
       case Envelope f -> MessageCodec.write(f, out.tag(18));
       case Chunk f ->
           out.tag(19)
@@ -96,8 +105,14 @@ public sealed interface PeerFrame {
     return switch (tag) {
       case 16 ->
           new Hello(
-              in.name(), in.number(), in.name(), in.number(), in.list(Member::read), in.flag());
-      case 17 -> new Alive(in.number(), in.name());
+              in.name(),
+              in.number(),
+              in.name(),
+              in.number(),
+              in.list(Member::read),
+              in.flag(),
+              in.number());
+      case 17 -> new Alive(in.number(), in.name(), in.number());
       case 18 -> MessageCodec.read(in, from, to);
       case 19 -> new Chunk(in.number(), in.number(), in.number(), in.number(), in.bytes());
       case 20 -> new ChunkWritten(in.number(), in.number(), in.flag());

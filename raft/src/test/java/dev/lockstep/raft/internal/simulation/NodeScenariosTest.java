@@ -209,6 +209,105 @@ final class NodeScenariosTest {
   }
 
   @Test
+  void a_node_with_an_old_disk_is_stopped_by_a_follower_before_it_votes() throws IOException {
+    MemoryFolder backup = follower.disk.copy();
+    cluster.network.link(leader.name, third.name).cut();
+    load(5);
+    scheduler.run(TIMEOUT);
+    leader.crash();
+    replaceDisk(follower, backup, "restoring a backup");
+    scheduler.run(20 * TIMEOUT);
+    assertThat(follower.failures).isOne();
+    assertThat(cluster.leader()).isEmpty();
+    cluster.network.heal();
+    leader.start();
+    load(1);
+    assertThat(leader.machine.count()).isEqualTo(7);
+  }
+
+  @Test
+  void committed_entries_are_kept_from_a_leader_that_an_old_disk_has_elected() throws IOException {
+    MemoryFolder backup = follower.disk.copy();
+    MemoryFolder backupOfThird = third.disk.copy();
+    third.crash();
+    load(5);
+    for (Host other : List.of(follower, third)) {
+      cluster.network.link(leader.name, other.name).cut();
+      cluster.network.link(other.name, leader.name).cut();
+    }
+    replaceDisk(follower, backup.copy(), "restoring a backup");
+    third.start();
+    scheduler.run(20 * TIMEOUT);
+    user.change(Change.Kind.TRANSFER, third.name);
+    leader.expectedFailure = "Keep this directory";
+    cluster.network.heal();
+    cluster.await("it stops", () -> leader.failures == 1);
+
+    third.crash();
+    replaceDisk(follower, backup.copy(), "restoring a backup");
+    third.start();
+    scheduler.run(20 * TIMEOUT);
+    leader.start();
+    cluster.await("it stops after a restart, too", () -> leader.failures == 2);
+
+    follower.crash();
+    replaceDisk(third, backupOfThird, third.expectedFailure);
+    leader.start();
+    cluster.await("the commands are back", () -> third.machine.count() == 6);
+  }
+
+  @Test
+  void a_cluster_that_is_founded_again_gets_neither_the_old_clients_nor_the_old_members() {
+    Host added = cluster.addHost(Map.of());
+    user.change(Change.Kind.ADD, added.name);
+    User old = cluster.addUser(20 * TIMEOUT);
+    old.submit(0);
+    load(3);
+    cluster.await("all have all", cluster::hasConverged);
+    long lastIndex = added.status().lastIndex();
+    cluster.hosts.forEach(Host::crash);
+    List<Host> founders = List.of(leader, follower, third);
+    founders.forEach(host -> replaceDisk(host, new MemoryFolder(), "founded twice"));
+    cluster.await("they begin anew", () -> cluster.leader().isPresent());
+    old.query(0);
+    scheduler.run(5 * TIMEOUT);
+    assertRejected(old.change(Change.Kind.TRANSFER, leader.name), "founded twice");
+    assertThat(old.failed).isEqualTo(2);
+
+    added.start();
+    cluster.await("they stop", () -> founders.stream().noneMatch(Host::isUp));
+    assertThat(added.status().lastIndex()).isEqualTo(lastIndex);
+  }
+
+  @Test
+  void a_restored_cluster_gives_no_new_client_the_session_of_an_old_one() throws IOException {
+    List<MemoryFolder> backups =
+        List.of(leader.disk.copy(), follower.disk.copy(), third.disk.copy());
+    List<Long> sessions = new ArrayList<>();
+    // The commands are held back, since the history knows no restoring.
+    cluster.network.tap =
+        (from, to, frame, answer) -> {
+          if (ClientFrame.isOne(frame)
+              && ClientFrame.decode(frame) instanceof ClientFrame.Request request
+              && request.session() != 0) {
+            sessions.add(request.session());
+            return new ClientFrame.FindLeader().encode();
+          }
+          return frame;
+        };
+    for (int round = 0; round < 2; round++) {
+      cluster.hosts.forEach(Host::crash);
+      for (int i = 0; i < 3; i++) {
+        Host host = List.of(leader, follower, third).get(i);
+        replaceDisk(host, backups.get(i).copy(), host.expectedFailure);
+      }
+      cluster.addUser(20 * TIMEOUT).submit(0);
+      scheduler.run(25 * TIMEOUT);
+    }
+    assertThat(sessions).hasSize(2).doesNotHaveDuplicates();
+  }
+
+  @Test
   void an_idle_client_does_not_notice_that_its_session_has_expired() {
     for (int i = 0; i < LIMITS.sessions(); i++) {
       cluster.addUser(10 * TIMEOUT).submit(0);

@@ -83,9 +83,10 @@ final class FramesTest {
         new ArrayList<>(
             List.of(
                 REQUEST,
-                new ClientFrame.Leader(true, A, 5, KNOWN).encode(),
+                new ClientFrame.Leader(true, A, 5, KNOWN, 7).encode(),
                 new ClientFrame.Reply(1, 2, List.of(Result.rejected("no"))).encode(),
-                new PeerFrame.Hello(A, 1, B, 2, KNOWN, true).encode(),
+                new PeerFrame.Hello(A, 1, B, 2, KNOWN, true, 3).encode(),
+                new PeerFrame.Alive(1, A, 2).encode(),
                 new PeerFrame.Chunk(1, 2, 3, 4, REQUEST).encode()));
     envelopes().forEach(envelope -> frames.add(envelope.encode()));
     return frames;

@@ -1,0 +1,76 @@
+package dev.lockstep.raft.internal.simulation;
+
+import static dev.lockstep.raft.internal.simulation.Scheduler.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.core.NodeId;
+import dev.lockstep.raft.internal.client.Client;
+import dev.lockstep.raft.internal.io.Connection;
+import dev.lockstep.raft.internal.io.EventLoop;
+import dev.lockstep.raft.internal.io.Receiver;
+import dev.lockstep.raft.internal.wire.ClientFrame;
+import dev.lockstep.raft.internal.wire.Operation;
+import dev.lockstep.raft.internal.wire.Result;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
+final class SlowCallbackTest {
+
+  private static final NodeId A = new NodeId("a");
+
+  private final Scheduler scheduler = new Scheduler(1);
+  private final EventLoop loop = new SimulatedProcess(scheduler);
+
+  @Test
+  void a_client_stops_fetching_results_until_its_callbacks_have_caught_up() {
+    Queue<Runnable> callbacks = new ArrayDeque<>();
+    Client client =
+        new Client(
+            loop,
+            (name, address, receiver) -> new LargeResults(receiver),
+            callbacks::add,
+            new Client.Options(Map.of(A, "a"), 100 * TIMEOUT, TIMEOUT, 100_000));
+    List<Integer> sizes = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      client.call(Operation.QUERY, new byte[0], result -> sizes.add(result.value().length));
+    }
+    for (int expected : List.of(14, 20)) {
+      scheduler.run(5 * TIMEOUT);
+      while (!callbacks.isEmpty()) {
+        callbacks.remove().run();
+      }
+      assertThat(sizes).hasSize(expected).containsOnly(Result.MAX_BYTES);
+    }
+  }
+
+  /** Leads to a leader that has the largest result for each query. */
+  private final class LargeResults implements Connection {
+    private final Receiver client;
+
+    LargeResults(Receiver client) {
+      this.client = client;
+    }
+
+    @Override
+    public void send(byte[] frame) {
+      ClientFrame answer =
+          ClientFrame.decode(frame) instanceof ClientFrame.Request request
+              ? new ClientFrame.Reply(
+                  request.id(), 0, List.of(Result.done(new byte[Result.MAX_BYTES])))
+              : new ClientFrame.Leader(true, A, TIMEOUT, List.of(), 1);
+      loop.execute(() -> client.received(this, answer.encode()));
+    }
+
+    @Override
+    public long queuedBytes() {
+      return 0;
+    }
+
+    @Override
+    public void close() {}
+  }
+}
