@@ -18,26 +18,36 @@ BeginAnyBallot(i) ==
 
 PreparesOf(i) == {m \in msgs : m.type = "Prepare" /\ m.from = i}
 
+IsPromised(b) ==
+  \/ \E m \in msgs : m.type = "Promise" /\ m.bal = b
+  \/ \E j \in Server : maxBal[j] = b /\ ~ IsBallotOf(j, b)
+
 \* The requests have had no effect yet, so their ballots can still be raised.
 RaiseUnanswered(requests, distance) ==
   /\ \A m \in requests :
        /\ MayBegin(m.bal + distance)
        /\ \A j \in Others(m.from) : maxBal[j] # m.bal
-       /\ \A n \in msgs : n.type = "Promise" => n.bal # m.bal
+       /\ \A n \in msgs : n.type = "Promise" =>
+            /\ n.bal # m.bal
+            /\ n.from = m.from => n.bal \notin m.bal .. m.bal + distance
   /\ msgs' = (msgs \ requests) \cup {[m EXCEPT !.bal = @ + distance] : m \in requests}
 
 \* If the log does not show the ballot that i begins, the first receipt does.
 \* The later ballots of i rise with it, unless i has joined a higher one.
+\* It may pass a promised ballot, which was then the earlier of the two.
 ReviseBallot ==
   \E i \in Server, b \in loggedNumbers : \E old \in {m.bal : m \in PreparesOf(i)} :
     /\ b > old /\ IsBallotOf(i, b)
     /\ \/ /\ IsBallotOf(i, maxBal[i])
           /\ phase[i] \in {"idle", "preparing", "crashed"}
           /\ Senders(promises[i]) \subseteq {i}
-          /\ RaiseUnanswered({m \in PreparesOf(i) : m.bal >= old}, b - old)
-          /\ maxBal' = [maxBal EXCEPT ![i] = @ + (b - old)]
+          /\ \/ /\ RaiseUnanswered({m \in PreparesOf(i) : m.bal >= old}, b - old)
+                /\ maxBal' = [maxBal EXCEPT ![i] = @ + (b - old)]
+             \/ /\ b > maxBal[i] /\ IsPromised(maxBal[i])
+                /\ RaiseUnanswered({m \in PreparesOf(i) : m.bal = old}, b - old)
+                /\ maxBal' = [maxBal EXCEPT ![i] = b]
        \/ /\ b < maxBal[i]
-          /\ \A m \in PreparesOf(i) : m.bal \notin old + 1 .. b
+          /\ \A m \in PreparesOf(i) : m.bal \in old + 1 .. b => m.bal < b /\ IsPromised(m.bal)
           /\ RaiseUnanswered({m \in PreparesOf(i) : m.bal = old}, b - old)
           /\ UNCHANGED maxBal
 =============================================================================

@@ -42,6 +42,7 @@ final class Expander {
   private final ActionFilter hiddenActions;
   private final @Nullable LatitudeSteps latitude;
   private final UnsupportedSteps unsupported;
+  private final @Nullable OpenChoices openChoices;
 
   Expander(Spec spec, Observations observations, SearchOptions options, Meter meter) {
     this.spec = spec;
@@ -52,6 +53,13 @@ final class Expander {
     this.hiddenActions = new HiddenFilter(options.hidden());
     this.latitude =
         spec instanceof SpecWithLatitude wider ? new LatitudeSteps(wider, observations) : null;
+    this.openChoices =
+        spec instanceof SpecWithLatitude wider ? new OpenChoices(wider, observations) : null;
+  }
+
+  /** Returns the choices that the events so far may have left open, if the spec has latitude. */
+  Optional<OpenChoices> openChoices() {
+    return Optional.ofNullable(openChoices);
   }
 
   private record HiddenFilter(Hidden hidden) implements ActionFilter {
@@ -318,6 +326,9 @@ final class Expander {
       SpecState target,
       long number)
       throws SpecException {
+    if (openChoices != null) {
+      openChoices.note(node.searched(), call, target, event, number);
+    }
     Broken broken = node.brokenOrNull();
     if (broken == null) {
       String invariant = brokenInvariant(target);

@@ -37,7 +37,7 @@ final class LatitudeSteps {
   }
 
   /** The calls of {@code filter} that have one of some names. */
-  private record Among(Set<String> names, ActionFilter filter) implements ActionFilter {
+  record Among(Set<String> names, ActionFilter filter) implements ActionFilter {
     @Override
     public boolean wantsName(String name) {
       return names.contains(name) && filter.wantsName(name);

@@ -34,7 +34,7 @@ public record Outcome(
     ACCEPTED,
     /** None does. */
     BLOCKED,
-    /** A budget ran out. */
+    /** A budget ran out, or the log leaves a choice open of which not all values can be tried. */
     EXHAUSTED,
     /** It came to the event at which it was told to stop. */
     STOPPED

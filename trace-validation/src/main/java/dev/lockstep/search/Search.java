@@ -241,9 +241,55 @@ public final class Search {
         throws TraceException, SpecException {
       // The meter looks at the time between steps, and knows the line; this is for within one.
       return TimeLimit.<Outcome, SpecException, TraceException>within(
-              options.maxTime(), METER_FIRST, () -> search(initialStates, stopAt))
+              options.maxTime(),
+              METER_FIRST,
+              () -> {
+                Outcome outcome = search(initialStates, stopAt);
+                return outcome.ending() == Outcome.Ending.BLOCKED ? unlessOpen(outcome) : outcome;
+              })
           .orElseGet(
               () -> exhausted(meter.timeIsUp(Math.max(furthest.number(), level.number()) + 1)));
+    }
+
+    /** A run is not blocked for certain if a choice that was not tried might let it go on. */
+    private Outcome unlessOpen(Outcome blocked) throws TraceException, SpecException {
+      Optional<OpenChoices> open = expander.openChoices();
+      Optional<String> why = open.isPresent() ? whyOpen(open.get(), blocked) : Optional.empty();
+      return why.isEmpty()
+          ? blocked
+          : new Outcome(
+              Outcome.Ending.EXHAUSTED,
+              blocked.matched(),
+              blocked.reached(),
+              blocked.peak(),
+              blocked.examined(),
+              why,
+              false,
+              blocked.exchangeable());
+    }
+
+    private Optional<String> whyOpen(OpenChoices open, Outcome blocked)
+        throws TraceException, SpecException {
+      Optional<String> why =
+          !open.isEmpty() && mayDependOn(open, blocked) ? open.describe() : Optional.empty();
+      return why.isPresent() ? why : open.otherCalls().describe();
+    }
+
+    private boolean mayDependOn(OpenChoices open, Outcome blocked)
+        throws TraceException, SpecException {
+      for (Outcome.Reached reached : blocked.reached()) {
+        for (Schedule.Next next : schedule.next(reached.cut())) {
+          TraceEvent rest = open.withoutChoices(next.event());
+          if (open.mayEnable(next.event())
+              || (!rest.equals(next.event())
+                  && allTargets(reached.nodes(), rest, blocked.matched() + 1, Long.MAX_VALUE)
+                      .filter(List::isEmpty)
+                      .isEmpty())) {
+            return true;
+          }
+        }
+      }
+      return false;
     }
 
     private Outcome search(Collection<SpecState> initialStates, long stopAt)

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param next the disjunction of these actions and of the revision, which give values to {@code
  *     variables} alone
  * @param revision the action that changes an earlier choice which no event has shown
+ * @param influence what may depend on such a choice
  */
 public record LatitudeModule(
     String module,
@@ -40,7 +41,19 @@ public record LatitudeModule(
     Set<String> variables,
     Map<String, List<String>> added,
     Optional<String> next,
-    Optional<String> revision) {
+    Optional<String> revision,
+    Influence influence) {
+
+  /**
+   * Where choices are made, and what may depend on them.
+   *
+   * @param choosing the actions that make a choice
+   * @param dependent the actions that a choice may enable
+   * @param messages the variables with messages that carry a choice which no revision changes
+   * @param forgetting the actions after which the revision may miss a choice
+   */
+  public record Influence(
+      Set<String> choosing, Set<String> dependent, Set<String> messages, Set<String> forgetting) {}
 
   /** The variable with the numbers that a choice is made from, as TLC cannot try all. */
   public static final String NUMBERS = "loggedNumbers";
@@ -74,7 +87,12 @@ public record LatitudeModule(
             Set.copyOf(names(node.path("variables"))),
             added,
             Optional.ofNullable(node.path("next").textValue()),
-            Optional.ofNullable(node.path("revision").textValue())));
+            Optional.ofNullable(node.path("revision").textValue()),
+            new Influence(
+                Set.copyOf(names(node.path("choosing"))),
+                Set.copyOf(names(node.path("dependent"))),
+                Set.copyOf(names(node.path("messages"))),
+                Set.copyOf(names(node.path("forgetting"))))));
   }
 
   private static List<String> names(JsonNode array) {

@@ -5,6 +5,7 @@ import dev.lockstep.trace.Change;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
+import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.ValuePattern;
 import dev.lockstep.value.TlaValue;
@@ -43,6 +44,51 @@ public final class ShownValues {
             event.claims().stream()
                 .filter(claim -> !variables.contains(claim.place().variable()))
                 .toList());
+  }
+
+  /** Says whether {@code event} names its steps and leaves none of their arguments open. */
+  public static boolean hasAllArguments(TraceEvent event) {
+    List<LoggedCall> calls = event.steps().calls();
+    return !calls.isEmpty()
+        && calls.stream()
+            .allMatch(
+                call ->
+                    call.arguments()
+                        .filter(given -> !given.contains(new LoggedValue.Nothing()))
+                        .isPresent());
+  }
+
+  /**
+   * Returns {@code event} with only the texts, such as type and sender, of records in arguments.
+   */
+  public static TraceEvent withoutPayloads(TraceEvent event) {
+    List<LoggedCall> calls =
+        event.steps().calls().stream().map(ShownValues::withoutPayloads).toList();
+    return event.with(new Steps(calls, event.steps().stuttering()));
+  }
+
+  private static LoggedCall withoutPayloads(LoggedCall call) {
+    if (call.arguments().isEmpty()) {
+      return call;
+    }
+    List<LoggedValue> arguments = new ArrayList<>(call.arguments().get());
+    SortedMap<Integer, ValuePattern> like = new TreeMap<>();
+    for (int at = 0; at < arguments.size(); at++) {
+      if (arguments.get(at) instanceof LoggedValue.Fields message) {
+        SortedMap<Place, ValuePattern> texts = new TreeMap<>();
+        message
+            .values()
+            .forEach(
+                (name, value) -> {
+                  if (value instanceof LoggedValue.Text) {
+                    texts.put(Place.of(name), new ValuePattern.Is(value));
+                  }
+                });
+        like.put(at, new ValuePattern.With(texts));
+        arguments.set(at, new LoggedValue.Nothing());
+      }
+    }
+    return new LoggedCall(call.action(), Optional.of(arguments), like);
   }
 
   /**

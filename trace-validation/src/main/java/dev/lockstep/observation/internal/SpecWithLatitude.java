@@ -78,6 +78,12 @@ public final class SpecWithLatitude extends ForwardingSpec {
     return wider.successors(from, filter, event);
   }
 
+  /** The same with choices from the set {@code numbers}. */
+  public List<SpecStep> widerSteps(SpecState from, ActionFilter filter, TlaValue numbers)
+      throws SpecException {
+    return wider.successors(from, filter, numbers);
+  }
+
   /** Reads {@code Increment(r, 3)} as {@code IncrementBy(r, 3)}, if that is an added action. */
   public TraceEvent withAmounts(TraceEvent event) {
     if (latitude.added().isEmpty()) {

@@ -40,8 +40,13 @@ final class WiderSpec implements AutoCloseable {
    */
   List<SpecStep> successors(SpecState from, ActionFilter filter, TraceEvent event)
       throws SpecException {
+    return successors(from, filter, ShownValues.numbers(event, from));
+  }
+
+  List<SpecStep> successors(SpecState from, ActionFilter filter, TlaValue numbers)
+      throws SpecException {
     List<SpecStep> steps = new ArrayList<>();
-    for (SpecStep step : spec().successors(state(from, event), filter)) {
+    for (SpecStep step : spec().successors(state(from, numbers), filter)) {
       Map<String, TlaValue> values = new HashMap<>(step.target().values());
       values.remove(LatitudeModule.NUMBERS);
       steps.add(new SpecStep(step.calls(), strict.state(values)));
@@ -51,12 +56,12 @@ final class WiderSpec implements AutoCloseable {
 
   List<ActionExplanation> explain(SpecState from, ActionFilter filter, TraceEvent event)
       throws SpecException {
-    return spec().explain(state(from, event), filter);
+    return spec().explain(state(from, ShownValues.numbers(event, from)), filter);
   }
 
-  private SpecState state(SpecState from, TraceEvent event) throws SpecException {
+  private SpecState state(SpecState from, TlaValue numbers) throws SpecException {
     Map<String, TlaValue> values = new HashMap<>(from.values());
-    values.put(LatitudeModule.NUMBERS, ShownValues.numbers(event, from));
+    values.put(LatitudeModule.NUMBERS, numbers);
     return spec().state(values);
   }
 

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.cli.CommandRun;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.Verdict;
 import dev.lockstep.validation.RunSpecs;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -32,6 +36,47 @@ class LatitudeLogsTest {
     try (RunSpecs specs = RunSpecs.of(catalog, protocol, new TreeMap<>())) {
       log.check(specs, folder);
     }
+  }
+
+  static List<EndsWrong> openChoices() throws IOException {
+    return EndsWrong.in("open-choices");
+  }
+
+  /** The last event but one shows an earlier choice. In its place, the last is wrong with any. */
+  @ParameterizedTest
+  @MethodSource("openChoices")
+  void a_stop_is_a_violation_only_if_no_open_choice_can_explain_it(EndsWrong log) throws Exception {
+    List<String> lines = new ArrayList<>(Files.readAllLines(log.file()));
+    lines.remove(lines.size() - 2);
+    Path wrong = Files.write(folder.resolve("wrong.ndjson"), lines);
+    Catalog catalog = Catalog.load();
+    Protocol protocol = catalog.protocol(log.header().get("protocol").asText());
+    try (RunSpecs specs = RunSpecs.of(catalog, protocol, new TreeMap<>())) {
+      for (SearchOptions options :
+          List.of(SearchOptions.DEFAULT, SearchOptions.DEFAULT.withoutLookAhead())) {
+        assertThat(EndsWrong.verdict(specs, options, log.rightPart(folder)))
+            .as("%s", log)
+            .isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(EndsWrong.verdict(specs, options, wrong))
+            .as("%s", log)
+            .isEqualTo(Verdict.VIOLATED);
+      }
+    }
+  }
+
+  @Test
+  void a_step_without_arguments_may_be_one_that_only_latitude_allows() throws Exception {
+    List<String> lines =
+        new ArrayList<>(
+            Files.readAllLines(EndsWrong.of("latitude/write-ahead-log-undo-order").file()));
+    lines.set(lines.size() - 2, "{\"action\":\"Undo\"}");
+    lines.set(lines.size() - 1, "{\"action\":\"Undo\",\"args\":[\"b\"]}");
+    Path log = Files.write(folder.resolve("undo.ndjson"), lines);
+
+    CommandRun run = CommandRun.of("validate", "write-ahead-log", log.toString());
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(3);
+    assertThat(run.out()).contains("event 10 may be another step");
   }
 
   @Test

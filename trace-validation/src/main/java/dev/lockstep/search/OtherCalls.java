@@ -1,0 +1,76 @@
+package dev.lockstep.search;
+
+import dev.lockstep.observation.EventFilter;
+import dev.lockstep.observation.Observations;
+import dev.lockstep.observation.internal.SpecWithLatitude;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds an event without all its arguments that the strict spec took as one call, and that may be
+ * another one with latitude. Anything after it may depend on that. For one search of one run.
+ */
+final class OtherCalls {
+
+  /** Events are examined in batches, so that a short log that holds never loads the wider spec. */
+  private static final int BATCH = 4096;
+
+  private record Taken(SpecState from, TraceEvent event, long number) {}
+
+  private final SpecWithLatitude spec;
+  private final Observations observations;
+  private final List<Taken> unexamined = new ArrayList<>();
+  private Optional<Long> found = Optional.empty();
+
+  OtherCalls(SpecWithLatitude spec, Observations observations) {
+    this.spec = spec;
+    this.observations = observations;
+  }
+
+  void note(SpecState from, TraceEvent event, long number) throws SpecException {
+    unexamined.add(new Taken(from, event, number));
+    if (unexamined.size() == BATCH) {
+      examine();
+    }
+  }
+
+  /** Names the first such event, in a sentence. */
+  Optional<String> describe() throws SpecException {
+    examine();
+    return found.map(
+        number ->
+            "with the protocol's latitude, event "
+                + number
+                + " may be another step than the spec's own, which does not fit the rest: log each"
+                + " action with its arguments, or use --spec to allow no other choice");
+  }
+
+  private void examine() throws SpecException {
+    for (Taken taken : unexamined) {
+      if (found.isEmpty() && hasOtherCall(taken)) {
+        found = Optional.of(taken.number());
+      }
+    }
+    unexamined.clear();
+  }
+
+  private boolean hasOtherCall(Taken taken) throws SpecException {
+    SpecState from = taken.from();
+    Observations.Before before = observations.compare(taken.event(), from).from(from);
+    ActionFilter filter =
+        new LatitudeSteps.Among(spec.latitude().actions(), EventFilter.of(taken.event().steps()));
+    List<ActionCall> own =
+        spec.successors(from, filter, before::agrees).stream().map(SpecStep::action).toList();
+    // If the strict spec had no step, the search has taken all of the wider one.
+    return !own.isEmpty()
+        && spec.widerSteps(from, filter, taken.event()).stream()
+            .anyMatch(step -> !own.contains(step.action()) && before.agrees(step.target()));
+  }
+}
