@@ -6,6 +6,7 @@ import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +28,20 @@ final class Join {
   private final JoinRule rule;
   private final Translator translator;
   private final Requests requests = new Requests();
+  private final Map<String, Integer> restarts = new HashMap<>();
 
   Join(JoinRule rule, Translator translator) {
     this.rule = rule;
     this.translator = translator;
   }
 
-  /** Keeps the event {@code name} if it is a request. */
+  /** Keeps the event {@code name} if it is a request or a restart. */
   void remember(String name, LoggedFields event) throws TraceException {
+    Optional<JoinRule.Restart> restart = rule.restart();
+    if (restart.isPresent() && name.equals(restart.get().event())) {
+      key(restart.get().key().values(), event)
+          .ifPresent(sender -> restarts.merge(sender, 1, Integer::sum));
+    }
     Optional<String> key =
         name.equals(rule.request()) ? key(rule.key().keySet(), event) : Optional.empty();
     if (key.isEmpty()) {
@@ -47,7 +54,10 @@ final class Join {
           new Filling(translator, event, "the field request." + field.getKey(), Values.UNCHANGED);
       values.add(filling.value(field.getValue()).orElseGet(LoggedValue.Nothing::new));
     }
-    requests.add(key.get(), new Requests.Request(List.copyOf(values)));
+    String sender = restart.isEmpty() ? "" : key(restart.get().key().keySet(), event).orElse("");
+    requests.add(
+        key.get(),
+        new Requests.Request(List.copyOf(values), sender, restarts.getOrDefault(sender, 0)));
   }
 
   /** Returns what {@code answer} is in the spec, whichever of its possible requests it answers. */
@@ -58,6 +68,7 @@ final class Join {
       return translation.of(
           joined(
               answer,
+              status(key.filter(requests::isForgotten).isPresent(), false),
               () -> {
                 throw answer.inconclusive(whyNoRequest(key));
               }));
@@ -87,7 +98,8 @@ final class Join {
     List<LoggedFields> preferred = new ArrayList<>();
     for (Requests.Request request : possible) {
       Json fields = fields(request);
-      LoggedFields joined = joined(answer, () -> fields);
+      boolean restarted = restarts.getOrDefault(request.sender(), 0) > request.restarts();
+      LoggedFields joined = joined(answer, status(true, restarted), () -> fields);
       all.add(joined);
       if (translator.applies(rule.prefer(), joined)) {
         preferred.add(joined);
@@ -105,9 +117,26 @@ final class Join {
     return JsonValues.json(new LoggedValue.Fields(fields));
   }
 
-  private LoggedFields joined(LoggedFields answer, ExtendedFields.Added request) {
+  private static ExtendedFields.Added status(boolean found, boolean restarted) {
+    return () ->
+        JsonValues.json(
+            new LoggedValue.Fields(
+                new TreeMap<>(
+                    Map.of(
+                        JoinRule.FOUND,
+                        new LoggedValue.Truth(found),
+                        JoinRule.RESTARTED,
+                        new LoggedValue.Truth(restarted)))));
+  }
+
+  private LoggedFields joined(
+      LoggedFields answer, ExtendedFields.Added status, ExtendedFields.Added request) {
+    JsonValues values = new JsonValues(answer.origin().file(), translator);
     return new ExtendedFields(
-        answer, rule::gives, request, new JsonValues(answer.origin().file(), translator));
+        new ExtendedFields(answer, JoinRule::isStatus, status, values),
+        rule::gives,
+        request,
+        values);
   }
 
   private String whyNoRequest(Optional<String> key) {

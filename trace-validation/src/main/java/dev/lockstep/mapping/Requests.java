@@ -19,8 +19,14 @@ final class Requests {
   static final int MAX_OF_ONE_KEY = 100;
   static final int MAX_CHARACTERS = 16_000_000;
 
-  /** The values of {@link JoinRule#fields}, in their order. */
-  record Request(List<LoggedValue> values) {}
+  /**
+   * What is kept of a request.
+   *
+   * @param values those of {@link JoinRule#fields}, in their order
+   * @param sender its values for the key of {@link JoinRule#restart}; may be empty
+   * @param restarts how often that sender had restarted before
+   */
+  record Request(List<LoggedValue> values, String sender, int restarts) {}
 
   private final SequencedMap<String, List<Request>> byKey = new LinkedHashMap<>();
   private final ForgottenKeys forgotten = new ForgottenKeys();
@@ -63,6 +69,6 @@ final class Requests {
   }
 
   private static int characters(String key, Request request) {
-    return key.length() + request.values().toString().length();
+    return key.length() + request.sender().length() + request.values().toString().length();
   }
 }

@@ -203,7 +203,13 @@ final class Translator {
       }
     }
     for (JoinRule join : parts.joins.values()) {
-      paths.removeIf(join::gives);
+      paths.removeIf(path -> join.gives(path) || JoinRule.isStatus(path));
+      join.restart()
+          .ifPresent(
+              restart -> {
+                paths.addAll(restart.key().keySet());
+                paths.addAll(restart.key().values());
+              });
       paths.addAll(join.key().keySet());
       paths.addAll(join.key().values());
     }

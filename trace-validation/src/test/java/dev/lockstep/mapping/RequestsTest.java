@@ -11,7 +11,7 @@ class RequestsTest {
   private final Requests requests = new Requests();
 
   private static Requests.Request request(String value) {
-    return new Requests.Request(List.of(new LoggedValue.Text(value)));
+    return new Requests.Request(List.of(new LoggedValue.Text(value)), "", 0);
   }
 
   @Test

@@ -105,6 +105,27 @@ class ReadyMappingsTest {
   }
 
   @Test
+  void an_answer_whose_request_is_missing_is_not_given_to_one_from_before_a_restart()
+      throws Exception {
+    String restarted = CONFIRMED + INIT + election(2, 2, 1);
+
+    assertThat(validate("maelstrom", restarted + answer(2, 1, true) + answer(2, 2, true)))
+        .contains(": inconclusive", "from line 10", "may be missing");
+  }
+
+  @Test
+  void without_a_restart_of_its_sender_a_request_of_an_older_term_is_the_one_answered()
+      throws Exception {
+    String log =
+        CONFIRMED
+            + append(3, 1, 2, 1, ENTRY)
+            + INIT.replace("'dest':'n0'", "'dest':'n2'")
+            + election(2, 2, 1);
+
+    assertThat(validate("maelstrom", log + answer(3, 2, true))).contains(": violated", "(line 10");
+  }
+
+  @Test
   void a_follower_cannot_have_the_entries_of_a_lost_message() throws Exception {
     String lost = append(3, 1, 2, 1, ENTRY).replace("'src'", "'lost':true,'src'");
 
@@ -174,6 +195,8 @@ class ReadyMappingsTest {
         ETCD_OFFERED + etcdAnswer(2, false) + event("InitState", "'log':3") + etcdAnswer(2, true);
 
     assertThat(validate("etcd", log)).contains(": inconclusive", "from line 7");
+    assertThat(validate("etcd", log.replace("'log':3", "'log':0")))
+        .contains(": inconclusive", "from line 7");
   }
 
   @Test
