@@ -82,6 +82,12 @@ ClaimOf(i, term)  == CHOOSE claim \in Ballot(term).claims : claim.server = i
 Granters(i, term) == {k \in Node : <<k, i>> \in Ballot(term).votes}
 Granted(i, term)  == {c \in Node : <<i, c>> \in Ballot(term).votes}
 
+\* A message that is older than all elections may come from a log without its beginning.
+IsAfterStart(term) ==
+  Supported(Has(ballots, term) \/ \E t \in Keys(ballots) : t < term,
+            <<"nobody has asked for votes up to term ", term, " before ", ThisLine,
+              ": the log must begin at the cluster's first start">>)
+
 Leads(led, i, term) == Has(led, term) /\ At(led, term).server = i
 
 \* Whom i has voted for.  A candidate may ask before its own vote is on its
@@ -191,6 +197,7 @@ MayLead(i, term) ==
     /\ Supported(Cardinality(Server) > 1,
                  <<"the only voter needs no messages to lead and commit, so what it sends at ",
                    ThisLine, " cannot be judged">>)
+    /\ IsAfterStart(term)
     /\ Require(Stands(i, term),
                <<i, " acts as the leader of term ", term, " at ", ThisLine,
                  ", but never asked for votes in it">>)
@@ -206,6 +213,12 @@ MayClaim(led, term, claim) ==
           <<claim.server, " says at ", ThisLine, " that it has entry ", claim.index, " of term ",
             claim.term, ", which it neither wrote as the leader nor was sent">>)
 
+\* Does i stand for the first time, with an entry from before all elections, and was sent none?
+BeganWith(i, lastTerm) ==
+  /\ stood[i] = 0
+  /\ \A t \in Keys(ballots) : t > lastTerm
+  /\ \A t \in Keys(leaders) : Follower(leaders, t, i).upTo = start
+
 \* No leader comes before the first request, so that shows how all logs begin.
 RequestVote(i, j, term, lastIndex, lastTerm) ==
   LET first  == LatestTerm = 0
@@ -216,9 +229,9 @@ RequestVote(i, j, term, lastIndex, lastTerm) ==
   IN  IF Stands(i, term) /\ (claim = ClaimOf(i, term) \/ Has(leaders, term) \/ lastTerm >= term)
         THEN UNCHANGED vars     \* the same again, or the election is over
         ELSE /\ Supported(term > 0, <<"terms must begin at 1, but ", ThisLine, " has term 0">>)
-             /\ Supported(lastIndex >= begin,
+             /\ Supported(lastIndex = begin \/ (lastIndex > begin /\ ~BeganWith(i, lastTerm)),
                           <<"all servers must begin with the same log, but that of ", i, " at ",
-                            ThisLine, " is shorter than the first candidate's">>)
+                            ThisLine, " differs from the first candidate's">>)
              /\ Supported(i \in Server,
                           <<"the learner ", i, " stands at ", ThisLine,
                             ", and the spec knows only fixed members">>)
@@ -237,7 +250,8 @@ RequestVote(i, j, term, lastIndex, lastTerm) ==
 Vote(i, j, term, granted) ==
   IF ~granted \/ i = j \/ j \in Granted(i, term)
     THEN UNCHANGED vars
-    ELSE /\ Require(Stands(j, term),
+    ELSE /\ IsAfterStart(term)
+         /\ Require(Stands(j, term),
                     <<i, " votes at ", ThisLine, " for ", j, ", which did not ask in term ", term>>)
          /\ VotesOnce(i, j, term)
          /\ Holds(MayVote(leaders, i, term, ClaimOf(j, term)))
@@ -389,7 +403,8 @@ Appended(i, j, term, matchIndex) ==
       led == WithConfirmed(leaders, term, i, matchIndex)
   IN  IF i = j \/ matchIndex <= IF Has(leaders, term) THEN old.confirmed ELSE start
         THEN UNCHANGED vars
-        ELSE /\ Require(Has(leaders, term),
+        ELSE /\ IsAfterStart(term)
+             /\ Require(Has(leaders, term),
                         <<i, " confirms entry ", matchIndex, " at ", ThisLine,
                           ", but no leader of term ", term, " has sent anything">>)
              /\ WasSent(i, term, matchIndex)

@@ -41,14 +41,12 @@ final class Stops {
 
   private final Search search;
   private final Diagnosis diagnosis;
-  private final boolean isWorded;
   private final long start = System.nanoTime();
   private Duration budget;
   private boolean hasBegun;
 
   /** Creates what explains a run that begins now, and may take {@code budget} in all. */
   Stops(Spec spec, Observations observations, Search search, Duration budget, EventLines lines) {
-    this.isWorded = lines.isWorded();
     this.search = search;
     this.diagnosis = new Diagnosis(SpecWithLatitude.crossChecked(spec), observations, lines);
     this.budget = budget;
@@ -170,12 +168,9 @@ final class Stops {
       List<String> exchangeable,
       Validation.Prefix prefix)
       throws SpecException {
-    // With a spec that words its reasons, the words are all that a user gets.
     Explained explained =
-        isWorded
-            ? explain(event, number, nodes, exchangeable)
-            : TimeLimit.within(timeLeft(), () -> explain(event, number, nodes, exchangeable))
-                .orElseGet(() -> unexplained(event));
+        TimeLimit.within(timeLeft(), () -> explain(event, number, nodes, exchangeable))
+            .orElseGet(() -> unexplained(event));
     Diagnosis.Allowed allowed =
         EventLines.wording(explained.reason()).isPresent()
             ? new Diagnosis.Allowed(List.of(), true)
