@@ -14,27 +14,52 @@ class RaftServiceTest {
 
   private final RaftService core = new RaftService(A, List.of(A));
 
+  private final State leader =
+      after(
+          core.initial(),
+          new Input.AskForPreVotes(),
+          new Input.Timeout(),
+          new Input.Lead(),
+          new Input.Commit());
+
+  private final State grown =
+      after(
+          leader,
+          new Input.AddLearner(NEW),
+          new Input.Commit(),
+          new Input.Replicate(NEW, 0, 2),
+          new Input.Received(new Message.Appended(1, NEW, A, 2)),
+          new Input.PromoteLearner(NEW));
+
   @Test
   void any_name_but_nobody_can_join() {
-    State leader =
-        after(
-            core.initial(),
-            new Input.AskForPreVotes(),
-            new Input.Timeout(),
-            new Input.Lead(),
-            new Input.Commit());
-
-    State grown =
-        after(
-            leader,
-            new Input.AddLearner(NEW),
-            new Input.Commit(),
-            new Input.Replicate(NEW, 0, 2),
-            new Input.Received(new Message.Appended(1, NEW, A, 2)),
-            new Input.PromoteLearner(NEW));
-
     assertThat(core.configuration(grown.log()).voters()).containsExactly(A, NEW);
     assertThat(core.step(leader, new Input.AddLearner(Raft.NOBODY))).isEmpty();
+  }
+
+  /** No exhaustive model has a learner beside two voters. */
+  @Test
+  void a_learner_confirms_no_read_and_is_not_promoted_during_a_transfer() {
+    NodeId learner = new NodeId("c");
+    State ready =
+        after(
+            grown,
+            new Input.Received(new Message.Appended(1, NEW, A, 3)),
+            new Input.Commit(),
+            new Input.AddLearner(learner),
+            new Input.Received(new Message.Appended(1, NEW, A, 4)),
+            new Input.Received(new Message.Appended(1, learner, A, 4)),
+            new Input.Commit(),
+            new Input.Read("r"),
+            new Input.ConfirmReads(1),
+            new Input.Received(new Message.ReadAck(1, learner, A, 1)));
+    State confirmed = after(ready, new Input.Received(new Message.ReadAck(1, NEW, A, 1)));
+    State handingOver = after(ready, new Input.TransferLeadership(NEW));
+
+    assertThat(core.step(ready, new Input.AnswerRead("r"))).isEmpty();
+    assertThat(core.step(confirmed, new Input.AnswerRead("r"))).isPresent();
+    assertThat(core.step(ready, new Input.PromoteLearner(learner))).isPresent();
+    assertThat(core.step(handingOver, new Input.PromoteLearner(learner))).isEmpty();
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -54,12 +55,24 @@ class RecorderTest {
 
   @Test
   @Tag("long")
-  void many_such_runs_hold() throws Exception {
+  void many_such_runs_hold_and_no_cut_makes_them_violated() throws Exception {
     for (long seed = 2; seed < 22; seed++) {
       Path run = folder.resolve("seed-" + seed);
       RandomRun.record(run, seed, 400, 5);
 
       assertThat(recordings.verdict(run)).as("seed %d", seed).isEqualTo(Verdict.HOLDS);
+      cutUntilLittleIsLeft(run, seed);
+    }
+  }
+
+  private static void cutUntilLittleIsLeft(Path run, long seed) throws Exception {
+    Random random = new Random(seed);
+    for (int cut = 0; cut < 5; cut++) {
+      Path log = run.resolve(RandomRun.FOUNDERS.get(random.nextInt(3)).name() + ".ndjson");
+      List<String> lines = Files.readAllLines(log);
+      Files.write(log, lines.subList(0, 1 + random.nextInt(lines.size())));
+
+      assertThat(recordings.verdict(run)).as("seed %d", seed).isNotEqualTo(Verdict.VIOLATED);
     }
   }
 
