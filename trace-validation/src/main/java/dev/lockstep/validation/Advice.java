@@ -26,7 +26,7 @@ public final class Advice {
               + " value to the constant in the configuration.";
       case Reason.NotEnabled step when EventLines.wording(step).isPresent() ->
           "look at what the implementation did at these lines, and whether the log has all events"
-              + " from the start, in their order.";
+              + " of all nodes from the start, in their order.";
       case Reason.NotEnabled step when Offer.isIn(step.note()) ->
           "either the implementation took this step too early or with a wrong argument, or an event"
               + " before it is missing from the log, or a constant in the configuration is too"
