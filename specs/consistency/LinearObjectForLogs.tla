@@ -4,14 +4,17 @@
 (* numbers, unless a configuration names another one, as in Apply <-       *)
 (* Queue.                                                                  *)
 (***************************************************************************)
-EXTENDS LinearObject, SequentialObjects
+EXTENDS Integers, LinearObject, SequentialObjects
 
-\* A constant cannot be Nat.
-Number == 0 .. 2147483646
+\* A constant cannot be infinite, so the empty set stands for "not configured".
+OperationForLogs == {}
+ReplyForLogs     == {}
 
-OperationForLogs == [kind : {"put", "get"}, val : Number]
-
-ReplyForLogs == Number
+NextForLogs ==
+  \E c \in Client :
+    \/ \E op \in IF Operation = {} THEN [kind : {"put", "get"}, val : Int] ELSE Operation :
+         Ask(c, op)
+    \/ \E answer \in IF Reply = {} THEN Int ELSE Reply : Answer(c, answer)
 
 InitialForLogs == <<>>
 

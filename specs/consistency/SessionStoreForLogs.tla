@@ -3,10 +3,15 @@
 (* SessionStore for the validation of logs: entries are numbers in their   *)
 (* usual order, unless a configuration says otherwise.                     *)
 (***************************************************************************)
-EXTENDS SessionStore
+EXTENDS Integers, SessionStore
 
-\* A constant cannot be Nat.
-EntryForLogs == 0 .. 2147483646
+\* A constant cannot be infinite, so the empty set stands for "not configured".
+EntryForLogs == {}
+
+NextForLogs ==
+  \E c \in Client :
+    \/ \E entries \in SUBSET Written : Read(c, entries)
+    \/ \E e \in IF Entry = {} THEN Int ELSE Entry : Write(c, e)
 
 BeforeForLogs(d, e) == d < e
 =============================================================================
