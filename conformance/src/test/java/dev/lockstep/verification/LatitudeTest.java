@@ -54,6 +54,8 @@ class LatitudeTest {
     "lamport-clock, history, {3}, 8864, 16995",
     "anti-entropy, keys, {2}, 6540, 42973",
     "write-ahead-log, interleaved, {}, 7796, 21163",
+    "outbox, live, {}, 287, 1358",
+    "quorum-register, small, {}, 60, 578",
     "two-phase-commit, small, {}, 12960, 96481"
   })
   void a_model_stays_safe_with_the_latitude(

@@ -189,7 +189,9 @@ final class Expander {
         steps.composed()
             ? compose(node, calls, spec::successors, event, number, before, sink)
             : takeOne(node, actions, event, number, before, sink);
-    if (!taken && wider != null && wider.mayExplain(node.searched(), event, number)) {
+    if (wider != null
+        && (!taken || wider.mayBeOtherCall(event))
+        && wider.mayExplain(node.searched(), event, number)) {
       compose(
           node,
           calls,
@@ -303,7 +305,10 @@ final class Expander {
       throws SpecException, OutOfBudgetException {
     List<Node> found = new ArrayList<>();
     for (Node node : nodes) {
-      List<SpecStep> steps = spec.successors(node.searched(), actions);
+      List<SpecStep> steps = new ArrayList<>(spec.successors(node.searched(), actions));
+      if (latitude != null) {
+        steps.addAll(latitude.byWeakerGuard(node.searched(), actions, steps));
+      }
       unsupported.note(node.searched(), actions, event, !steps.isEmpty());
       for (SpecStep step : steps) {
         meter.step(event, number);

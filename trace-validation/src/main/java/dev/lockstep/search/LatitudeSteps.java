@@ -58,6 +58,28 @@ final class LatitudeSteps {
     }
   }
 
+  /**
+   * Returns the steps of {@code filter} that only a weaker guard allows. They are finitely many, so
+   * all are tried where the log does not say which call was made.
+   *
+   * @param strict the steps of {@code filter} in the strict spec
+   */
+  List<SpecStep> byWeakerGuard(SpecState from, ActionFilter filter, List<SpecStep> strict)
+      throws SpecException {
+    if (!latitude.variables().isEmpty()
+        || latitude.actions().stream().noneMatch(filter::wantsName)) {
+      return List.of();
+    }
+    return spec.widerSteps(from, new Among(latitude.actions(), filter), TraceEvent.ANY).stream()
+        .filter(step -> !strict.contains(step))
+        .toList();
+  }
+
+  /** Says whether a weaker guard may let {@code event} be another call than the strict spec's. */
+  boolean mayBeOtherCall(TraceEvent event) {
+    return latitude.variables().isEmpty() && !ShownValues.hasAllArguments(event);
+  }
+
   /** Says whether the attempt can succeed. That costs much less than the attempt. */
   boolean mayExplain(SpecState from, TraceEvent event, long number) throws SpecException {
     List<LoggedCall> calls = event.steps().calls();

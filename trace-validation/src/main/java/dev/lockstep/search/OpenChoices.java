@@ -74,8 +74,7 @@ final class OpenChoices {
     if (!influence.choosing().contains(call.name())) {
       return;
     }
-    if (!ShownValues.hasAllArguments(event)
-        && (latitude.variables().isEmpty() || showsChoice(event))) {
+    if (!ShownValues.hasAllArguments(event) && showsChoice(event)) {
       otherCalls.note(from, event, number);
     }
     if (candidates.size() < KEPT) {

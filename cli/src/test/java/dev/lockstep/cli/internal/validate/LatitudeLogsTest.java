@@ -75,8 +75,26 @@ class LatitudeLogsTest {
 
     CommandRun run = CommandRun.of("validate", "write-ahead-log", log.toString());
 
-    assertThat(run.exitCode()).as("%s", run).isEqualTo(3);
-    assertThat(run.out()).contains("event 10 may be another step");
+    assertThat(run.exitCode()).as("%s", run).isZero();
+  }
+
+  @Test
+  void a_hidden_step_may_be_one_that_only_latitude_allows() throws Exception {
+    List<String> lines =
+        new ArrayList<>(Files.readAllLines(EndsWrong.of("latitude/outbox-second-relay").file()));
+    lines.removeIf(line -> line.contains("Relay"));
+    String apply = "{\"action\":\"Apply\",\"args\":[{\"type\":\"Data\",\"number\":%d}]}";
+    Path log = folder.resolve("hidden.ndjson");
+
+    lines.add(apply.formatted(3));
+    Files.write(log, lines);
+    CommandRun right = CommandRun.of("validate", "outbox", "--hidden", "Relay", log.toString());
+    lines.add(apply.formatted(4));
+    Files.write(log, lines);
+    CommandRun wrong = CommandRun.of("validate", "outbox", "--hidden", "Relay", log.toString());
+
+    assertThat(right.exitCode()).as("%s", right).isZero();
+    assertThat(wrong.exitCode()).as("%s", wrong).isEqualTo(1);
   }
 
   @Test

@@ -1,0 +1,46 @@
+----------------------- MODULE QuorumRegisterLatitude -----------------------
+(***************************************************************************)
+(* What a log of QuorumRegister may do in addition: a client asks only a   *)
+(* majority at first, and any of the replicas when it tries again.         *)
+(***************************************************************************)
+EXTENDS QuorumRegister
+
+VARIABLE loggedNumbers      \* the numbers in the event, from which a choice is made
+
+AskMajority(requests) ==
+  \E sent \in SUBSET requests : IsMajority({m.to : m \in sent}) /\ InFlight(msgs \cup sent)
+
+BeginWithMajority(c, values) ==
+  /\ phase' = [phase EXCEPT ![c] = "query"]
+  /\ id' = [id EXCEPT ![c] = @ + 1]
+  /\ wanted' = [wanted EXCEPT ![c] = values]
+  /\ newest' = [newest EXCEPT ![c] = First]
+  /\ heard' = [heard EXCEPT ![c] = {}]
+  /\ UNCHANGED replicaVars
+  /\ AskMajority(Queries(c, id[c] + 1))
+
+RcvAckQueryWithMajority(c, m) ==
+  /\ m \in msgs
+  /\ m.type = "AckQuery"
+  /\ m.to = c
+  /\ phase[c] = "query"
+  /\ IsFor(c, m)
+  /\ UNCHANGED <<replicaVars, id, wanted>>
+  /\ LET version == Newest(newest[c], m.version)
+     IN  IF AreEnough(heard[c] \cup {m.from})
+           THEN /\ phase' = [phase EXCEPT ![c] = "store"]
+                /\ newest' = [newest EXCEPT ![c] = ToStore(c, version)]
+                /\ heard' = [heard EXCEPT ![c] = {}]
+                /\ AskMajority(Stores(c, id[c], ToStore(c, version)))
+           ELSE /\ newest' = [newest EXCEPT ![c] = version]
+                /\ heard' = [heard EXCEPT ![c] = @ \cup {m.from}]
+                /\ UNCHANGED phase
+                /\ InFlight(msgs)
+
+RetrySome(c) ==
+  /\ phase[c] # "idle"
+  /\ LET requests == IF phase[c] = "query" THEN Queries(c, id[c])
+                                           ELSE Stores(c, id[c], newest[c])
+     IN  \E sent \in (SUBSET requests) \ {{}} : msgs' = msgs \cup sent
+  /\ UNCHANGED <<replicaVars, clientVars>>
+=============================================================================
