@@ -8,6 +8,9 @@ MCTerm     == 1..MaxTerm
 MCIndex    == 0..MaxIndex
 MCPageSize == 2
 
+\* An ambiguous candidate allows no further step: it only changes why one is refused.
+MCStandsAnew(i, term, claim) == FALSE
+
 \* Next without the steps that never change a variable, without messages to oneself,
 \* and without SnapshotChunk, which is InstallSnapshot with one more guard.
 MCNext ==

@@ -75,7 +75,8 @@ IsQuorum(nodes) == 2 * Cardinality(nodes \cap Server) > Cardinality(Server)
 LatestTerm == CHOOSE t \in {stood[i] : i \in Node} : \A i \in Node : t >= stood[i]
 
 \* votes has <<voter, candidate>>, without a candidate's vote for itself.
-Ballot(term) == AtOr(ballots, term, [claims |-> {}, votes |-> {}])
+\* ambiguous has the candidates that asked with one log, restarted, and asked with another.
+Ballot(term) == AtOr(ballots, term, [claims |-> {}, votes |-> {}, ambiguous |-> {}])
 
 Stands(i, term)   == \E claim \in Ballot(term).claims : claim.server = i
 ClaimOf(i, term)  == CHOOSE claim \in Ballot(term).claims : claim.server = i
@@ -152,6 +153,13 @@ VotesOnce(i, candidate, term) ==
     Require(other = candidate,
             VotedAt(i, other, term) \o <<", and votes for ", candidate, " at ", ThisLine>>)
 
+\* A vote that is wrong for one request of a candidate may answer the other.
+CanJudgeVote(led, i, term, claim, ambiguous) ==
+  Supported(claim.server \in ambiguous \ {i} =>
+              \A t \in Between(led, claim.term, term - 1) : ~Breaks(led, i, t, term, claim),
+            <<claim.server, " stood in term ", term, " with another log after a restart, so at ",
+              ThisLine, " it is unknown for which of them ", i, " voted">>)
+
 \* A vote after the confirmations ...
 MayVote(led, i, term, claim) ==
   \A t \in Between(led, claim.term, term - 1) :
@@ -164,10 +172,11 @@ MayVote(led, i, term, claim) ==
 \* ... and a confirmation, which is in led, after the votes.
 MayConfirm(led, i, term) ==
   \A u \in Between(ballots, term + 1, LatestTerm) : \A candidate \in VotedFor(led, i, u) :
-    Require(~Breaks(led, i, term, u, ClaimOf(candidate, u)),
-            VotedAt(i, candidate, u) \o
-              <<", and vouches at ", ThisLine, " for entry ", Follower(led, term, i).confirmed,
-                " of the older term ", term, ", which that candidate lacked">>)
+    /\ CanJudgeVote(led, i, u, ClaimOf(candidate, u), Ballot(u).ambiguous)
+    /\ Require(~Breaks(led, i, term, u, ClaimOf(candidate, u)),
+               VotedAt(i, candidate, u) \o
+                 <<", and vouches at ", ThisLine, " for entry ", Follower(led, term, i).confirmed,
+                   " of the older term ", term, ", which that candidate lacked">>)
 
 -----------------------------------------------------------------------------
 (* Election.  That a candidate has won shows when it acts as the leader, or *)
@@ -219,6 +228,10 @@ BeganWith(i, lastTerm) ==
   /\ \A t \in Keys(ballots) : t > lastTerm
   /\ \A t \in Keys(leaders) : Follower(leaders, t, i).upTo = start
 
+\* A candidate that asks before its sync may lose both the term and entries.
+StandsAnew(i, term, claim) ==
+  term <= restarted[i] /\ Stands(i, term) /\ claim # ClaimOf(i, term) /\ ~Leads(leaders, i, term)
+
 \* No leader comes before the first request, so that shows how all logs begin.
 RequestVote(i, j, term, lastIndex, lastTerm) ==
   LET first  == LatestTerm = 0
@@ -226,8 +239,12 @@ RequestVote(i, j, term, lastIndex, lastTerm) ==
       claim  == [server |-> i, index |-> lastIndex, term |-> IF lastIndex > begin THEN lastTerm ELSE 0]
       hasWon == claim.term < term /\ ~Has(leaders, claim.term) /\ Stands(i, claim.term)
       led    == IF hasWon THEN WithLeader(i, claim.term) ELSE leaders
+      anew   == StandsAnew(i, term, claim)
+      ballot == IF anew THEN [Ballot(term) EXCEPT !.ambiguous = @ \cup {i}] ELSE Ballot(term)
   IN  IF Stands(i, term) /\ (claim = ClaimOf(i, term) \/ Has(leaders, term) \/ lastTerm >= term)
-        THEN UNCHANGED vars     \* the same again, or the election is over
+        THEN \* the same again, or the election is over
+             /\ ballots' = IF anew THEN Put(ballots, term, ballot) ELSE ballots
+             /\ UNCHANGED <<start, stood, restarted, leaders, contentVars, commitVars>>
         ELSE /\ Supported(term > 0, <<"terms must begin at 1, but ", ThisLine, " has term 0">>)
              /\ Supported(lastIndex = begin \/ (lastIndex > begin /\ ~BeganWith(i, lastTerm)),
                           <<"all servers must begin with the same log, but that of ", i, " at ",
@@ -238,9 +255,12 @@ RequestVote(i, j, term, lastIndex, lastTerm) ==
              /\ VotesOnce(i, i, term)
              /\ hasWon => MayLead(i, claim.term)
              /\ lastIndex > begin => MayClaim(led, term, claim)
-             /\ \A voter \in Granters(i, term) \cup {i} : Holds(MayVote(led, voter, term, claim))
+             /\ Holds(MayVote(led, i, term, claim))
+             /\ \A voter \in Granters(i, term) :
+                  /\ CanJudgeVote(led, voter, term, claim, ballot.ambiguous)
+                  /\ Holds(MayVote(led, voter, term, claim))
              /\ start' = begin
-             /\ ballots' = Put(ballots, term, [Ballot(term) EXCEPT
+             /\ ballots' = Put(ballots, term, [ballot EXCEPT
                                  !.claims = {c \in @ : c.server # i} \cup {claim}])
              /\ stood' = [stood EXCEPT ![i] = Max(@, term)]
              /\ leaders' = led
@@ -254,6 +274,7 @@ Vote(i, j, term, granted) ==
          /\ Require(Stands(j, term),
                     <<i, " votes at ", ThisLine, " for ", j, ", which did not ask in term ", term>>)
          /\ VotesOnce(i, j, term)
+         /\ CanJudgeVote(leaders, i, term, ClaimOf(j, term), Ballot(term).ambiguous)
          /\ Holds(MayVote(leaders, i, term, ClaimOf(j, term)))
          /\ ballots' = Put(ballots, term, [Ballot(term) EXCEPT !.votes = @ \cup {<<i, j>>}])
          /\ UNCHANGED <<start, stood, restarted, leaders, contentVars, commitVars>>
