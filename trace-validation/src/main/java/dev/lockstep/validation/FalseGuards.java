@@ -92,8 +92,7 @@ final class FalseGuards {
     Samples samples = new Samples(spec);
     for (Node node : nodes) {
       if (samples.areTooMany(node.state(), new EventFilter(LoggedCall.of(call.action())))) {
-        return Optional.of(
-            samples.near(node.state(), call).stream().map(ActionExplanation::call).toList());
+        return Optional.of(samples.near(node.state(), call));
       }
     }
     return Optional.empty();

@@ -203,6 +203,15 @@ public final class RunSpecs implements AutoCloseable {
    * @throws TraceException if the header does not fit the spec
    */
   public SpecSource source(TraceHeader header, String file) throws TraceException {
+    for (String name : header.constants().keySet()) {
+      if (name.endsWith("+")) {
+        String problem =
+            '"'
+                + name
+                + "\" says that this is one of several logs of a run; name them all, with --merge";
+        throw new TraceException(file, header.line(), 0, problem, null);
+      }
+    }
     SortedMap<String, LoggedValue> values = new TreeMap<>(header.constants());
     values.putAll(constants);
     try {

@@ -1,6 +1,7 @@
 package dev.lockstep.validation;
 
 import dev.lockstep.observation.EventFilter;
+import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Spec;
@@ -55,9 +56,11 @@ final class Samples {
             : filter);
   }
 
-  /** Explains some instances of the action of {@code call}, with arguments near its own. */
-  List<ActionExplanation> near(SpecState state, LoggedCall call) throws SpecException {
-    return spec.explain(state, near(state, new EventFilter(call)));
+  /** Returns some instances of the action of {@code call}, with arguments near its own. */
+  List<ActionCall> near(SpecState state, LoggedCall call) throws SpecException {
+    Sample sample = near(state, new EventFilter(call)).counting();
+    spec.successors(state, sample);
+    return sample.instances();
   }
 
   private Sample near(SpecState state, ActionFilter filter) throws SpecException {

@@ -92,6 +92,14 @@ class WatchMergedTest {
     assertThat(watch().exitCode()).isEqualTo(1);
   }
 
+  @Test
+  void a_part_of_a_run_is_refused_without_merge() throws Exception {
+    CommandRun run = CommandRun.of("validate", "two-phase-commit", log("rm1", VOTE).toString());
+
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.out() + run.err()).contains("\"RM+\"", "with --merge");
+  }
+
   private CommandRun watch() {
     return CommandRun.of(
         "watch", "two-phase-commit", "--merge", "--patience", "0", directory.toString());

@@ -1,8 +1,10 @@
 package dev.lockstep.tlc.internal.explanation;
 
+import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Sketch;
 import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,6 +18,7 @@ public final class Sample implements ActionFilter {
   private final int width;
   private final boolean isNear;
   private final boolean onlyCounts;
+  private final List<ActionCall> instances = new ArrayList<>();
   private int left;
   private boolean isCut;
 
@@ -82,6 +85,11 @@ public final class Sample implements ActionFilter {
     return isCut;
   }
 
+  /** Returns the instances that a {@linkplain #near near} sample has met, enabled or not. */
+  public List<ActionCall> instances() {
+    return List.copyOf(instances);
+  }
+
   @Override
   public boolean wantsName(String name) {
     return filter.wantsName(name);
@@ -89,7 +97,14 @@ public final class Sample implements ActionFilter {
 
   @Override
   public boolean wants(String name, List<TlaValue> arguments) {
-    return isNear() ? wantsName(name) : filter.wants(name, arguments);
+    if (!isNear) {
+      return filter.wants(name, arguments);
+    }
+    boolean wanted = wantsName(name);
+    if (wanted) {
+      instances.add(new ActionCall(name, arguments));
+    }
+    return wanted;
   }
 
   @Override
