@@ -9,6 +9,7 @@ import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.explanation.Wording;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
@@ -173,7 +174,10 @@ public final class Corruption {
         }
         states = advance.states();
       }
-      if (states.isEmpty()) {
+      if (states.isEmpty() && spec.imports(Wording.MODULE)) {
+        // Only a search tells a step that is wrong from one that the spec cannot judge.
+        decide(from, steps, list);
+      } else if (states.isEmpty()) {
         list.forEach(report::rejected);
       } else {
         meeting.computeIfAbsent(new HashSet<>(states), ignored -> new ArrayList<>()).addAll(list);
@@ -206,6 +210,10 @@ public final class Corruption {
         return;
       }
       Outcome outcome = search.run(new Line(new Events("", rest)), from);
+      if (outcome.budget().isPresent()) {
+        list.forEach(report::undecided);
+        return;
+      }
       switch (outcome.ending()) {
         case EXHAUSTED, STOPPED -> list.forEach(report::undecided);
         case BLOCKED -> list.forEach(report::rejected);

@@ -40,7 +40,7 @@ public record CorruptionReport(
    * @param kind the kind, in words
    * @param tried how many there were
    * @param rejected how many the spec rejects
-   * @param inconclusive for how many a budget ran out
+   * @param inconclusive for how many a budget ran out, or the spec cannot judge a step
    */
   public record Tally(String kind, long tried, long rejected, long inconclusive) {
 

@@ -50,7 +50,10 @@ final class CorruptionText {
     }
     output.table(2, table);
     if (total.inconclusive() > 0) {
-      output.line("  a budget ran out for " + Output.number(total.inconclusive()) + " more");
+      output.line(
+          "  a budget ran out for "
+              + Output.number(total.inconclusive())
+              + " more, or the spec cannot judge them");
     }
     List<CorruptionReport.Spot> unnoticed = report.unnoticed();
     if (!unnoticed.isEmpty()) {

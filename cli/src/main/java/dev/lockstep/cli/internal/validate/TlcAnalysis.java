@@ -15,6 +15,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.explanation.Wording;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
@@ -110,7 +111,9 @@ final class TlcAnalysis {
       compare(
           name,
           run.validation(),
-          upToLatitude(result, run.validation(), spec, events),
+          whyNoViolation(result, run.validation(), spec, events)
+              .map(reason -> inconclusive(result, reason))
+              .orElse(result),
           output,
           array);
     } catch (CannotEmitException e) {
@@ -158,21 +161,31 @@ final class TlcAnalysis {
                 theirs.reason().map(reason -> "; " + reason).orElse("")));
   }
 
-  /** TLC gets the strict spec, so it cannot follow a run beyond a step that uses latitude. */
-  private static CrossCheck.Result upToLatitude(
+  /** TLC gets the strict spec, and takes {@code Supported} for a guard like any other. */
+  private static Optional<String> whyNoViolation(
       CrossCheck.Result theirs, Validation ours, Spec spec, List<TraceEvent> events) {
-    if (theirs.verdict() != Verdict.VIOLATED || theirs.matched() >= ours.matched()) {
-      return theirs;
+    if (theirs.verdict() != Verdict.VIOLATED) {
+      return Optional.empty();
+    }
+    if (ours.verdict() == Verdict.INCONCLUSIVE && spec.imports(Wording.MODULE)) {
+      return Optional.of("TLC cannot tell a wrong step from one that the spec cannot judge");
+    }
+    if (theirs.matched() >= ours.matched()) {
+      return Optional.empty();
     }
     TraceEvent next = events.get(Math.toIntExact(theirs.matched()));
     return spec instanceof SpecWithLatitude wider && wider.concerns(next)
-        ? new CrossCheck.Result(
-            Verdict.INCONCLUSIVE,
-            theirs.matched(),
-            Optional.of("line " + next.line() + " uses latitude, and TLC has the strict spec"),
-            theirs.emission(),
-            theirs.tlc())
-        : theirs;
+        ? Optional.of("line " + next.line() + " uses latitude, and TLC has the strict spec")
+        : Optional.empty();
+  }
+
+  private static CrossCheck.Result inconclusive(CrossCheck.Result theirs, String reason) {
+    return new CrossCheck.Result(
+        Verdict.INCONCLUSIVE,
+        theirs.matched(),
+        Optional.of(reason),
+        theirs.emission(),
+        theirs.tlc());
   }
 
   /** Returns what TLC says, which does not contradict {@code ours}, in words. */

@@ -46,6 +46,32 @@ class AnalysesAtLimitsTest {
   }
 
   @Test
+  void a_step_that_the_spec_cannot_judge_is_neither_rejected_nor_violated() throws IOException {
+    Files.writeString(directory.resolve("Once.cfg"), "INIT Init NEXT Next");
+    Path spec =
+        Files.writeString(
+            directory.resolve("Once.tla"),
+            """
+            ---- MODULE Once ----
+            EXTENDS Reasons
+            VARIABLE done
+            Init == done = FALSE
+            Do == Supported(~done, "only once") /\\ done' = TRUE
+            Next == Do
+            ====
+            """);
+    String event = "{\"action\":\"Do\"}\n";
+    String once = "{\"lockstep-trace\":1,\"spec\":\"Once\",\"constants\":{}}\n" + event;
+    Path log = Files.writeString(directory.resolve("once.ndjson"), once + once + event);
+
+    CommandRun run =
+        CommandRun.of("validate", "--spec=" + spec, "--engine=tlc", "--mutate", log.toString());
+
+    assertThat(run.exitCode()).isEqualTo(3);
+    assertThat(run.out()).contains("run 2: stock TLC came to no verdict", "none of 0 rejected");
+  }
+
+  @Test
   void an_event_is_explained_by_all_states_that_hidden_steps_lead_to() throws IOException {
     CommandRun run = validate("Late", "--hidden", "Hide", "--explain", "1");
 
