@@ -32,13 +32,13 @@ import java.util.zip.CRC32C;
 public record LogFormat(long salt, long first, long dropped) {
 
   public static final int HEADER_BYTES = 40;
+  public static final int PREFIX_BYTES = 8;
   public static final int CHUNK_BYTES = 1 << 16;
   public static final int MAX_RECORD_BYTES = 16 << 20;
 
   private static final byte[] MAGIC = "LOCKSTEP".getBytes(US_ASCII);
   private static final int VERSION = 1;
   private static final int MARK = -1;
-  private static final int PREFIX_BYTES = 8;
   private static final int MARK_BYTES = PREFIX_BYTES + Long.BYTES;
 
   /** Returns whether these bytes look like a header, of whatever version. */

@@ -108,8 +108,9 @@ final class Applier {
         () -> {
           SnapshotInput in = new SnapshotInput(file, tasks);
           state.restore(in);
+          long bytes = in.finish();
           tasks.close(file);
-          return in.finish();
+          return bytes;
         },
         bytes -> {
           LOG.info(

@@ -3,11 +3,12 @@ package dev.lockstep.raft.internal.node;
 import dev.lockstep.raft.internal.runtime.Tasks;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stream from which a state machine reads a snapshot. As with a file, a read is short and
- * nothing is available only at the end: code that relies on this would lose state without a sign.
+ * The stream from which a state machine reads a snapshot. As with a file, a read is short only at
+ * the end, and all the rest is available: code that relies on this would lose state without a sign.
  * Closing it does nothing.
  */
 final class SnapshotInput extends InputStream {
@@ -51,12 +52,14 @@ final class SnapshotInput extends InputStream {
   }
 
   /**
-   * Returns how much was read, or throws what a {@code Scanner} around this stream has swallowed.
+   * Returns how much was read. Throws what a {@code Scanner} around this stream has swallowed, or
+   * if the file is cut off where the reader took it to end.
    */
   long finish() throws IOException {
     if (failure != null) {
       throw failure;
     }
+    file.transferTo(OutputStream.nullOutputStream());
     return size;
   }
 }

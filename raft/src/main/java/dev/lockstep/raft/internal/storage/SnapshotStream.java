@@ -1,5 +1,8 @@
 package dev.lockstep.raft.internal.storage;
 
+import static dev.lockstep.parts.internal.LogFormat.CHUNK_BYTES;
+import static dev.lockstep.parts.internal.LogFormat.PREFIX_BYTES;
+
 import dev.lockstep.parts.internal.LogFormat.Cursor;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,14 +15,16 @@ final class SnapshotStream extends InputStream {
   private final Folder folder;
   private final String name;
   private final Cursor cursor;
+  private final long fileBytes;
   private final FailStop guard;
   private ByteBuffer chunk = ByteBuffer.allocate(0);
   private boolean ended;
 
-  SnapshotStream(Folder folder, String name, Cursor cursor) {
+  SnapshotStream(Folder folder, String name, Cursor cursor, long fileBytes) {
     this.folder = folder;
     this.name = name;
     this.cursor = cursor;
+    this.fileBytes = fileBytes;
     this.guard = new FailStop(folder.describe(name));
   }
 
@@ -39,10 +44,16 @@ final class SnapshotStream extends InputStream {
     return count;
   }
 
-  /** Is 0 only at the end, for state machines that read while something is available. */
+  /** Returns the whole rest, as a file does: state machines size their arrays by it. */
   @Override
   public int available() throws IOException {
-    return hasMore() ? chunk.remaining() : 0;
+    if (!hasMore()) {
+      return 0;
+    }
+    // All chunks but the last are full, and an empty record follows them.
+    long stored = fileBytes - cursor.offset() - PREFIX_BYTES;
+    long later = stored - Math.ceilDiv(stored, CHUNK_BYTES + PREFIX_BYTES) * PREFIX_BYTES;
+    return Math.clamp(chunk.remaining() + later, 1, Integer.MAX_VALUE);
   }
 
   private boolean hasMore() throws IOException {

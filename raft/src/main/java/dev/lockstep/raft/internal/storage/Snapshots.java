@@ -38,8 +38,8 @@ final class Snapshots {
   /** Synchronized, so that size and content are those of the same file. */
   synchronized InputStream open(long index) throws IOException {
     String name = SNAPSHOT.name(index);
-    return new SnapshotStream(
-        folder, name, Records.open(folder, name, format(index), folder.size(name)));
+    long size = folder.size(name);
+    return new SnapshotStream(folder, name, Records.open(folder, name, format(index), size), size);
   }
 
   void checkPresent(long index) throws IOException {
