@@ -138,6 +138,7 @@ final class Server implements Peers.Listener {
 
   /** Does all that the events since the last time have made possible. */
   void advance() {
+    admission.settleDispute(replica.stableIndex());
     followRole();
     if (leadership != null) {
       leadership.advance();

@@ -114,7 +114,9 @@ public final class Admission {
     return isAdmitted() ? founders().getFirst().disk() : ClientFrame.NO_INCARNATION;
   }
 
-  /** Returns the index of the last {@link #stopToKeep}, also after a restart; 0 without one. */
+  /**
+   * Returns the index of the last {@link #stopToKeep}, also after a restart; 0 once it is settled.
+   */
   public long disputedIndex() {
     return latest.disputedIndex();
   }
@@ -129,6 +131,15 @@ public final class Admission {
             + index
             + ", so another member has lost data, as after restoring a backup. Keep this"
             + " directory: it may have the only copy");
+  }
+
+  /** Ends a dispute once the cluster has committed a later entry on top of the disputed ones. */
+  public void settleDispute(long stableIndex) {
+    if (disputedIndex() > 0 && stableIndex > disputedIndex()) {
+      Identity settled = latest.asDisputed(0);
+      latest = settled;
+      tasks.run(Worker.DISK, () -> write(settled));
+    }
   }
 
   /** Marks the disk as one that has lost data, and then stops the node. */

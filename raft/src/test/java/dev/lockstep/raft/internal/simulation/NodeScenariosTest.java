@@ -254,6 +254,14 @@ final class NodeScenariosTest {
     replaceDisk(third, backupOfThird, third.expectedFailure);
     leader.start();
     cluster.await("the commands are back", () -> third.machine.count() == 6);
+
+    user.change(Change.Kind.REMOVE, follower.name);
+    user.change(Change.Kind.ADD, cluster.addHost(Map.of()).name);
+    scheduler.run(TIMEOUT);
+    leader.crash();
+    load(300);
+    leader.start();
+    cluster.await("the dispute is over, so it takes a snapshot", cluster::hasConverged);
   }
 
   @Test
