@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.raft.internal.network.Authority;
 import dev.lockstep.raft.micrometer.RaftMetrics;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -200,6 +201,20 @@ final class RaftNodeTest {
     assertThat(registry.getMeters()).isEmpty();
   }
 
+  @Test
+  void a_node_that_stops_leaves_the_gauges_of_its_successor() throws Exception {
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    RaftNode old = start(builder("a").join(address("old")).directory(folder.resolve("old")));
+    new RaftMetrics(old).bindTo(registry);
+    RaftNode next = start(builder("a").members(members("a")));
+    new RaftMetrics(next).bindTo(registry);
+    new RaftMetrics(old, Tags.of("cluster", "other")).bindTo(registry);
+    assertThat(registry.get("raft.voters").gauges()).hasSize(2);
+    old.close();
+    next.submit(number(1)).join();
+    assertThat(registry.get("raft.voters").gauge().value()).isOne();
+  }
+
   private static void assertRejected(CompletableFuture<?> future, String reason) {
     assertThatThrownBy(future::join)
         .hasCauseInstanceOf(RejectedException.class)
@@ -278,6 +293,7 @@ final class RaftNodeTest {
     @Override
     public void restore(InputStream in) throws IOException {
       sum = new DataInputStream(in).readLong();
+      assertThat(in.available()).isEqualTo(PADDING);
       assertThat(in.read(new byte[PADDING])).isEqualTo(PADDING);
       assertThat(in.read()).isEqualTo(-1);
     }

@@ -5,22 +5,34 @@ import static java.util.Objects.requireNonNull;
 import dev.lockstep.raft.RaftNode;
 import dev.lockstep.raft.RaftStatus;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.function.ToLongFunction;
 
 /**
  * Shows the {@link RaftStatus} of a node as gauges named {@code raft.*}, with the tag {@code node}.
- * They cost nothing until they are read, and leave the registry when the node stops. Safe for use
- * by several threads.
+ * They cost nothing until they are read, and leave the registry when the node stops. They replace
+ * those of an earlier node with the same tags. Safe for use by several threads.
  */
 public final class RaftMetrics implements MeterBinder {
 
+  private static final Object REGISTRATION = new Object();
+
   private final RaftNode node;
+  private final Tags tags;
 
   /** Creates the metrics of a node; {@link #bindTo} registers them. */
   public RaftMetrics(RaftNode node) {
+    this(node, Tags.empty());
+  }
+
+  /** Takes further tags, which tell apart nodes that have the same name in different clusters. */
+  public RaftMetrics(RaftNode node, Iterable<Tag> tags) {
     this.node = requireNonNull(node, "node");
+    this.tags = Tags.concat(tags, "node", node.status().name());
   }
 
   @Override
@@ -47,11 +59,26 @@ public final class RaftMetrics implements MeterBinder {
   @SuppressWarnings("FutureReturnValueIgnored") // the node reports its own failure
   private void gauge(
       MeterRegistry registry, String name, String description, ToLongFunction<RaftStatus> value) {
-    Gauge gauge =
-        Gauge.builder("raft." + name, () -> value.applyAsLong(node.status()))
-            .description(description)
-            .tag("node", node.status().name())
-            .register(registry);
-    node.stopped().whenComplete((nothing, failure) -> registry.remove(gauge));
+    Meter.Id id = new Meter.Id("raft." + name, tags, null, description, Meter.Type.GAUGE);
+    Gauge gauge;
+    synchronized (REGISTRATION) {
+      // A registry would keep the gauge of a predecessor that is still stopping.
+      registry.removeByPreFilterId(id);
+      gauge =
+          Gauge.builder(id.getName(), () -> value.applyAsLong(node.status()))
+              .description(description)
+              .tags(tags)
+              .register(registry);
+    }
+    node.stopped().whenComplete((nothing, failure) -> removeUnlessReplaced(registry, gauge));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a successor's gauge is equal to this one
+  private static void removeUnlessReplaced(MeterRegistry registry, Gauge gauge) {
+    synchronized (REGISTRATION) {
+      if (registry.getMeters().stream().anyMatch(meter -> meter == gauge)) {
+        registry.remove(gauge);
+      }
+    }
   }
 }
