@@ -1,7 +1,9 @@
 package example.kv.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -39,7 +41,7 @@ public final class ServerProcess {
             "--name=" + name,
             "--port=" + port,
             "--directory=" + folder.resolve(name)));
-    // A paused server would not notice that its input has ended.
+    // So the ports are free by the time that this JVM has ended.
     Runtime.getRuntime().addShutdownHook(new Thread(this::kill));
   }
 
@@ -48,8 +50,9 @@ public final class ServerProcess {
     return name;
   }
 
-  /** Starts the process. */
+  /** Starts the process, unless the previous one has ended by itself. */
   public synchronized void start() throws IOException {
+    throwIfFailed();
     outputBeforeStart = output.toFile().length();
     process =
         new ProcessBuilder(command)
@@ -77,6 +80,14 @@ public final class ServerProcess {
                 outputSinceStart().lines().reduce("nothing", (earlier, later) -> later)));
   }
 
+  /** Throws the {@link #failure}, if there is one. */
+  public void throwIfFailed() throws IOException {
+    Optional<String> failure = failure();
+    if (failure.isPresent()) {
+      throw new IOException(failure.get());
+    }
+  }
+
   /** Sends SIGKILL, and waits for the end. */
   public void kill() {
     end(Process::destroyForcibly);
@@ -87,13 +98,18 @@ public final class ServerProcess {
     end(Process::destroy);
   }
 
-  /** Sends a signal such as {@code STOP}, which Java cannot do itself. */
-  public synchronized void signal(String signal) throws IOException, InterruptedException {
-    if (process == null
-        || new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid()).start().waitFor()
-            != 0) {
-      throw new IOException(name + " did not get the signal " + signal);
+  /** Sends SIGSTOP. SIGCONT follows when the result is closed, or this JVM is killed. */
+  public synchronized Closeable pause() throws IOException {
+    String script = "kill -STOP $1 || exit; trap '' PIPE; echo; read end; kill -CONT $1";
+    String pid = Long.toString(requireNonNull(process, "it is not started").pid());
+    Process shell = new ProcessBuilder("sh", "-c", script, "sh", pid).start();
+    if (shell.getInputStream().read() < 0) {
+      throw new IOException(name + " could not be paused");
     }
+    return () -> {
+      shell.getOutputStream().close();
+      shell.onExit().join();
+    };
   }
 
   /** Opens a connection that waits this long for each reply. */

@@ -73,9 +73,7 @@ public final class ThreeServers implements Callable<Integer> {
     }
     for (ServerProcess server : servers) {
       while (!server.isServing()) {
-        if (server.failure().isPresent()) {
-          throw new IOException(server.failure().orElseThrow());
-        }
+        server.throwIfFailed();
         Thread.sleep(50);
       }
     }

@@ -1,5 +1,8 @@
 package example.kv.torture;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.causality.Order;
 import dev.lockstep.corpus.LogFiles;
@@ -7,7 +10,6 @@ import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryReader;
-import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Keys;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.linearizability.Budget;
@@ -27,16 +29,16 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/** The two checks of a run. Each prints its verdict, and the command that explains it. */
+/** The checks of a run. Each prints its verdict, and the command that explains it. */
 final class Checks {
 
   private Checks() {}
 
-  static boolean isLinearizable(Path history, PrintStream out)
+  static Verdict history(Path history, PrintStream out)
       throws IOException, HistoryException, InterruptedException {
     Linearizability result =
         new LinearizabilityChecker(Model.KEY_VALUE, Value.Nil.NIL, Budget.DEFAULT, 1)
@@ -46,10 +48,14 @@ final class Checks {
         .failure()
         .ifPresent(failure -> out.println("  no order explains " + Words.line(failure.stuck())));
     out.println("  lockstep history --model key-value " + quoted(history));
-    return result.verdict() == HistoryVerdict.HOLDS;
+    return switch (result.verdict()) {
+      case HOLDS -> Verdict.HOLDS;
+      case VIOLATED -> Verdict.VIOLATED;
+      case INCONCLUSIVE -> Verdict.INCONCLUSIVE;
+    };
   }
 
-  static boolean logsValidate(Path folder, PrintStream out)
+  static Verdict logs(Path folder, PrintStream out)
       throws IOException, SpecException, TraceException {
     SequencedMap<String, LogValidator.Log> logs = new TreeMap<>();
     for (Path file : LogFiles.of(List.of(folder.toString())).logs()) {
@@ -65,8 +71,38 @@ final class Checks {
           report.verdict().map(Checks::word).orElse("unreadable"),
           report.runs().stream().mapToLong(run -> run.validation().matched()).sum());
       out.println("  lockstep validate raft-service --merge " + quoted(folder));
-      return report.verdict().equals(Optional.of(Verdict.HOLDS));
+      return report.verdict().orElse(Verdict.INCONCLUSIVE);
     }
+  }
+
+  /** Each prefix of a run validates, so the logs have to reach what the servers have applied. */
+  static Verdict logsReach(Path folder, Map<String, Long> applied, PrintStream out)
+      throws IOException {
+    for (Map.Entry<String, Long> server : applied.entrySet()) {
+      long logged = highestCommitIndex(folder, server.getKey());
+      if (logged < server.getValue()) {
+        out.printf(
+            "  but the log of %s ends at index %s of %s%n",
+            server.getKey(), logged, server.getValue());
+        return Verdict.INCONCLUSIVE;
+      }
+    }
+    return Verdict.HOLDS;
+  }
+
+  private static long highestCommitIndex(Path folder, String name) throws IOException {
+    long highest = 0;
+    try (MappingIterator<JsonNode> events =
+        new ObjectMapper()
+            .readerFor(JsonNode.class)
+            .readValues(folder.resolve(name + ".ndjson").toFile())) {
+      while (events.hasNextValue()) {
+        highest =
+            Math.max(
+                highest, events.nextValue().path("state").path("commitIndex/@" + name).asLong());
+      }
+    }
+    return highest;
   }
 
   private static String word(Enum<?> verdict) {

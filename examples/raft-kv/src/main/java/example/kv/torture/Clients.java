@@ -63,7 +63,10 @@ final class Clients implements Closeable {
     return acknowledged.get();
   }
 
-  /** Ends the load, and then reads every key through every server. */
+  /**
+   * Ends the load, and then reads every key at every server while it leads: a follower would pass
+   * the read on, and not show its own state.
+   */
   void finish() throws IOException, InterruptedException {
     threads.close();
     for (ServerProcess server : cluster.members()) {
@@ -72,9 +75,10 @@ final class Clients implements Closeable {
         cluster.await(
             "the last read of " + name + " at " + server.name(),
             () -> {
+              server.call("RAFT.TRANSFER", server.name());
               try (Connection connection = server.connect(TIMEOUT)) {
                 call(connection, processes.getAndIncrement(), "get", name);
-                return true;
+                return Cluster.leads(server);
               }
             });
       }

@@ -69,6 +69,10 @@ final class Cluster implements Closeable {
     }
   }
 
+  static boolean leads(ServerProcess server) throws IOException {
+    return server.call("RAFT.STATUS").contains("role=LEADER");
+  }
+
   /** Returns a server that takes itself for the leader. */
   ServerProcess leader() throws IOException, InterruptedException {
     List<ServerProcess> leaders = new ArrayList<>();
@@ -76,13 +80,23 @@ final class Cluster implements Closeable {
         "a leader",
         () -> {
           for (ServerProcess server : members) {
-            if (server.call("RAFT.STATUS").contains("role=LEADER")) {
+            if (leads(server)) {
               leaders.add(server);
             }
           }
           return !leaders.isEmpty();
         });
     return leaders.getFirst();
+  }
+
+  /** Returns the index of the last entry that each member has applied. */
+  Map<String, Long> appliedIndexes() throws IOException {
+    Map<String, Long> indexes = new TreeMap<>();
+    for (ServerProcess server : members) {
+      String index = server.call("RAFT.STATUS").replaceFirst(".* applied=(\\d+).*", "$1");
+      indexes.put(server.name(), Long.parseLong(index));
+    }
+    return indexes;
   }
 
   /** Puts the spare in the place of a member. */
@@ -105,9 +119,7 @@ final class Cluster implements Closeable {
     String lastError = "";
     while (System.nanoTime() - began < PATIENCE.toNanos()) {
       for (ServerProcess server : all) {
-        if (server.failure().isPresent()) {
-          throw new IOException(server.failure().orElseThrow());
-        }
+        server.throwIfFailed();
       }
       try {
         if (condition.holds()) {
@@ -125,6 +137,9 @@ final class Cluster implements Closeable {
   public void close() throws IOException {
     all.forEach(ServerProcess::kill);
     proxies.close();
+    for (ServerProcess server : all) {
+      server.throwIfFailed();
+    }
   }
 
   /** Options for a cheap start. The archive of classes is written at the first orderly exit. */

@@ -1,6 +1,7 @@
 package example.kv.torture;
 
 import example.kv.local.ServerProcess;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -92,9 +93,10 @@ final class Faults {
 
   private void pause(ServerProcess server) throws IOException, InterruptedException {
     report("pause " + server.name());
-    server.signal("STOP");
-    awaitWrites();
-    server.signal("CONT");
+    Closeable pause = server.pause();
+    try (pause) {
+      awaitWrites();
+    }
   }
 
   private void partition() throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package example.kv.torture;
 
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceException;
 import example.kv.Server;
 import java.io.IOException;
@@ -9,6 +10,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -40,8 +43,8 @@ public final class Torture implements Callable<Integer> {
   }
 
   /**
-   * The exit code is 0 if the run was completed and both checks hold, 2 if it cannot be judged,
-   * else 1.
+   * The exit code is 0 if the run was completed and all checks hold, 2 if it cannot be judged, else
+   * 1.
    */
   public static void main(String[] arguments) {
     System.exit(new CommandLine(new Torture(Server.class, System.out)).execute(arguments));
@@ -58,29 +61,53 @@ public final class Torture implements Callable<Integer> {
       Path history = folder.resolve("history.ndjson");
       Path logs = folder.resolve("logs");
       out.println("seed " + seed + ", files in " + folder);
-      boolean completed = run(folder, history, logs);
-      boolean linearizable = Checks.isLinearizable(history, out);
-      boolean passed = Checks.logsValidate(logs, out) && linearizable && completed;
-      out.println(passed ? "passed" : "FAILED with seed " + seed);
-      return passed ? 0 : 1;
+      Optional<Map<String, Long>> applied = run(folder, history, logs);
+      return conclude(
+          Verdict.worstOf(
+              List.of(
+                  Checks.history(history, out),
+                  Checks.logs(logs, out),
+                  applied.isPresent()
+                      ? Checks.logsReach(logs, applied.get(), out)
+                      : Verdict.VIOLATED)));
     } catch (IOException | HistoryException | SpecException | TraceException e) {
       out.println("The run cannot be judged: " + e.getMessage());
       return 2;
     }
   }
 
-  private boolean run(Path folder, Path history, Path logs) throws InterruptedException {
+  private int conclude(Verdict verdict) {
+    return switch (verdict) {
+      case HOLDS -> {
+        out.println("passed");
+        yield 0;
+      }
+      case VIOLATED -> {
+        out.println("FAILED with seed " + seed);
+        yield 1;
+      }
+      case INCONCLUSIVE -> {
+        out.println("The run cannot be judged: not all of it was checked");
+        yield 2;
+      }
+    };
+  }
+
+  /** Returns the index that each server had applied after the faults; nothing if cut short. */
+  private Optional<Map<String, Long>> run(Path folder, Path history, Path logs)
+      throws InterruptedException {
     SplittableRandom random = new SplittableRandom(seed);
     try (Cluster cluster = new Cluster(folder, List.of(server.getName(), "--record=" + logs));
         Clients clients = new Clients(cluster, history)) {
       cluster.start(cluster.members());
       clients.start(random.split());
       new Faults(cluster, clients, random, out).run(kills);
+      Map<String, Long> applied = cluster.appliedIndexes();
       clients.finish();
-      return true;
+      return Optional.of(applied);
     } catch (IOException e) {
       out.println("The run was cut short: " + e.getMessage());
-      return false;
+      return Optional.empty();
     }
   }
 }

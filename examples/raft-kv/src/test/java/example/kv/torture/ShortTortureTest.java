@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.raft.UnsavingServer;
+import dev.lockstep.tlc.Verdict;
 import example.kv.Server;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +33,14 @@ class ShortTortureTest {
   void aServerThatAnswersBeforeItSavesFails(@TempDir Path folder) {
     assertThat(torture(UnsavingServer.class, folder)).as("%s", output).isOne();
     assertThat(output.toString(UTF_8)).contains("history: violated");
+  }
+
+  @Test
+  void aLogThatEndsEarlyDoesNotPass(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("n1.ndjson"), "{\"state\":{\"commitIndex/@n1\":7}}\n");
+    PrintStream out = new PrintStream(output, true, UTF_8);
+    assertThat(Checks.logsReach(folder, Map.of("n1", 7L), out)).isEqualTo(Verdict.HOLDS);
+    assertThat(Checks.logsReach(folder, Map.of("n1", 8L), out)).isEqualTo(Verdict.INCONCLUSIVE);
   }
 
   private int torture(Class<?> server, Path folder) {
