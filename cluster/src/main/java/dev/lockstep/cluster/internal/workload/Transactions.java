@@ -17,6 +17,7 @@ import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
 import dev.lockstep.history.transaction.Transaction;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -123,20 +124,27 @@ final class Transactions extends CheckedWorkload {
 
   /** The weak levels presuppose this. On registers, it is also how interleaved writes show. */
   private void checkOwnWrites(Call call, Findings findings) {
-    Map<Value, Value> written = new HashMap<>();
+    Map<Value, List<Value>> written = new HashMap<>();
     for (JsonNode step : Calls.reply(call).body().path("txn")) {
       Value key = Bodies.value(step.path(1));
       JsonNode value = step.path(2);
       if (!isRead(step)) {
-        written.put(key, Bodies.value(value));
-      } else if (written.containsKey(key)
-          && !Bodies.value(items == Items.LISTS ? value.path(value.size() - 1) : value)
-              .equals(written.get(key))) {
+        written.computeIfAbsent(key, first -> new ArrayList<>()).add(Bodies.value(value));
+      } else if (written.containsKey(key) && !shows(value, written.get(key))) {
         findings.violation(
-            "own-write", "a transaction does not read its own last write to key " + key, call);
+            "own-write", "a transaction does not read its own writes to key " + key, call);
         return;
       }
     }
+  }
+
+  private boolean shows(JsonNode read, List<Value> writes) {
+    if (items == Items.REGISTERS) {
+      return Bodies.value(read).equals(writes.getLast());
+    }
+    int others = read.size() - writes.size();
+    return others >= 0
+        && read.valueStream().skip(others).map(Bodies::value).toList().equals(writes);
   }
 
   private static boolean readsAWrite(Call call) {

@@ -30,7 +30,7 @@ record Definitions(List<Call> calls) {
       case "g-set" -> set("add", "element", "value");
       case "kafka" -> kafka();
       case "lin-kv" -> verdict(!hasOrder(calls, Map.of()), true);
-      default -> counter(workload.equals("g-counter"));
+      default -> counter();
     };
   }
 
@@ -62,35 +62,36 @@ record Definitions(List<Call> calls) {
                         .allMatch(read -> elements.apply(last).containsAll(elements.apply(read)))));
   }
 
-  private HistoryVerdict counter(boolean onlyGrows) {
-    boolean violated =
-        ok("read")
-            .anyMatch(
-                read -> {
-                  List<Integer> sums = sums(triedBy(read, "add"), add -> true);
-                  int value = got(read, "value").asInt();
-                  return value < Collections.min(sums) || value > Collections.max(sums);
-                });
+  private HistoryVerdict counter() {
+    List<Call> tried = all("add").filter(add -> add.outcome() != Outcome.FAILED).toList();
     return verdict(
-        violated,
-        sums(
-                all("add").filter(add -> add.outcome() != Outcome.FAILED),
-                add -> add.outcome() == Outcome.PENDING)
-            .stream()
-            .filter(
-                sum -> !onlyGrows || ok("read").allMatch(read -> got(read, "value").asInt() <= sum))
-            .anyMatch(sum -> atEachNode("read", last -> got(last, "value").asInt() == sum)));
+        !explainsReads(tried),
+        subsets(tried.stream())
+            .filter(adds -> ok("add").allMatch(adds::contains))
+            .filter(adds -> atEachNode("read", last -> got(last, "value").asInt() == sum(adds)))
+            .anyMatch(this::explainsReads));
   }
 
-  private static List<Integer> sums(Stream<Call> adds, Predicate<Call> optional) {
-    List<Integer> sums = new ArrayList<>(List.of(0));
-    adds.forEach(
-        add -> {
-          List<Integer> without = optional.test(add) ? List.copyOf(sums) : List.of();
-          sums.replaceAll(sum -> sum + asked(add, "delta").asInt());
-          sums.addAll(without);
-        });
-    return sums;
+  private boolean explainsReads(List<Call> adds) {
+    return ok("read")
+        .allMatch(
+            read ->
+                subsets(adds.stream().filter(add -> !isBefore(read, add)))
+                    .anyMatch(seen -> sum(seen) == got(read, "value").asInt()));
+  }
+
+  private static int sum(List<Call> adds) {
+    return adds.stream().mapToInt(add -> asked(add, "delta").asInt()).sum();
+  }
+
+  private static Stream<List<Call>> subsets(Stream<Call> adds) {
+    List<List<Call>> subsets = new ArrayList<>(List.of(List.of()));
+    for (Call add : adds.toList()) {
+      for (List<Call> without : List.copyOf(subsets)) {
+        subsets.add(Stream.concat(without.stream(), Stream.of(add)).toList());
+      }
+    }
+    return subsets.stream();
   }
 
   private HistoryVerdict kafka() {

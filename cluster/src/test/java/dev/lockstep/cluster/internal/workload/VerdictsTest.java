@@ -14,12 +14,14 @@ import dev.lockstep.cluster.internal.protocol.Bodies;
 import dev.lockstep.cluster.internal.protocol.Call;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.protocol.Message;
+import dev.lockstep.history.HistoryVerdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +51,11 @@ class VerdictsTest {
           g-counter | all nodes | add delta:1 >; add delta:2 > code:1000; !read > value:3.0
           g-counter | the final read | add delta:1 >; add delta:2 > code:13; !read > value:2
           g-counter | the final read | add delta:1 >; add delta:2 > code:13; read > value:3; !read > value:1
+          pn-counter | the final read | add delta:1 >; add delta:2 > code:13; read > value:3; !read > value:1
+          g-counter | the final read | add delta:2 > code:13; read > value:2; add delta:3 >; !read > value:3
+          g-counter | the final read | add delta:2 > code:13; read > value:2; add delta:1 > code:13; read > value:1; add delta:1 > code:13; add delta:0 >; !read > value:2
+          pn-counter | all nodes | add delta:1 >; add delta:2 > code:13; read > value:3; add delta:-2 > code:13; !read > value:1
+          g-counter | unexpected | add delta:5 >; read > value:3; !read > value:5
           g-counter | out-of-range | add delta:1 >; add delta:2 > code:14; !read > value:3
           lin-kv | not-linearizable | write key:0,value:1 >; read key:0 > code:20
           lin-kv | not-linearizable | write key:0,value:1 >; cas key:0,from:1,to:2 > code:22
@@ -83,6 +90,33 @@ class VerdictsTest {
             """);
     assertThat(judgement.verdict()).isEqualTo(VIOLATED);
     assertThat(judgement.offendingLines()).contains(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'1,2', HOLDS", "2, VIOLATED"})
+  void aTransactionReadsAllItsAppends(String list, HistoryVerdict expected) throws IOException {
+    String steps = "txn:[['append',0,1],['append',0,2],['r',0,".replace('\'', '"');
+    String call = "txn " + steps + "null]] > " + steps + "[" + list + "]]]";
+    assertThat(judge("txn-list-append", options("grid", "read-uncommitted"), call).verdict())
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"g-counter, 0", "pn-counter, -5"})
+  void aCounterHoldsWithManyUnacknowledgedAdds(String workload, int minDelta) throws IOException {
+    for (int seed = 0; seed < 5; seed++) {
+      Random random = new Random(seed);
+      StringBuilder calls = new StringBuilder("add delta:0 >;");
+      int sum = 0;
+      for (int i = 0; i < 300; i++) {
+        int delta = random.nextInt(minDelta, 6);
+        sum += random.nextInt(4) < seed ? delta : 0;
+        calls.append("add delta:%s > code:13; read > value:%s;".formatted(delta, sum));
+      }
+      assertThat(judge(workload, WorkloadOptions.DEFAULT, calls + "!read > value:" + sum).verdict())
+          .as("seed %d", seed)
+          .isEqualTo(HOLDS);
+    }
   }
 
   @Test

@@ -1,0 +1,166 @@
+package dev.lockstep.cluster.internal.workload;
+
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.history.Outcome;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Checks the reads of a counter against its adds. */
+final class CounterHistory {
+
+  /**
+   * A choice among the pending adds before the call {@code next}.
+   *
+   * @param applied the acknowledged and the chosen adds so far
+   * @param open the pending adds that can still be chosen
+   * @param missing what these have to give
+   */
+  private record Choice(int next, Deltas applied, Deltas open, long missing) {}
+
+  /** Attempted adds at the time of their requests, and reads at that of their replies. */
+  private final List<Call> calls;
+
+  private final Findings findings;
+  private final Deltas pending;
+  private final long acknowledgedSum;
+
+  CounterHistory(List<Call> all, Findings findings) {
+    this.findings = findings;
+    calls =
+        Stream.concat(
+                Calls.attempted(all, "add").stream(), Calls.acknowledged(all, "read").stream())
+            .sorted(Comparator.comparingInt(CounterHistory::line))
+            .toList();
+    acknowledgedSum = Calls.acknowledged(all, "add").stream().mapToLong(Counter::delta).sum();
+    Deltas deltas = Deltas.NONE;
+    for (Call call : calls) {
+      if (call.outcome() == Outcome.PENDING) {
+        deltas = deltas.plus(Counter.delta(call));
+      }
+    }
+    pending = deltas;
+  }
+
+  void checkReads() {
+    Deltas adds = Deltas.NONE;
+    for (Call call : calls) {
+      if (!isRead(call)) {
+        adds = adds.plus(Counter.delta(call));
+      } else if (!adds.isInRange(Counter.value(call))) {
+        findings.violation(
+            "out-of-range",
+            "a read has %s, but the adds by then allow only %s to %s"
+                .formatted(Counter.value(call), adds.lowestSum(), adds.highestSum()),
+            call);
+      } else if (!adds.hasSubsetWithSum(Counter.value(call))) {
+        findings.violation(
+            "unexpected",
+            "a read has %s, which is no sum of adds by then".formatted(Counter.value(call)),
+            call);
+      }
+    }
+  }
+
+  /** Checks that the acknowledged adds and some others give the value of a final read. */
+  boolean checkSum(Call last) {
+    boolean isSum = pending.hasSubsetWithSum(Counter.value(last) - acknowledgedSum);
+    if (!isSum) {
+      report(
+          last,
+          "the acknowledged adds give "
+              + acknowledgedSum
+              + ", and no others explain the difference");
+    }
+    return isSum;
+  }
+
+  /** An add that a client has seen must stay, even if it was never acknowledged. */
+  void checkSeenAdds(Call last, Duration budget) {
+    readThatExcludes(Counter.value(last))
+        .ifPresentOrElse(
+            read ->
+                report(
+                    last, "the reply at line %s had %s".formatted(line(read), Counter.value(read))),
+            () -> search(last, budget));
+  }
+
+  /** Spares the search if the adds that one read may have missed cannot lead on to the sum. */
+  private Optional<Call> readThatExcludes(long sum) {
+    Deltas optional = pending;
+    long later = acknowledgedSum;
+    for (Call call : calls) {
+      if (isRead(call)) {
+        if (!optional.hasSubsetWithSum(sum - later - Counter.value(call))) {
+          return Optional.of(call);
+        }
+      } else if (call.outcome() == Outcome.OK) {
+        optional = optional.plus(Counter.delta(call));
+        later -= Counter.delta(call);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void search(Call last, Duration budget) {
+    long start = System.nanoTime();
+    Deque<Choice> stack = new ArrayDeque<>();
+    stack.push(new Choice(0, Deltas.NONE, pending, Counter.value(last) - acknowledgedSum));
+    while (!stack.isEmpty()) {
+      Choice choice = stack.pop();
+      if (choice.next() == calls.size()) {
+        return;
+      }
+      if (Duration.ofNanos(System.nanoTime() - start).compareTo(budget) >= 0) {
+        findings.undecided("the search for the adds that took effect ran out of its budget");
+        return;
+      }
+      successors(choice).forEach(stack::push);
+    }
+    report(last, "no choice of the unacknowledged adds explains both this and the earlier reads");
+  }
+
+  /** The most promising one is the last. */
+  private Stream<Choice> successors(Choice choice) {
+    Call call = calls.get(choice.next());
+    int next = choice.next() + 1;
+    Deltas applied = choice.applied();
+    Deltas open = choice.open();
+    long missing = choice.missing();
+    Choice unchanged = new Choice(next, applied, open, missing);
+    if (isRead(call)) {
+      return applied.hasSubsetWithSum(Counter.value(call)) ? Stream.of(unchanged) : Stream.empty();
+    }
+    int delta = Counter.delta(call);
+    if (call.outcome() == Outcome.OK) {
+      return Stream.of(new Choice(next, applied.plus(delta), open, missing));
+    }
+    if (delta == 0 || open.count(delta) == 0) {
+      return Stream.of(unchanged);
+    }
+    // Of equal adds, the earlier explains more reads. So after one is left out, all later ones are.
+    Deltas others = open.withCount(delta, open.count(delta) - 1);
+    return Stream.of(
+            new Choice(next, applied, open.withCount(delta, 0), missing),
+            new Choice(next, applied.plus(delta), others, missing - delta))
+        .filter(each -> each.open().hasSubsetWithSum(each.missing()));
+  }
+
+  private void report(Call last, String reason) {
+    findings.notConverged(
+        "%s has %s, but %s"
+            .formatted(ConvergingWorkload.nameOf(last), Counter.value(last), reason));
+  }
+
+  private static int line(Call call) {
+    return (isRead(call) ? Calls.reply(call) : call.request()).line();
+  }
+
+  private static boolean isRead(Call call) {
+    return call.request().type().equals("read");
+  }
+}

@@ -1,0 +1,79 @@
+package dev.lockstep.cluster.internal.workload;
+
+import java.math.BigInteger;
+
+/** An immutable multiset of a counter's deltas. No method takes longer for a larger one. */
+final class Deltas {
+
+  private static final int MAX = Counter.MAX_DELTA;
+
+  /**
+   * If a subset has a sum, one does that differs from the greedy choice in at most so many members:
+   * the changes can be ordered so that the error stays within MAX, and those between two equal
+   * errors can be left out.
+   */
+  private static final int MAX_CHANGES = 2 * MAX;
+
+  static final Deltas NONE = new Deltas(new int[2 * MAX + 1]);
+
+  private final int[] counts;
+
+  private Deltas(int[] counts) {
+    this.counts = counts;
+  }
+
+  int count(int delta) {
+    return counts[MAX + delta];
+  }
+
+  Deltas withCount(int delta, int count) {
+    int[] changed = counts.clone();
+    changed[MAX + delta] = count;
+    return new Deltas(changed);
+  }
+
+  Deltas plus(int delta) {
+    return withCount(delta, count(delta) + 1);
+  }
+
+  long lowestSum() {
+    return sum(-MAX, 0);
+  }
+
+  long highestSum() {
+    return sum(0, MAX);
+  }
+
+  private long sum(int from, int to) {
+    long sum = 0;
+    for (int delta = from; delta <= to; delta++) {
+      sum += (long) delta * count(delta);
+    }
+    return sum;
+  }
+
+  boolean isInRange(long value) {
+    return lowestSum() <= value && value <= highestSum();
+  }
+
+  boolean hasSubsetWithSum(long value) {
+    if (!isInRange(value)) {
+      return false;
+    }
+    // From the lowest sum, leaving a negative delta out is the same as taking a positive one.
+    long rest = value - lowestSum();
+    long removable = 0;
+    BigInteger sums = BigInteger.ONE;
+    for (int size = MAX; size > 0 && rest > 0; size--) {
+      int count = count(size) + count(-size);
+      long taken = Math.min(count, rest / size);
+      long fewer = Math.min(taken, MAX_CHANGES);
+      rest -= taken * size;
+      removable += fewer * size;
+      for (long left = fewer + Math.min(count - taken, MAX_CHANGES); left > 0; left--) {
+        sums = sums.or(sums.shiftLeft(size));
+      }
+    }
+    return sums.testBit((int) (rest + removable));
+  }
+}
