@@ -178,7 +178,7 @@ public final class ClusterCommand implements Callable<Integer> {
         keepForEarlyEnd(new ClusterResult(run, new LinkedHashMap<>(checks), List.of()));
         output.phases().follow("the messages were checked");
         checks.put(
-            "messages", judge.judge(() -> MessageCheck.judge(judging, run.folder(), budget())));
+            "messages", judge.messages(() -> MessageCheck.judge(judging, run.folder(), budget())));
         output.phases().end();
       }
     }

@@ -54,6 +54,22 @@ final class ClusterCommandTest {
   }
 
   @Test
+  @Tag("long")
+  void an_election_before_all_nodes_are_ready_is_noticed() {
+    String script =
+        """
+        for type in vote append; do
+          printf '{"src":"%s","dest":"n0","body":{"type":"%s"}}\\n' "${LOCKSTEP_NODE_DIR##*/}" $type
+        done
+        """
+            + INIT
+            + "while read -r line; do case $line in *echo*) reply;; esac; done";
+    ShellNode.run(folder, script, "--nodes=3", "--nemesis=delay", "--rate=20", "--time-limit=10");
+
+    assertThat(folder.resolve("events.jsonl")).content().contains("all messages are held back");
+  }
+
+  @Test
   void runs_are_repeated_with_the_next_seed_until_one_does_not_hold() throws IOException {
     String script = INIT + "case $LOCKSTEP_NODE_DIR in */echo-2/*) exit;; esac" + SERVE;
     CommandRun run =

@@ -38,8 +38,12 @@ public final class RunJudge {
 
   /** Judges what the clients saw. */
   public Judgement history(Workload workload, Duration budget) {
-    Judgement found =
-        judge(() -> workload.judge(run.calls(), Names.nodes(run.manifest().nodes()), budget));
+    List<String> nodes = Names.nodes(run.manifest().nodes());
+    Judgement found = judge(() -> workload.judge(run.calls(), nodes, budget));
+    if (isInDoubt(found)) {
+      Judgement before = workload.judge(callsBefore(run.firstAmbiguousReply()), nodes, budget);
+      return before.verdict() == HistoryVerdict.VIOLATED ? before : unattributed(found);
+    }
     List<Integer> lines = run.history().firstDifferingReplies();
     if (found.verdict() != HistoryVerdict.HOLDS || lines.isEmpty()) {
       return found;
@@ -54,8 +58,45 @@ public final class RunJudge {
         found.warnings());
   }
 
+  /** Returns the result of a check that reads the messages up to the first offending one. */
+  public Judgement messages(Supplier<Judgement> check) {
+    Judgement found = judge(check);
+    boolean isLater =
+        found.offendingLines().stream().anyMatch(line -> line > run.firstAmbiguousReply());
+    return isInDoubt(found) && isLater ? unattributed(found) : found;
+  }
+
+  private boolean isInDoubt(Judgement found) {
+    return found.verdict() == HistoryVerdict.VIOLATED && run.firstAmbiguousReply() > 0;
+  }
+
+  private List<Call> callsBefore(int line) {
+    return run.calls().stream()
+        .filter(call -> call.request().line() < line)
+        .map(
+            call ->
+                new Call(
+                    call.request(),
+                    call.reply().filter(reply -> reply.line() < line),
+                    call.isFinal()))
+        .toList();
+  }
+
+  private Judgement unattributed(Judgement found) {
+    List<String> details = new ArrayList<>(found.details());
+    details.addFirst(found.summary());
+    details.add("To get a verdict, do not use a msg_id again after a restart.");
+    return new Judgement(
+        HistoryVerdict.INCONCLUSIVE,
+        "the reply at line %s may answer a request from before a restart, and so have caused this"
+            .formatted(run.firstAmbiguousReply()),
+        details,
+        found.offendingLines(),
+        found.warnings());
+  }
+
   /** Returns the result of a check, unless the state of the run takes its meaning away. */
-  public Judgement judge(Supplier<Judgement> check) {
+  private Judgement judge(Supplier<Judgement> check) {
     if (run.isDamaged()) {
       return Judgement.of(HistoryVerdict.INCONCLUSIVE, "the saved run is damaged");
     }
@@ -80,14 +121,18 @@ public final class RunJudge {
       return Judgement.of(HistoryVerdict.INCONCLUSIVE, "the run is incomplete or has no requests");
     }
     long served = calls.stream().filter(this::isServed).count();
-    return Judgement.of(
-        (double) served / calls.size() >= fraction ? HistoryVerdict.HOLDS : HistoryVerdict.VIOLATED,
-        String.format(
-            Locale.ROOT,
-            "%,d of %,d requests were served in time; the required fraction is %s",
-            served,
-            calls.size(),
-            fraction));
+    Judgement found =
+        Judgement.of(
+            (double) served / calls.size() >= fraction
+                ? HistoryVerdict.HOLDS
+                : HistoryVerdict.VIOLATED,
+            String.format(
+                Locale.ROOT,
+                "%,d of %,d requests were served in time; the required fraction is %s",
+                served,
+                calls.size(),
+                fraction));
+    return isInDoubt(found) ? unattributed(found) : found;
   }
 
   private boolean isServed(Call call) {

@@ -9,6 +9,7 @@ import dev.lockstep.cluster.internal.store.RunFolder;
 import dev.lockstep.history.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -24,6 +25,7 @@ public final class SavedRun {
   private final List<RunEvent> clusterEvents = new ArrayList<>();
   private final SortedMap<String, Integer> faults = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
+  private final BitSet ambiguousReplies = new BitSet();
   private final boolean isDamaged;
   private int messages;
   private int serverMessages;
@@ -66,6 +68,8 @@ public final class SavedRun {
   private void addEvent(RunEvent event) {
     if (event.line() == 0) {
       clusterEvents.add(event);
+    } else if (event.line() > 0 && event.name().equals(RunEvent.AMBIGUOUS)) {
+      ambiguousReplies.set(event.line());
     }
     if (event.isFault()) {
       faults.merge(event.name(), 1, Integer::sum);
@@ -100,6 +104,11 @@ public final class SavedRun {
   /** Says whether the messages are not those that were sent, and so prove nothing at all. */
   public boolean isDamaged() {
     return isDamaged;
+  }
+
+  /** Returns the line of the first reply that may have reached the wrong process, or 0. */
+  int firstAmbiguousReply() {
+    return Math.max(0, ambiguousReplies.nextSetBit(0));
   }
 
   ClientHistory history() {

@@ -34,23 +34,26 @@ final class FaultControl {
   private final Router router;
   private final Clients clients;
   private final Journal journal;
-  private final long endMillis;
   private final List<String> nodes;
   private final Traffic traffic;
   private final List<Node> paused = new ArrayList<>();
   private Consumer<Packet> watcher = packet -> {};
   private long waitMillis = MAX_WAIT_MILLIS;
+  private long endMillis;
   private boolean hasFault;
 
-  FaultControl(EventLoop loop, Router router, Clients clients, Journal journal, long endMillis) {
+  FaultControl(EventLoop loop, Router router, Clients clients, Journal journal) {
     this.loop = loop;
     this.router = router;
     this.clients = clients;
     this.journal = journal;
-    this.endMillis = endMillis;
     nodes = router.nodes().stream().map(Node::name).toList();
     traffic = new Traffic(nodes);
     router.observe(this::observe);
+  }
+
+  void endAfter(long millis) {
+    endMillis = loop.millis() + millis;
   }
 
   private void observe(Packet packet) {

@@ -30,15 +30,16 @@ public final class Nemesis {
   private final FaultControl control;
   private long calmMillis = MIN_CALM_MILLIS;
 
-  /** Creates a nemesis whose time begins now. */
-  public Nemesis(EventLoop loop, Router router, Clients clients, Journal journal, long millis) {
+  /** Creates a nemesis that observes the traffic from now on. */
+  public Nemesis(EventLoop loop, Router router, Clients clients, Journal journal) {
     this.loop = loop;
     this.router = router;
-    control = new FaultControl(loop, router, clients, journal, loop.millis() + millis);
+    control = new FaultControl(loop, router, clients, journal);
   }
 
-  /** Runs the cluster until the time is up, and ends all faults. */
-  public void run(FaultPlan plan, SplittableRandom random) {
+  /** Runs the cluster for {@code millis}, and ends all faults. */
+  public void run(FaultPlan plan, long millis, SplittableRandom random) {
+    control.endAfter(millis);
     router.links().setRandomFaults(plan.kinds());
     try {
       while (true) {

@@ -43,6 +43,7 @@ public final class Node implements Closeable {
   private final Router router;
   private final Deque<ObjectNode> setup = new ArrayDeque<>();
   private final Deque<Packet> waiting = new ArrayDeque<>();
+  private final RequestIds requestIds = new RequestIds();
   private @Nullable NodeProcess process;
   private boolean isUp;
   private boolean acceptsMessages;
@@ -95,6 +96,10 @@ public final class Node implements Closeable {
         + ", in spite of "
         + requestsSinceLastLine
         + " requests";
+  }
+
+  RequestIds requestIds() {
+    return requestIds;
   }
 
   int startedAfter() {

@@ -1,5 +1,7 @@
 package dev.lockstep.cluster.internal.network;
 
+import java.util.OptionalLong;
+
 /**
  * A message on its way.
  *
@@ -8,6 +10,7 @@ package dev.lockstep.cluster.internal.network;
  * @param type of its body
  * @param isReply whether it has an {@code in_reply_to}
  * @param isClientRequest whether it has a type that clients send, as a forwarded request does
+ * @param id stands for its {@code msg_id}
  * @param bytes what the receiver reads
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared, and too frequent to copy.
@@ -18,4 +21,5 @@ public record Packet(
     String type,
     boolean isReply,
     boolean isClientRequest,
+    OptionalLong id,
     byte[] bytes) {}

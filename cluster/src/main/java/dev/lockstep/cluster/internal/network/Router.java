@@ -105,12 +105,28 @@ public final class Router {
       clients.accept(dest, body);
     } else if (isAnyClient(sender)) {
       deliver(packet);
+    } else if (packet.isReply() && !admitReply(packet, body)) {
+      journal.event(RunEvent.DROP, packet.line());
     } else if (nodes.containsKey(sender) && nodes.containsKey(dest) && !sender.equals(dest)) {
       observer.accept(packet);
       links.send(packet);
     } else {
       links.sendReliably(packet);
     }
+  }
+
+  /** A service answers at once, so {@link #isOfFormerProcess} suffices for its replies. */
+  private boolean admitReply(Packet reply, ObjectNode body) {
+    Node caller = nodes.get(reply.to());
+    if (caller == null || !nodes.containsKey(reply.from())) {
+      return true;
+    }
+    long id = RequestIds.id(body.path("in_reply_to")).orElseThrow();
+    RequestIds.Decision decision = caller.requestIds().answered(id, reply, caller.startedAfter());
+    if (decision == RequestIds.Decision.DELIVER_AMBIGUOUS) {
+      journal.event(RunEvent.AMBIGUOUS, caller.requestIds().firstReplyLine(id));
+    }
+    return decision != RequestIds.Decision.DROP;
   }
 
   private Packet record(String sender, String src, String dest, ObjectNode body) {
@@ -127,6 +143,7 @@ public final class Router {
             type,
             body.hasNonNull("in_reply_to"),
             requestTypes.contains(type),
+            RequestIds.id(body.path("msg_id")),
             Json.line(start, json));
     listener.sent(packet);
     limits.count(packet, links.bytesInFlight());
@@ -141,6 +158,10 @@ public final class Router {
       delivered(packet);
       serve(service, packet);
     } else if (node(packet.to()).offer(packet)) {
+      Node sender = nodes.get(packet.from());
+      if (sender != null && packet.id().isPresent() && packet.line() > sender.startedAfter()) {
+        sender.requestIds().delivered(packet, sender.startedAfter());
+      }
       delivered(packet);
     }
   }

@@ -85,11 +85,12 @@ public final class ClusterRun implements Closeable {
     addNodes();
     try {
       showProgress();
+      // The first election may be over before the last node is ready.
+      Nemesis nemesis = new Nemesis(loop, router, clients, journal);
       router.nodes().forEach(Node::start);
       awaitReady();
       clients.start(settings.concurrency(), settings.rate());
-      new Nemesis(loop, router, clients, journal, settings.timeLimitMillis())
-          .run(settings.faults(), random.split());
+      nemesis.run(settings.faults(), settings.timeLimitMillis(), random.split());
       clients.stop();
       finish();
     } catch (RunAbortedException e) {

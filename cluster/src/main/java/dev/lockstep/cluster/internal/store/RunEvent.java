@@ -18,11 +18,14 @@ public record RunEvent(long timeMicros, int after, String name, int line, String
   public static final String HEAL = "heal";
   public static final String RESTART = "restart";
 
+  /** A reply was let through that may be for an earlier process of its receiver. */
+  public static final String AMBIGUOUS = "ambiguous";
+
   /** Another node took over the work of the busiest sender: in Raft, an election. */
   public static final String TAKEOVER = "takeover";
 
   /** Says whether it is the beginning of a fault. */
   public boolean isFault() {
-    return !List.of(DELIVER, DROP, HEAL, RESTART, TAKEOVER).contains(name);
+    return !List.of(AMBIGUOUS, DELIVER, DROP, HEAL, RESTART, TAKEOVER).contains(name);
   }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.cluster.internal.analysis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.protocol.Workload;
 import dev.lockstep.cluster.internal.store.Journal;
 import dev.lockstep.cluster.internal.store.Manifest;
@@ -67,6 +68,27 @@ final class RunJudgeTest {
     send("n1", "n0", "{'prev_log_index':%s,'entries':[{'term':%s}]}".formatted(previous, term));
 
     assertThat(end().warnings(true).getFirst().contains("conflicting entries")).isEqualTo(warns);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"right, right, HOLDS", "wrong, wrong, VIOLATED", "right, wrong, INCONCLUSIVE"})
+  void only_a_violation_before_an_ambiguous_reply_counts(
+      String before, String after, HistoryVerdict expected) throws IOException {
+    call(1, before);
+    send("n1", "n0", "{'in_reply_to':1}");
+    journal.event(RunEvent.AMBIGUOUS, journal.lines());
+    call(2, after);
+    RunJudge judge = end();
+    Workload echo = Workloads.create("echo", WorkloadOptions.DEFAULT);
+
+    assertThat(judge.history(echo, Duration.ofMinutes(5)).verdict()).isEqualTo(expected);
+    assertThat(judge.messages(() -> violationAt(3)).verdict()).isEqualTo(HistoryVerdict.VIOLATED);
+    assertThat(judge.messages(() -> violationAt(4)).verdict())
+        .isEqualTo(HistoryVerdict.INCONCLUSIVE);
+  }
+
+  private static Judgement violationAt(int line) {
+    return new Judgement(HistoryVerdict.VIOLATED, "", List.of(), List.of(line), List.of());
   }
 
   private void call(int id, String replies) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.cluster.internal.network.Packet;
 import dev.lockstep.cluster.internal.protocol.Names;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +20,10 @@ final class TrafficTest {
   void the_leader_is_not_a_node_that_replies_forwards_or_asks_for_votes() {
     lead("n1");
     for (int i = 0; i < 100; i++) {
-      traffic.add(new Packet(++lines, "n0", "n1", "ack", true, false, new byte[0]));
-      traffic.add(new Packet(++lines, "n0", "n1", "write", false, true, new byte[0]));
+      traffic.add(
+          new Packet(++lines, "n0", "n1", "ack", true, false, OptionalLong.empty(), new byte[0]));
+      traffic.add(
+          new Packet(++lines, "n0", "n1", "write", false, true, OptionalLong.empty(), new byte[0]));
     }
     broadcast("n2", "vote");
 
@@ -48,7 +51,8 @@ final class TrafficTest {
   private boolean broadcast(String from, String type) {
     boolean isTakeover = false;
     for (String to : NODES.stream().filter(node -> !node.equals(from)).toList()) {
-      Packet packet = new Packet(++lines, from, to, type, false, false, new byte[0]);
+      Packet packet =
+          new Packet(++lines, from, to, type, false, false, OptionalLong.empty(), new byte[0]);
       traffic.add(packet);
       isTakeover |= traffic.isTakeover(packet);
     }

@@ -3,15 +3,18 @@ package dev.lockstep.cluster.internal.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cluster.internal.process.ErrorLog;
+import dev.lockstep.cluster.internal.protocol.Bodies;
 import dev.lockstep.cluster.internal.protocol.Json;
 import dev.lockstep.cluster.internal.store.Journal;
 import dev.lockstep.cluster.internal.store.Manifest;
 import dev.lockstep.cluster.internal.store.RunFolder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -91,33 +94,21 @@ final class NetworkTest {
   @Test
   void a_killed_node_keeps_its_folder_loses_its_calls_and_is_not_blamed_for_a_cut_line()
       throws IOException {
-    RunListener listener =
-        new RunListener() {
-          @Override
-          public void delivered(Packet packet) {
-            delivered.add(packet);
-          }
-        };
-    Router router =
-        new Router(loop, journal, latency, 100, Map.of(), new SplittableRandom(1), listener);
+    Router router = router();
     List<String> starts = new ArrayList<>();
     router.onReply((client, reply) -> starts.add(reply.path("starts").asText()));
-    Node.Launch launch =
-        new Node.Launch(
-            List.of("sh", "-c", SCRIPT),
-            folder,
-            List.of(Json.MAPPER.createObjectNode().put("type", "init")),
-            PATIENCE_MILLIS);
-    try (Node node =
-        new Node("n0", launch, new ErrorLog(folder.resolve("log"), line -> {}), loop, router)) {
+    try (Node node = node(router)) {
       router.add(node);
       node.start();
       await(node::isReady);
       node.setPaused(true);
       node.kill();
       node.start();
-      router.deliver(new Packet(1, "n1", "n0", "old reply", true, false, new byte[1]));
-      router.deliver(new Packet(1, "n1", "n0", "old request", false, false, new byte[1]));
+      router.deliver(
+          new Packet(1, "n1", "n0", "old reply", true, false, OptionalLong.empty(), new byte[1]));
+      router.deliver(
+          new Packet(
+              1, "n1", "n0", "old request", false, false, OptionalLong.empty(), new byte[1]));
       await(node::isReady);
     }
 
@@ -127,9 +118,72 @@ final class NetworkTest {
         .containsExactly("init", "init_ok", "init", "init_ok", "old request");
   }
 
+  /** The node calls itself, always with the same id. A step is a restart or a type of message. */
+  @ParameterizedTest
+  @CsvSource({
+    "read read_ok read_ok, 2, false",
+    "read restart read_ok, 0, false",
+    "read restart read_ok read read_ok, 1, false",
+    "read read_ok restart read read_ok, 2, false",
+    "read restart read read_ok read_ok, 0, false",
+    "write restart read write_ok read_ok, 1, false",
+    "write restart read read_ok, 1, false",
+    "read restart read read_ok read read_ok, 1, true",
+    "read read_ok restart read read_ok read_ok, 3, true"
+  })
+  void a_reply_that_may_be_for_a_former_process_is_dropped_or_marked(
+      String steps, int replies, boolean isMarked) throws IOException {
+    Router router = router();
+    try (Node node = node(router)) {
+      router.add(node);
+      node.start();
+      for (String step : steps.split(" ", -1)) {
+        await(node::isReady);
+        if (step.equals("restart")) {
+          node.kill();
+          node.start();
+        } else {
+          String field = step.endsWith("_ok") ? "in_reply_to" : "msg_id";
+          router.send("n0", "n0", "n0", Bodies.of(step).put(field, 1));
+          await(() -> router.links().bytesInFlight() == 0);
+        }
+      }
+    }
+    journal.close();
+
+    assertThat(delivered)
+        .filteredOn(packet -> packet.isReply() && packet.to().equals("n0"))
+        .hasSize(replies);
+    assertThat(Files.readString(folder.resolve("events.jsonl")).contains("ambiguous"))
+        .isEqualTo(isMarked);
+  }
+
+  private Router router() {
+    RunListener listener =
+        new RunListener() {
+          @Override
+          public void delivered(Packet packet) {
+            delivered.add(packet);
+          }
+        };
+    return new Router(loop, journal, latency, 100, Map.of(), new SplittableRandom(1), listener);
+  }
+
+  private Node node(Router router) throws IOException {
+    Node.Launch launch =
+        new Node.Launch(
+            List.of("sh", "-c", SCRIPT),
+            folder,
+            List.of(Json.MAPPER.createObjectNode().put("type", "init")),
+            PATIENCE_MILLIS);
+    return new Node("n0", launch, new ErrorLog(folder.resolve("log"), line -> {}), loop, router);
+  }
+
   private void send(int count, boolean isClientRequest) {
     for (int line = 1; line <= count; line++) {
-      links.send(new Packet(line, "n0", "n1", "any", false, isClientRequest, new byte[1]));
+      links.send(
+          new Packet(
+              line, "n0", "n1", "any", false, isClientRequest, OptionalLong.empty(), new byte[1]));
     }
   }
 
