@@ -50,7 +50,7 @@ class InstalledFilesTest {
   @ParameterizedTest
   @CsvSource({
     "check 3p, 3pc",
-    "check two-phase-c, two-phase-commit",
+    "check two-phase-c, two-phase-commit two-phase-commit-wire",
     "check --workers 2 --nightly outb, outbox",
     "verify raft outb, outbox",
     "site --protocol outb, outbox",
@@ -63,8 +63,8 @@ class InstalledFilesTest {
     "history --consistency snap, snapshot-isolation",
     "simulate raft --disk f, forgets"
   })
-  void bash_completes_the_last_word(String line, String word) throws Exception {
-    assertThat(offers(line.split(" ", -1))).containsExactly(word);
+  void bash_completes_the_last_word(String line, String words) throws Exception {
+    assertThat(offers(line.split(" ", -1))).containsExactly(words.split(" ", -1));
   }
 
   @ParameterizedTest
