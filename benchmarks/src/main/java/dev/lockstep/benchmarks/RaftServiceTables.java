@@ -36,11 +36,18 @@ final class RaftServiceTables {
     Map<String, List<Load.Result>> results = new LinkedHashMap<>();
     for (Setup setup :
         List.of(
-            lockstep("Lockstep", 100, false),
+            new Setup("Lockstep", servers -> LockstepService.start(servers, false), 100, 45),
             new Setup("Ratis 3.3.0", RatisService::start, 100, 85),
             new Setup("SOFAJRaft 1.4.1", JRaftService::start, 100, 45),
             new Setup("etcd " + etcd, EtcdService::start, 100, 5))) {
-      results.put(setup.name(), measure(folder, setup, 1, OPEN, Duration.ofSeconds(4)));
+      Duration time = Duration.ofSeconds(8);
+      try {
+        results.put(setup.name(), measure(folder, setup, 1, OPEN, time));
+      } catch (IOException e) {
+        // A write to SOFAJRaft can time out, which should not cost the minutes of the others.
+        System.err.println(setup.name() + " gets a second attempt: " + e.getMessage());
+        results.put(setup.name(), measure(folder, setup, 1, OPEN, time));
+      }
     }
     Table table = new Table("open requests | service | " + FIGURES + " | ratio");
     for (int open : OPEN.reversed()) {
