@@ -127,6 +127,7 @@ final class RaftServiceTables {
       List<Load.Result> results = new ArrayList<>();
       for (int open : opens) {
         results.add(load.run(open, time));
+        System.err.printf("%s, %d open: %s%n", setup.name(), open, results.getLast());
       }
       return results;
     }

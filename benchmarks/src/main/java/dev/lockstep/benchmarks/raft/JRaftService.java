@@ -38,7 +38,8 @@ import java.util.concurrent.Executor;
 public record JRaftService(CliClientServiceImpl client, PeerId leader) implements Service {
 
   private static final String GROUP = "benchmark";
-  private static final int TIMEOUT_MILLIS = 30_000;
+  private static final int TIMEOUT_MILLIS = 1000;
+  private static final int ATTEMPTS = 10;
 
   /** Starts the servers. */
   public static Service start(Servers servers) throws IOException, InterruptedException {
@@ -87,6 +88,22 @@ public record JRaftService(CliClientServiceImpl client, PeerId leader) implement
 
   @Override
   public CompletableFuture<?> write(byte[] keyAndValue) {
+    return write(keyAndValue, ATTEMPTS);
+  }
+
+  /** Now and then a write gets no reply, and the library leaves it to the client to repeat it. */
+  private CompletableFuture<Object> write(byte[] keyAndValue, int attempts) {
+    return send(keyAndValue)
+        .exceptionallyCompose(
+            error -> {
+              System.err.println("SOFAJRaft did not confirm a write: " + error.getMessage());
+              return attempts > 1
+                  ? write(keyAndValue, attempts - 1)
+                  : CompletableFuture.failedFuture(error);
+            });
+  }
+
+  private CompletableFuture<Object> send(byte[] keyAndValue) {
     Reply reply = new Reply(new CompletableFuture<>());
     try {
       client
