@@ -40,14 +40,7 @@ final class RaftServiceTables {
             new Setup("Ratis 3.3.0", RatisService::start, 100, 85),
             new Setup("SOFAJRaft 1.4.1", JRaftService::start, 100, 45),
             new Setup("etcd " + etcd, EtcdService::start, 100, 5))) {
-      Duration time = Duration.ofSeconds(8);
-      try {
-        results.put(setup.name(), measure(folder, setup, 1, OPEN, time));
-      } catch (IOException e) {
-        // A write to SOFAJRaft can time out, which should not cost the minutes of the others.
-        System.err.println(setup.name() + " gets a second attempt: " + e.getMessage());
-        results.put(setup.name(), measure(folder, setup, 1, OPEN, time));
-      }
+      results.put(setup.name(), measure(folder, setup, 1, OPEN, Duration.ofSeconds(8)));
     }
     Table table = new Table("open requests | service | " + FIGURES + " | ratio");
     for (int open : OPEN.reversed()) {

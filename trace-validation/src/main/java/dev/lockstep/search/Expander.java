@@ -305,9 +305,9 @@ final class Expander {
       throws SpecException, OutOfBudgetException {
     List<Node> found = new ArrayList<>();
     for (Node node : nodes) {
-      List<SpecStep> steps = new ArrayList<>(spec.successors(node.searched(), actions));
+      List<SpecStep> steps = spec.successors(node.searched(), actions);
       if (latitude != null) {
-        steps.addAll(latitude.byWeakerGuard(node.searched(), actions, steps));
+        steps = latitude.withWeakerGuard(node.searched(), actions, steps);
       }
       unsupported.note(node.searched(), actions, event, !steps.isEmpty());
       for (SpecStep step : steps) {

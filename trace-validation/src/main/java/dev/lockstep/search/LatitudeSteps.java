@@ -15,6 +15,7 @@ import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The second attempt at an event that the strict spec cannot take from a state. It looks at no
@@ -64,14 +65,15 @@ final class LatitudeSteps {
    *
    * @param strict the steps of {@code filter} in the strict spec
    */
-  List<SpecStep> byWeakerGuard(SpecState from, ActionFilter filter, List<SpecStep> strict)
+  List<SpecStep> withWeakerGuard(SpecState from, ActionFilter filter, List<SpecStep> strict)
       throws SpecException {
     if (!latitude.variables().isEmpty()
         || latitude.actions().stream().noneMatch(filter::wantsName)) {
-      return List.of();
+      return strict;
     }
-    return spec.widerSteps(from, new Among(latitude.actions(), filter), TraceEvent.ANY).stream()
-        .filter(step -> !strict.contains(step))
+    List<SpecStep> wider =
+        spec.widerSteps(from, new Among(latitude.actions(), filter), TraceEvent.ANY);
+    return Stream.concat(strict.stream(), wider.stream().filter(step -> !strict.contains(step)))
         .toList();
   }
 

@@ -6,6 +6,8 @@ import dev.lockstep.cluster.internal.protocol.ErrorCode;
 import dev.lockstep.cluster.internal.protocol.Message;
 import dev.lockstep.history.Outcome;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +55,8 @@ final class ClientHistory {
   }
 
   /** Returns the calls in the order of their requests. */
-  List<Call> calls() {
-    return List.copyOf(calls.values());
+  Collection<Call> calls() {
+    return Collections.unmodifiableCollection(calls.values());
   }
 
   /** Says whether an indefinite error made the client give up, whatever came after it. */

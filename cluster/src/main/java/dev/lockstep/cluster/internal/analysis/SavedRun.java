@@ -88,7 +88,7 @@ public final class SavedRun {
 
   /** Returns the calls in the order of their requests. */
   public List<Call> calls() {
-    return history.calls();
+    return List.copyOf(history.calls());
   }
 
   /** Returns the events that do not concern a single message. */
@@ -125,7 +125,7 @@ public final class SavedRun {
         clusterEvents.stream().filter(event -> event.name().equals(RunEvent.TAKEOVER)).count();
     return new Statistics(
         micros / 1e6,
-        calls().size(),
+        history.calls().size(),
         count(Outcome.OK),
         count(Outcome.FAILED),
         count(Outcome.PENDING),
@@ -133,10 +133,10 @@ public final class SavedRun {
         serverMessages,
         takeovers,
         Collections.unmodifiableSortedMap(faults),
-        Latencies.of(calls()));
+        Latencies.of(history.calls()));
   }
 
   long count(Outcome outcome) {
-    return calls().stream().filter(call -> call.outcome() == outcome).count();
+    return history.calls().stream().filter(call -> call.outcome() == outcome).count();
   }
 }
