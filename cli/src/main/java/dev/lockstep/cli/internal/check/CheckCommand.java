@@ -19,6 +19,7 @@ import dev.lockstep.cli.internal.output.Table;
 import dev.lockstep.cli.internal.output.TextStyle;
 import dev.lockstep.cli.internal.output.Warnings;
 import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.Engine;
@@ -121,12 +122,7 @@ public final class CheckCommand implements Callable<Integer> {
       description = "Stop checking a model after N seconds; its result is then inconclusive.")
   Optional<Long> budgetSeconds = Optional.empty();
 
-  @Option(
-      names = "--strict",
-      description =
-          "Treat warnings as errors: a model that holds with a warning is inconclusive (exit code"
-              + " 3).")
-  boolean strict;
+  @Mixin VerdictRule rule = new VerdictRule();
 
   @Option(
       names = "--engine",
@@ -348,15 +344,19 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private Result strictly(Result result) {
-    return strict && result.verdict() == Verdict.HOLDS && !result.warnings().isEmpty()
-        ? result.inconclusive(Warnings.STRICT)
-        : result;
+    return rule.assess(result.verdict(), result.warnings())
+        .reason()
+        .map(result::inconclusive)
+        .orElse(result);
   }
 
   private PinnedCheck strictly(PinnedCheck check) {
-    return strict && check.verdict() == Verdict.HOLDS && !check.result().warnings().isEmpty()
-        ? new PinnedCheck(check.model(), check.result().inconclusive(Warnings.STRICT), List.of())
-        : check;
+    return rule.assess(check.verdict(), check.result().warnings())
+        .reason()
+        .map(
+            reason ->
+                new PinnedCheck(check.model(), check.result().inconclusive(reason), List.of()))
+        .orElse(check);
   }
 
   // One model of the catalog.

@@ -10,6 +10,8 @@ import dev.lockstep.cli.internal.output.Progress;
 import dev.lockstep.cli.internal.output.StepPrompt;
 import dev.lockstep.cli.internal.output.Warnings;
 import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.verdict.Assessment;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Finding;
@@ -119,12 +121,7 @@ public final class DriveCommand implements Callable<Integer> {
   @Option(names = "--no-probe", description = "Do not try what the spec forbids.")
   boolean noProbe;
 
-  @Option(
-      names = "--strict",
-      description =
-          "Treat warnings as errors: a verdict that says next to nothing is inconclusive (exit code"
-              + " 3).")
-  boolean strict;
+  @Mixin VerdictRule rule = new VerdictRule();
 
   @Option(
       names = "--may-refuse",
@@ -259,12 +256,13 @@ public final class DriveCommand implements Callable<Integer> {
     output.phases().found(report.verdict());
     output.phases().begin(Phases.REPORTING);
     List<Path> written = save(model, report.findings());
-    Verdict verdict = verdict(report.verdict(), report.warnings());
+    Assessment assessment = rule.assess(report.verdict(), report.warnings());
+    Verdict verdict = assessment.verdict();
     if (output.isJson()) {
-      output.print(DriveJson.document(document(verdict, report.warnings()), report));
+      output.print(DriveJson.document(assessment.addTo(output.document()), report));
       return verdict.exitCode();
     }
-    output.line(output.style().strong(report.model()) + "  " + inWords(verdict, report.warnings()));
+    output.line(output.style().strong(report.model()) + "  " + inWords(assessment));
     Warnings.print(output, "", report.warnings());
     TrialText.lines(report, output.columns() - 2, model.stepNames())
         .forEach(line -> output.line(line.isEmpty() ? "" : "  " + line));
@@ -298,28 +296,10 @@ public final class DriveCommand implements Callable<Integer> {
     }
   }
 
-  /** Returns the verdict after {@code --strict}. */
-  private Verdict verdict(Verdict found, List<String> warnings) {
-    return strict && found == Verdict.HOLDS && !warnings.isEmpty() ? Verdict.INCONCLUSIVE : found;
-  }
-
-  /** Who reads no further than the first line is to know what it is worth. */
-  private String inWords(Verdict verdict, List<String> warnings) {
-    return output.style().verdict(verdict)
-        + (warnings.isEmpty()
-            ? ""
-            : verdict == Verdict.HOLDS
-                ? ", but this says next to nothing"
-                : ": " + Warnings.STRICT);
-  }
-
-  private ObjectNode document(Verdict verdict, List<String> warnings) {
-    ObjectNode document = output.document(verdict);
-    warnings.forEach(document.putArray("warnings")::add);
-    if (verdict == Verdict.INCONCLUSIVE && !warnings.isEmpty()) {
-      document.put("reason", Warnings.STRICT);
-    }
-    return document;
+  /** Returns the verdict for the first line, which says so if warnings weaken it. */
+  private String inWords(Assessment assessment) {
+    boolean weakened = assessment.verdict() == Verdict.HOLDS && !assessment.warnings().isEmpty();
+    return assessment.inWords(output.style()) + (weakened ? ", but this says next to nothing" : "");
   }
 
   /**
@@ -378,10 +358,11 @@ public final class DriveCommand implements Callable<Integer> {
               }
             });
     Optional<Finding> finding = result.finding();
-    Verdict verdict =
-        verdict(finding.isPresent() ? Verdict.VIOLATED : Verdict.HOLDS, result.warnings());
+    Assessment assessment =
+        rule.assess(finding.isPresent() ? Verdict.VIOLATED : Verdict.HOLDS, result.warnings());
+    Verdict verdict = assessment.verdict();
     if (output.isJson()) {
-      output.print(DriveJson.replay(document(verdict, result.warnings()), run, finding));
+      output.print(DriveJson.replay(assessment.addTo(output.document()), run, finding));
     } else {
       finding.ifPresent(
           difference -> {
@@ -395,7 +376,7 @@ public final class DriveCommand implements Callable<Integer> {
                   + (finding.isPresent()
                       ? ": code and spec differ"
                       : ": code and spec agree on all " + run.events().size() + " steps")
-              : inWords(verdict, result.warnings()));
+              : inWords(assessment));
       Warnings.print(output, "", result.warnings());
     }
     return verdict.exitCode();

@@ -25,13 +25,12 @@ final class HistoryXml {
     OutputFile.check(file);
     List<Case> cases = new ArrayList<>();
     for (HistoryReport report : reports) {
-      cases.add(new Case("history", report.name(), Optional.of(report.elapsed()), problem(report)));
+      cases.add(
+          new Case(
+              "history", report.name(), Optional.of(report.elapsed()), problem(report), List.of()));
     }
     unreadable.forEach(error -> cases.add(Case.unreadable("history", error.file(), error.text())));
-    long failures = count(reports, Verdict.VIOLATED);
-    long errors = count(reports, Verdict.INCONCLUSIVE) + unreadable.size();
-    JUnitXml.write(
-        file, List.of(new Suite("histories", failures, errors, Optional.empty(), cases)));
+    JUnitXml.write(file, List.of(new Suite("histories", Optional.empty(), cases)));
   }
 
   private static Optional<Problem> problem(HistoryReport report) {
@@ -42,9 +41,5 @@ final class HistoryXml {
     String first = report.lines().isEmpty() ? "" : report.lines().getFirst().strip();
     return Optional.of(
         new Problem(verdict, Output.word(verdict), first, String.join("\n", report.lines())));
-  }
-
-  private static long count(List<HistoryReport> reports, Verdict verdict) {
-    return reports.stream().filter(report -> report.verdict() == verdict).count();
   }
 }

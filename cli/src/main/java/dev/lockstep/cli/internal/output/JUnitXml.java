@@ -16,13 +16,24 @@ import javax.xml.stream.XMLStreamWriter;
 /** Verdicts in the XML of JUnit, which build servers show. */
 public final class JUnitXml {
 
-  /** Cases that belong together, and how many of them are violated or have no verdict. */
-  public record Suite(
-      String name, long failures, long errors, Optional<Duration> time, List<Case> cases) {}
+  /** Test cases that belong together. */
+  public record Suite(String name, Optional<Duration> time, List<Case> cases) {
 
-  /** What has one verdict. */
+    private long count(Verdict verdict) {
+      return cases.stream()
+          .flatMap(test -> test.problem().stream())
+          .filter(problem -> problem.verdict() == verdict)
+          .count();
+    }
+  }
+
+  /** One verdict. Its warnings are written as the standard output of the test. */
   public record Case(
-      String group, String name, Optional<Duration> time, Optional<Problem> problem) {
+      String group,
+      String name,
+      Optional<Duration> time,
+      Optional<Problem> problem,
+      List<String> warnings) {
 
     /** Returns the case of an input that cannot be read. */
     public static Case unreadable(String group, String name, String message) {
@@ -30,7 +41,8 @@ public final class JUnitXml {
           group,
           name,
           Optional.empty(),
-          Optional.of(new Problem(Verdict.INCONCLUSIVE, "bad-input", message, "")));
+          Optional.of(new Problem(Verdict.INCONCLUSIVE, "bad-input", message, "")),
+          List.of());
     }
   }
 
@@ -67,8 +79,8 @@ public final class JUnitXml {
     xml.writeStartElement("testsuite");
     xml.writeAttribute("name", clean(suite.name()));
     attribute(xml, "tests", suite.cases().size());
-    attribute(xml, "failures", suite.failures());
-    attribute(xml, "errors", suite.errors());
+    attribute(xml, "failures", suite.count(Verdict.VIOLATED));
+    attribute(xml, "errors", suite.count(Verdict.INCONCLUSIVE));
     attribute(xml, "skipped", 0);
     time(xml, suite.time());
     for (Case test : suite.cases()) {
@@ -82,6 +94,13 @@ public final class JUnitXml {
         xml.writeAttribute("type", problem.type());
         xml.writeAttribute("message", clean(problem.message()));
         xml.writeCharacters(clean(problem.text()));
+        xml.writeEndElement();
+      }
+      if (!test.warnings().isEmpty()) {
+        xml.writeStartElement("system-out");
+        for (String warning : test.warnings()) {
+          xml.writeCharacters(clean("warning: " + warning + "\n"));
+        }
         xml.writeEndElement();
       }
       xml.writeEndElement();

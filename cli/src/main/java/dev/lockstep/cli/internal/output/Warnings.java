@@ -6,9 +6,6 @@ import java.util.Locale;
 /** Warnings about a spec, as all verbs print them. */
 public final class Warnings {
 
-  /** Why a verdict is not given that holds. */
-  public static final String STRICT = "there are warnings, and --strict is given";
-
   private Warnings() {}
 
   /**

@@ -34,15 +34,16 @@ final class ValidationXml {
     for (RunReport run : log.runs()) {
       Duration time = run.validation().elapsed();
       all = all.plus(time);
-      cases.add(new Case(log.name(), "run " + run.number(), Optional.of(time), problem(log, run)));
+      cases.add(
+          new Case(
+              log.name(), "run " + run.number(), Optional.of(time), problem(log, run), List.of()));
     }
     log.error()
         .ifPresent(
             error ->
                 cases.add(
                     Case.unreadable(log.name(), "readable", String.valueOf(error.getMessage()))));
-    long errors = count(log, Verdict.INCONCLUSIVE) + (log.error().isPresent() ? 1 : 0);
-    return new Suite(log.name(), count(log, Verdict.VIOLATED), errors, Optional.of(all), cases);
+    return new Suite(log.name(), Optional.of(all), cases);
   }
 
   private static Optional<Problem> problem(LogReport log, RunReport run) {
@@ -56,9 +57,5 @@ final class ValidationXml {
     String text = ValidationText.plain(log.name(), run);
     return Optional.of(
         new Problem(Verdict.VIOLATED, stop.reason().kind(), stop.reason().sentence(), text));
-  }
-
-  private static long count(LogReport log, Verdict verdict) {
-    return log.runs().stream().filter(run -> run.validation().verdict() == verdict).count();
   }
 }
