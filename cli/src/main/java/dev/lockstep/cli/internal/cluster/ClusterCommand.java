@@ -6,6 +6,7 @@ import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Phases;
 import dev.lockstep.cli.internal.output.Progress;
 import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.cluster.internal.analysis.RunJudge;
 import dev.lockstep.cluster.internal.analysis.SavedRun;
 import dev.lockstep.cluster.internal.protocol.Judgement;
@@ -77,6 +78,8 @@ public final class ClusterCommand implements Callable<Integer> {
       description =
           "The time for each verdict; after it, the result is inconclusive (default: 120).")
   long budgetSeconds = 120;
+
+  @Mixin VerdictRule rule = new VerdictRule();
 
   @Mixin OpenOption opening = new OpenOption();
 
@@ -175,7 +178,7 @@ public final class ClusterCommand implements Callable<Integer> {
       checks.put("history", judge.history(workload, budget()));
       availability.ifPresent(fraction -> checks.put("availability", judge.availability(fraction)));
       if (hasSpec) {
-        keepForEarlyEnd(new ClusterResult(run, new LinkedHashMap<>(checks), List.of()));
+        keepForEarlyEnd(ClusterResult.of(run, checks, List.of(), rule));
         output.phases().follow("the messages were checked");
         checks.put(
             "messages", judge.messages(() -> MessageCheck.judge(judging, run.folder(), budget())));
@@ -187,7 +190,11 @@ public final class ClusterCommand implements Callable<Integer> {
       warnings.addAll(judge.warnings(name.equals("lin-kv") && run.manifest().nodes() > 1));
       checks.values().forEach(check -> warnings.addAll(check.warnings()));
     }
-    return new ClusterResult(run, checks, warnings);
+    if (!judging.consistencyModels.isEmpty() && !name.startsWith("txn-")) {
+      warnings.add(
+          "--consistency-models was not checked, because " + name + " has no transactions");
+    }
+    return ClusterResult.of(run, checks, warnings, rule);
   }
 
   /** A spec that cannot be stopped within its budget must not take the other verdicts with it. */

@@ -3,12 +3,16 @@ package dev.lockstep.cli.internal.cluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.cli.internal.output.Warnings;
+import dev.lockstep.cli.internal.verdict.Assessment;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.cluster.internal.analysis.SavedRun;
 import dev.lockstep.cluster.internal.analysis.Statistics;
 import dev.lockstep.cluster.internal.protocol.Json;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.store.Manifest;
 import dev.lockstep.tlc.Verdict;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,11 +22,19 @@ import java.util.stream.Collectors;
  * What was found about a run, as text and as JSON.
  *
  * @param checks by name: history, and on request messages and availability
+ * @param assessment the verdict on the whole run, with the warnings of all checks
  */
-record ClusterResult(SavedRun run, Map<String, Judgement> checks, List<String> warnings) {
+record ClusterResult(SavedRun run, Map<String, Judgement> checks, Assessment assessment) {
+
+  static ClusterResult of(
+      SavedRun run, Map<String, Judgement> checks, List<String> warnings, VerdictRule rule) {
+    Verdict worst =
+        Verdict.worstOf(checks.values().stream().map(ClusterResult::verdictOf).toList());
+    return new ClusterResult(run, new LinkedHashMap<>(checks), rule.assess(worst, warnings));
+  }
 
   Verdict verdict() {
-    return Verdict.worstOf(checks.values().stream().map(ClusterResult::verdictOf).toList());
+    return assessment.verdict();
   }
 
   static Verdict verdictOf(Judgement judgement) {
@@ -76,7 +88,10 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, List<String> w
           output.line(name + ": " + style.verdict(verdictOf(found)) + ": " + found.summary());
           found.details().forEach(line -> output.line("  " + line));
         });
-    warnings.forEach(warning -> output.line(style.unsure("warning: ") + warning));
+    assessment
+        .warnings()
+        .forEach(warning -> output.line(style.unsure("warning: ") + Warnings.escaped(warning)));
+    assessment.reason().ifPresent(reason -> output.line(assessment.inWords(style)));
     if (verdict() != Verdict.HOLDS) {
       output.line(style.dim("Lines are those of " + run.folder().messages()));
     }
@@ -85,8 +100,8 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, List<String> w
   ObjectNode document(Output output) {
     Manifest manifest = run.manifest();
     ObjectNode document =
-        output
-            .document(verdict())
+        assessment
+            .addTo(output.document())
             .put("workload", manifest.workload())
             .put("nodes", manifest.nodes())
             .put("seed", manifest.seed())
@@ -102,7 +117,6 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, List<String> w
           found.offendingLines().forEach(check.putArray("lines")::add);
         });
     run.problems().forEach(document.putArray("problems")::add);
-    warnings.forEach(document.putArray("warnings")::add);
     Statistics statistics = run.statistics();
     ObjectNode figures = Json.MAPPER.valueToTree(statistics);
     return document.set(

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The verdict on the messages. What the spec does not understand is not held against the nodes. */
 final class MessageCheck {
@@ -53,20 +54,30 @@ final class MessageCheck {
       return Judgement.of(HistoryVerdict.INCONCLUSIVE, "no message is a step of " + spec);
     }
     List<String> details =
-        report.runs().stream()
-            .flatMap(run -> LogCheck.explanation(run).stream())
-            .distinct()
-            .toList();
+        report.runs().stream().flatMap(run -> details(run).stream()).distinct().toList();
     return new Judgement(
         HistoryVerdict.HOLDS,
         spec + " allows all " + Output.count(steps, "event"),
         details,
         List.of(),
-        List.of());
+        report.runs().stream().flatMap(run -> warnings(run).stream()).distinct().toList());
+  }
+
+  /** Returns the explanation without the warnings, which the result lists with all others. */
+  private static List<String> details(RunReport run) {
+    return LogCheck.explanation(run).stream()
+        .filter(line -> !line.startsWith("warning: "))
+        .toList();
+  }
+
+  private static List<String> warnings(RunReport run) {
+    return Stream.concat(run.warnings().stream(), run.validation().warnings().stream())
+        .map(warning -> "messages: " + warning)
+        .toList();
   }
 
   private static Judgement stopped(String spec, RunReport run) {
-    List<String> details = LogCheck.explanation(run);
+    List<String> details = details(run);
     Optional<Validation.Stop> stop = run.validation().stopped();
     if (run.validation().verdict() != Verdict.VIOLATED || stop.isEmpty()) {
       return new Judgement(
@@ -77,7 +88,7 @@ final class MessageCheck {
               + spec,
           details,
           List.of(),
-          List.of());
+          warnings(run));
     }
     Reason reason = stop.get().reason();
     boolean isUnknown =
@@ -88,7 +99,7 @@ final class MessageCheck {
         spec + " does not " + (isUnknown ? "understand" : "allow") + " the message at line " + line,
         details,
         List.of(line),
-        List.of());
+        warnings(run));
   }
 
   private static Judgement unchecked(String spec, InputException cause) {

@@ -38,6 +38,7 @@ function showSummary() {
   fill(main, h("div", { class: "right" },
     h("h1", {}, badge(result.verdict), " ", result.title),
     h("ul", { class: "muted" }, result.figures.map((line) => h("li", {}, line))),
+    result.reason ? h("p", { class: "notice" }, "Inconclusive, because ", result.reason, ".") : null,
     result.problems.map((problem) => h("p", { class: "stop" }, problem)),
     result.warnings.map((warning) => h("p", { class: "notice" }, "Warning: ", warning)),
     ["history", "messages", "availability"].filter((name) => result[name]).map(checkSection),

@@ -23,7 +23,10 @@ final class Counter extends ConvergingWorkload {
 
   @Override
   ObjectNode update(RandomGenerator random) {
-    return Bodies.of("add").put("delta", random.nextInt(minDelta, MAX_DELTA + 1));
+    // The sum drifts below 0, as in Maelstrom, so that a node which cannot go there is found.
+    boolean mustDecrease = minDelta < 0 && random.nextInt(4) == 0;
+    return Bodies.of("add")
+        .put("delta", random.nextInt(minDelta, mustDecrease ? 0 : MAX_DELTA + 1));
   }
 
   @Override

@@ -16,7 +16,17 @@ final class Echo extends CheckedWorkload {
 
   @Override
   public Client client(String node, RandomGenerator random) {
-    return () -> Bodies.of("echo").put("echo", "text " + ++sent);
+    return () -> Bodies.of("echo").put("echo", nextText(random));
+  }
+
+  /** Some texts are empty, need escapes in JSON, or repeat an earlier one. */
+  private String nextText(RandomGenerator random) {
+    return switch (sent == 0 ? -1 : random.nextInt(16)) {
+      case 0 -> "";
+      case 1 -> " \"Text\" " + ++sent + " ";
+      case 2 -> "text " + sent;
+      default -> "text " + ++sent;
+    };
   }
 
   @Override

@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -15,6 +17,7 @@ import java.util.random.RandomGenerator;
 final class Kafka extends CheckedWorkload {
 
   private final KeyPool keys;
+  private final NavigableSet<String> committedKeys = new TreeSet<>();
 
   Kafka(KeyPool keys) {
     this.keys = keys;
@@ -22,7 +25,7 @@ final class Kafka extends CheckedWorkload {
 
   @Override
   public Client client(String node, RandomGenerator random) {
-    return new KafkaClient(keys, random);
+    return new KafkaClient(keys, committedKeys, random);
   }
 
   @Override
@@ -96,5 +99,6 @@ final class Kafka extends CheckedWorkload {
         findings.notConverged("the final polls of " + node + " lack " + Findings.some(missing));
       }
     }
+    new CommittedOffsets(calls).check(nodes, findings);
   }
 }

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cluster.internal.protocol.Bodies;
 import dev.lockstep.cluster.internal.protocol.Workload;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -12,7 +15,8 @@ import java.util.stream.IntStream;
 
 /**
  * A producer and consumer. It polls a few keys from their committed offsets, commits what it gets,
- * and now and then turns to other keys. At the end it polls all keys from their beginning.
+ * and now and then turns to other keys. At the end it polls all keys from their beginning, and then
+ * lists the committed offsets.
  */
 final class KafkaClient implements Workload.Client {
 
@@ -23,15 +27,19 @@ final class KafkaClient implements Workload.Client {
   private static final int EMPTY_FINAL_POLLS = 3;
 
   private final KeyPool keys;
+  private final NavigableSet<String> committedKeys;
   private final RandomGenerator random;
   private final Map<String, Long> positions = new TreeMap<>();
   private final Map<String, Long> uncommitted = new TreeMap<>();
   private int nextFinalKey;
   private int emptyPolls = EMPTY_FINAL_POLLS;
   private int finalPollsWithMessages;
+  private String lastListedKey = "";
 
-  KafkaClient(KeyPool keys, RandomGenerator random) {
+  /** All clients share {@code committedKeys}, and add each key for which they commit an offset. */
+  KafkaClient(KeyPool keys, NavigableSet<String> committedKeys, RandomGenerator random) {
     this.keys = keys;
+    this.committedKeys = committedKeys;
     this.random = random;
   }
 
@@ -39,21 +47,21 @@ final class KafkaClient implements Workload.Client {
   public ObjectNode next() {
     if (!uncommitted.isEmpty()) {
       ObjectNode commit = withOffsets("commit_offsets", uncommitted);
+      committedKeys.addAll(uncommitted.keySet());
       uncommitted.clear();
       return commit;
     }
     if (random.nextBoolean()) {
+      int key = keys.forWrite(random);
       return Bodies.of("send")
-          .put("key", Integer.toString(keys.forWrite(random)))
-          .put("msg", keys.newValue());
+          .put("key", Integer.toString(key))
+          .put("msg", keys.newValue(key, random));
     }
     if (!positions.isEmpty() && random.nextInt(4) > 0) {
       return withOffsets("poll", positions);
     }
     assign(IntStream.generate(() -> keys.forRead(random)).limit(KEYS_PER_POLL));
-    ObjectNode list = Bodies.of("list_committed_offsets");
-    positions.keySet().forEach(list.putArray("keys")::add);
-    return list;
+    return listOffsets(positions.keySet());
   }
 
   @Override
@@ -88,7 +96,23 @@ final class KafkaClient implements Workload.Client {
       nextFinalKey += positions.size();
       emptyPolls = 0;
     }
-    return positions.isEmpty() ? Optional.empty() : Optional.of(withOffsets("poll", positions));
+    return positions.isEmpty() ? nextFinalList() : Optional.of(withOffsets("poll", positions));
+  }
+
+  private Optional<ObjectNode> nextFinalList() {
+    List<String> next =
+        committedKeys.tailSet(lastListedKey, false).stream().limit(KEYS_PER_FINAL_POLL).toList();
+    if (next.isEmpty()) {
+      return Optional.empty();
+    }
+    lastListedKey = next.getLast();
+    return Optional.of(listOffsets(next));
+  }
+
+  private static ObjectNode listOffsets(Collection<String> listed) {
+    ObjectNode request = Bodies.of("list_committed_offsets");
+    listed.forEach(request.putArray("keys")::add);
+    return request;
   }
 
   private void assign(IntStream assigned) {

@@ -1,5 +1,6 @@
 package dev.lockstep.cluster.internal.workload;
 
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -11,9 +12,13 @@ import java.util.stream.IntStream;
  */
 final class KeyPool {
 
+  /** Above this many writes to one key, repeated values would make the check too slow. */
+  private static final int MAX_WRITES_WITH_REPEATS = 32;
+
   private final int[] active;
   private final int maxWrites;
   private final Map<Integer, Integer> writes = new HashMap<>();
+  private final BitSet keysWithZero = new BitSet();
   private int count;
   private int lastValue;
 
@@ -29,12 +34,16 @@ final class KeyPool {
   }
 
   /**
-   * Some reads are of keys that were replaced lately, or the loss of a last write would not show.
+   * Returns a key to read. Some reads are of replaced keys, or the loss of a last write or of old
+   * data would not show. Others are of a key that nobody has written yet.
    */
   int forRead(RandomGenerator random) {
-    return random.nextInt(4) == 0
-        ? random.nextInt(Math.max(0, count - 4 * active.length), count)
-        : active[random.nextInt(active.length)];
+    return switch (random.nextInt(16)) {
+      case 0 -> count;
+      case 1 -> random.nextInt(count);
+      case 2, 3, 4 -> random.nextInt(Math.max(0, count - 4 * active.length), count);
+      default -> active[random.nextInt(active.length)];
+    };
   }
 
   int forWrite(RandomGenerator random) {
@@ -52,12 +61,25 @@ final class KeyPool {
     writes.computeIfPresent(key, (same, number) -> number - 1);
   }
 
-  /** Returns a value that no key has had. */
-  int newValue() {
+  /**
+   * Returns a value that this key has not had. Most keys get 0 once, because nodes tend to take it
+   * for an absent value. All other values are unique across keys, so a mix-up of keys shows.
+   */
+  int newValue(int key, RandomGenerator random) {
+    if (!keysWithZero.get(key) && random.nextInt(3) == 0) {
+      keysWithZero.set(key);
+      return 0;
+    }
     return ++lastValue;
   }
 
+  /** Returns whether keys are replaced soon enough that one may get the same value twice. */
+  boolean allowsRepeatedValues() {
+    return maxWrites <= MAX_WRITES_WITH_REPEATS;
+  }
+
+  /** Returns how many new values there have been, for all keys together. */
   int valueCount() {
-    return lastValue;
+    return lastValue + keysWithZero.cardinality();
   }
 }

@@ -1,7 +1,6 @@
 package dev.lockstep.cluster.internal.workload;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cluster.internal.protocol.Bodies;
 import dev.lockstep.cluster.internal.protocol.Call;
 import dev.lockstep.cluster.internal.protocol.ErrorCode;
 import dev.lockstep.cluster.internal.protocol.Message;
@@ -29,7 +28,7 @@ final class LinearizableStore extends CheckedWorkload {
 
   private final KeyPool keys;
 
-  /** What a cas expects, so that many succeed although no value is written twice. */
+  /** The last value that any client saw for each key. A cas expects it, so that many succeed. */
   private final Map<Integer, Integer> lastSeen = new HashMap<>();
 
   LinearizableStore(KeyPool keys) {
@@ -38,37 +37,7 @@ final class LinearizableStore extends CheckedWorkload {
 
   @Override
   public Client client(String node, RandomGenerator random) {
-    return new Client() {
-      @Override
-      public ObjectNode next() {
-        if (random.nextBoolean()) {
-          return Bodies.of("read").put("key", keys.forRead(random));
-        }
-        int key = keys.forWrite(random);
-        if (random.nextBoolean()) {
-          return Bodies.of("write").put("key", key).put("value", keys.newValue());
-        }
-        int from = random.nextInt(5) == 0 ? 0 : lastSeen.getOrDefault(key, 0);
-        return Bodies.of("cas").put("key", key).put("from", from).put("to", keys.newValue());
-      }
-
-      @Override
-      public void answered(ObjectNode request, ObjectNode reply) {
-        int key = request.path("key").intValue();
-        switch (reply.path("type").asText()) {
-          case "read_ok" ->
-              lastSeen.put(key, reply.path("value").isInt() ? reply.path("value").intValue() : 0);
-          case "write_ok" -> lastSeen.put(key, request.path("value").intValue());
-          case "cas_ok" -> lastSeen.put(key, request.path("to").intValue());
-          default -> {
-            if (!request.path("type").asText().equals("read")
-                && ErrorCode.of(reply).filter(ErrorCode::isDefinite).isPresent()) {
-              keys.refused(key);
-            }
-          }
-        }
-      }
-    };
+    return new RegisterClient(keys, lastSeen, random);
   }
 
   @Override

@@ -53,11 +53,12 @@ final class Transactions extends CheckedWorkload {
         if (random.nextBoolean()) {
           steps.addArray().add("r").add(keys.forRead(random)).addNull();
         } else {
+          int key = keys.forWrite(random);
           steps
               .addArray()
               .add(items == Items.LISTS ? "append" : "w")
-              .add(keys.forWrite(random))
-              .add(keys.newValue());
+              .add(key)
+              .add(keys.newValue(key, random));
         }
       }
       return request;
@@ -90,7 +91,7 @@ final class Transactions extends CheckedWorkload {
         && (!isRead(asked) || items == Items.REGISTERS || Calls.isList(done.path(2)));
   }
 
-  private static boolean isRead(JsonNode step) {
+  static boolean isRead(JsonNode step) {
     return step.path(0).asText().equals("r");
   }
 
@@ -117,9 +118,7 @@ final class Transactions extends CheckedWorkload {
     if (!findings.isViolated()) {
       Calls.acknowledged(calls, "txn").forEach(call -> checkOwnWrites(call, findings));
     }
-    if (Calls.acknowledged(calls, "txn").stream().noneMatch(Transactions::readsAWrite)) {
-      findings.warning("no transaction read anything that was written");
-    }
+    WriteVisibility.check(calls, findings);
   }
 
   /** The weak levels presuppose this. On registers, it is also how interleaved writes show. */
@@ -145,14 +144,6 @@ final class Transactions extends CheckedWorkload {
     int others = read.size() - writes.size();
     return others >= 0
         && read.valueStream().skip(others).map(Bodies::value).toList().equals(writes);
-  }
-
-  private static boolean readsAWrite(Call call) {
-    return Calls.reply(call)
-        .body()
-        .path("txn")
-        .valueStream()
-        .anyMatch(step -> isRead(step) && (step.path(2).isNumber() || !step.path(2).isEmpty()));
   }
 
   private static void report(Anomaly anomaly, IsolationLevel level, Findings findings) {

@@ -136,7 +136,34 @@ record Definitions(List<Call> calls) {
                   && !isPrefix(one.call(), one.key(), log));
       complete &= atEachNode("poll", poll -> offsets(poll, one.key()).contains(one.offset()));
     }
-    return verdict(violated, complete);
+    return verdict(violated, complete && ok("list_committed_offsets").noneMatch(this::losesCommit));
+  }
+
+  /** A commit counts unless its node has acknowledged it and then another one for the key. */
+  private boolean losesCommit(Call list) {
+    String node = list.request().dest();
+    for (JsonNode name : asked(list, "keys")) {
+      String key = name.asText();
+      List<Call> tried =
+          all("commit_offsets")
+              .filter(call -> call.outcome() != Outcome.FAILED && asked(call, "offsets").has(key))
+              .toList();
+      List<Call> own =
+          tried.stream()
+              .filter(call -> call.outcome() == Outcome.OK && call.request().dest().equals(node))
+              .toList();
+      long listed = got(list, "offsets").path(key).asLong();
+      if (list.isFinal()
+          && !own.isEmpty()
+          && tried.stream()
+              .filter(
+                  call ->
+                      !own.contains(call) || own.stream().noneMatch(next -> isBefore(call, next)))
+              .allMatch(call -> asked(call, "offsets").path(key).asLong() > listed)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean conflict(Sighting one, Sighting other) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,22 +25,30 @@ final class RandomRun {
 
   private final Random random;
   private final Workload workload;
-  private final CorrectServer server;
-  private final UnaryOperator<ObjectNode> corruption;
+  private final BiFunction<String, ObjectNode, ObjectNode> cluster;
   private final List<Call> calls = new ArrayList<>();
   private int line;
   private int clients;
 
   /** The corruption is applied to every reply of the server. */
   RandomRun(String name, Random random, UnaryOperator<ObjectNode> corruption) {
+    this(name, random, corrupted(new CorrectServer(name), corruption));
+  }
+
+  /** The cluster turns the name of a node and a request into the reply. */
+  RandomRun(String name, Random random, BiFunction<String, ObjectNode, ObjectNode> cluster) {
     this.random = random;
     this.workload =
         Workloads.create(
             name,
             new WorkloadOptions(
                 OptionalInt.of(2), OptionalInt.empty(), OptionalInt.of(6), "grid", List.of()));
-    this.server = new CorrectServer(name);
-    this.corruption = corruption;
+    this.cluster = cluster;
+  }
+
+  private static BiFunction<String, ObjectNode, ObjectNode> corrupted(
+      CorrectServer server, UnaryOperator<ObjectNode> corruption) {
+    return (node, request) -> corruption.apply(server.handle(request));
   }
 
   static Judgement judge(String name, List<Call> calls) {
@@ -111,8 +120,8 @@ final class RandomRun {
       if (fate == 0 || fate == 1) {
         return (fate == 0 ? ErrorCode.ABORT : ErrorCode.TIMEOUT).body("not executed");
       }
-      ObjectNode result = server.handle(request);
-      return fate == 2 ? ErrorCode.CRASH.body("executed") : corruption.apply(result);
+      ObjectNode result = cluster.apply(node, request);
+      return fate == 2 ? ErrorCode.CRASH.body("executed") : result;
     }
   }
 }

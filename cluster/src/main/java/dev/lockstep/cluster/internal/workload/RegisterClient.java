@@ -1,0 +1,92 @@
+package dev.lockstep.cluster.internal.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.ErrorCode;
+import dev.lockstep.cluster.internal.protocol.Workload;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.random.RandomGenerator;
+
+/**
+ * A client that reads, writes and compares-and-sets registers. Most values are new, so that a stale
+ * read shows. Some are 0 or a value that a key has had before, as in Maelstrom.
+ */
+final class RegisterClient implements Workload.Client {
+
+  private final KeyPool keys;
+  private final Map<Integer, Integer> lastSeen;
+  private final RandomGenerator random;
+
+  /** The key to which this client has just written 0. It is read before others overwrite it. */
+  private OptionalInt keyWithZero = OptionalInt.empty();
+
+  RegisterClient(KeyPool keys, Map<Integer, Integer> lastSeen, RandomGenerator random) {
+    this.keys = keys;
+    this.lastSeen = lastSeen;
+    this.random = random;
+  }
+
+  @Override
+  public ObjectNode next() {
+    if (keyWithZero.isPresent() || random.nextBoolean()) {
+      int key = keyWithZero.orElseGet(() -> keys.forRead(random));
+      keyWithZero = OptionalInt.empty();
+      return Bodies.of("read").put("key", key);
+    }
+    int key = keys.forWrite(random);
+    if (random.nextBoolean()) {
+      return Bodies.of("write").put("key", key).put("value", nextValue(key));
+    }
+    return Bodies.of("cas")
+        .put("key", key)
+        .put("from", expectedValue(key))
+        .put("to", nextValue(key));
+  }
+
+  private int nextValue(int key) {
+    if (!keys.allowsRepeatedValues()) {
+      return keys.newValue(key, random);
+    }
+    return switch (random.nextInt(8)) {
+      case 0 -> 0;
+      case 1 -> lastSeen.getOrDefault(key, 0);
+      default -> keys.newValue(key, random);
+    };
+  }
+
+  /** Returns the present value, or at times a lower or a higher one, for which a cas must fail. */
+  private int expectedValue(int key) {
+    int seen = lastSeen.getOrDefault(key, 0);
+    return switch (random.nextInt(8)) {
+      case 0 -> 0;
+      case 1 -> seen + 1;
+      default -> seen;
+    };
+  }
+
+  @Override
+  public void answered(ObjectNode request, ObjectNode reply) {
+    int key = request.path("key").intValue();
+    switch (reply.path("type").asText()) {
+      case "read_ok" ->
+          lastSeen.put(key, reply.path("value").isInt() ? reply.path("value").intValue() : 0);
+      case "write_ok" -> wrote(key, request.path("value"));
+      case "cas_ok" -> wrote(key, request.path("to"));
+      default -> {
+        if (!request.path("type").asText().equals("read")
+            && ErrorCode.of(reply).filter(ErrorCode::isDefinite).isPresent()) {
+          keys.refused(key);
+        }
+      }
+    }
+  }
+
+  private void wrote(int key, JsonNode value) {
+    lastSeen.put(key, value.intValue());
+    if (value.intValue() == 0) {
+      keyWithZero = OptionalInt.of(key);
+    }
+  }
+}

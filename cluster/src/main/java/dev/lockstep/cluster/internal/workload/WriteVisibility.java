@@ -1,0 +1,54 @@
+package dev.lockstep.cluster.internal.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.cluster.internal.protocol.Bodies;
+import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.history.Value;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Warns if transactions never see each other's writes. The weak levels of isolation allow any stale
+ * read, so nodes that store nothing, or replicate nothing, would meet them without a word.
+ */
+final class WriteVisibility {
+
+  private record Write(Value key, Value value) {
+    Write(JsonNode key, JsonNode value) {
+      this(Bodies.value(key), Bodies.value(value));
+    }
+  }
+
+  private WriteVisibility() {}
+
+  static void check(List<Call> calls, Findings findings) {
+    Map<Write, Call> writers = new HashMap<>();
+    for (Call call : Calls.attempted(calls, "txn")) {
+      for (JsonNode step : call.request().body().path("txn")) {
+        if (!Transactions.isRead(step)) {
+          writers.put(new Write(step.path(1), step.path(2)), call);
+        }
+      }
+    }
+    List<Call> committed = Calls.acknowledged(calls, "txn");
+    boolean isStored = false;
+    for (Call reader : committed) {
+      for (JsonNode step : Calls.reply(reader).body().path("txn")) {
+        JsonNode read = step.path(2);
+        for (JsonNode value : read.isArray() ? read : List.of(read)) {
+          Call writer = writers.getOrDefault(new Write(step.path(1), value), reader);
+          if (!writer.request().dest().equals(reader.request().dest())) {
+            return;
+          }
+          isStored |= writer.request().line() != reader.request().line();
+        }
+      }
+    }
+    if (!isStored) {
+      findings.warning("no transaction read anything that was written by another transaction");
+    } else if (committed.stream().map(call -> call.request().dest()).distinct().count() > 1) {
+      findings.warning("no transaction read anything that was written on another node");
+    }
+  }
+}
