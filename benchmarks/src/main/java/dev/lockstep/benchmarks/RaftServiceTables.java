@@ -19,6 +19,7 @@ import java.util.Map;
 /** The tables of {@code lockstep-raft}. */
 final class RaftServiceTables {
 
+  private static final String LOCKSTEP = "Lockstep";
   private static final List<Integer> OPEN = List.of(1000, 100, 1);
   private static final String FIGURES =
       "writes a second | writes a processor second | 99th percentile";
@@ -36,25 +37,25 @@ final class RaftServiceTables {
     Map<String, List<Load.Result>> results = new LinkedHashMap<>();
     for (Setup setup :
         List.of(
-            new Setup("Lockstep", servers -> LockstepService.start(servers, false), 100, 45),
+            new Setup(LOCKSTEP, servers -> LockstepService.start(servers, false), 100, 45),
             new Setup("Ratis 3.3.0", RatisService::start, 100, 85),
             new Setup("SOFAJRaft 1.4.1", JRaftService::start, 100, 45),
             new Setup("etcd " + etcd, EtcdService::start, 100, 5))) {
       results.put(setup.name(), measure(folder, setup, 1, OPEN, Duration.ofSeconds(8)));
     }
-    Table table = new Table("open requests | service | " + FIGURES + " | ratio");
+    // There is no ratio, because only Lockstep's client batches and so the loads are not equal.
+    Table table = new Table("open writes | service | the client sends | " + FIGURES);
     for (int open : OPEN.reversed()) {
-      double ours = results.values().iterator().next().get(OPEN.indexOf(open)).perSecond();
       results.forEach(
           (name, all) -> {
             Load.Result result = all.get(OPEN.indexOf(open));
             table.row(
                 open,
                 name,
+                name.equals(LOCKSTEP) && open > 1 ? "batches" : "single writes",
                 result.perSecond(),
                 result.perProcessorSecond(),
-                Table.duration(result.p99Nanos()),
-                ours / result.perSecond());
+                Table.duration(result.p99Nanos()));
           });
     }
     return table;
