@@ -52,8 +52,7 @@
         <include>Dockerfile</include>
         <include>benchmarks/README.md</include>
         <include>bom/pom.xml</include>
-        <include>*/src/main/**</include>
-        <include>*/src/test/java/**</include>
+        <include>*/src/**</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -38,9 +37,6 @@ class InstallationTest {
           List.of("new", "messaging/at-most-once", "--specs", "mine"),
           List.of("list"));
 
-  /** The path in a link of Markdown; what stands in backticks is matched to be passed over. */
-  private static final Pattern LINK = Pattern.compile("`[^`\\n]*`|]\\((?![a-z]+:)([^)#\\s]+)");
-
   @TempDir static Path folder;
 
   private static Path unpacked;
@@ -64,21 +60,6 @@ class InstallationTest {
     copy(folder.resolve("clone/examples").resolve(name), project);
 
     assertThat(maven(project, "test")).contains("BUILD SUCCESS").contains("Failures: 0");
-  }
-
-  @Test
-  void the_archive_has_all_that_its_manual_links_to() throws IOException {
-    List<Path> targets = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(unpacked)) {
-      for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
-        LINK.matcher(Files.readString(page))
-            .results()
-            .flatMap(link -> Stream.ofNullable(link.group(1)))
-            .forEach(path -> targets.add(page.resolveSibling(path)));
-      }
-    }
-
-    assertThat(targets).isNotEmpty().filteredOn(Files::notExists).isEmpty();
   }
 
   @ParameterizedTest
