@@ -94,7 +94,6 @@
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
-    <japicmp.version>0.27.0</japicmp.version>
     <archunit.version>1.5.0</archunit.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <jython.version>2.7.4</jython.version>
@@ -328,7 +327,7 @@
         <version>${pcollections.version}</version>
       </dependency>
       <dependency>
-        <!-- Of ELK and japicmp, which each want another one. -->
+        <!-- The modules of ELK ask for different versions. -->
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
@@ -352,22 +351,6 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp</artifactId>
-        <version>${japicmp.version}</version>
-        <exclusions>
-          <!-- For reports in XML, which nobody asks it for. -->
-          <exclusion>
-            <groupId>com.sun.xml.bind</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>org.glassfish.jaxb</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -121,8 +121,9 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp</artifactId>
+          <!-- ReleasedApiTest loads all public classes, and one of lockstep-raft implements an interface of Micrometer. -->
+          <groupId>io.micrometer</groupId>
+          <artifactId>micrometer-core</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>
