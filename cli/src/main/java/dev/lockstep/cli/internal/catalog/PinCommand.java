@@ -23,6 +23,8 @@ import dev.lockstep.cli.internal.output.TextStyle;
 import dev.lockstep.cli.internal.output.Warnings;
 import dev.lockstep.cli.internal.prove.ProveCommand;
 import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.verdict.Assessment;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.mutants.KillMatrixText;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.Verdict;
@@ -140,6 +142,8 @@ public final class PinCommand implements Callable<Integer> {
           "The number of checks that run at the same time (default: one for each processor).")
   int jobs = Runtime.getRuntime().availableProcessors();
 
+  @Mixin VerdictRule rule = new VerdictRule();
+
   /** Where the protocols are taken from. */
   Supplier<Catalog> catalog = Catalog::load;
 
@@ -154,6 +158,14 @@ public final class PinCommand implements Callable<Integer> {
       return Verdict.worstOf(
           Stream.concat(checks.stream().map(PinCommand::of), answers.stream().map(Answer::verdict))
               .toList());
+    }
+
+    Stream<String> warnings() {
+      return checks.stream()
+          .flatMap(
+              check ->
+                  check.result().warnings().stream()
+                      .map(text -> protocol.name() + " " + check.model().name() + ": " + text));
     }
 
     boolean isNothing() {
@@ -192,13 +204,16 @@ public final class PinCommand implements Callable<Integer> {
     if (!protocols.isEmpty()) {
       pinTableOfProofs(folder(catalog, protocols.getFirst()));
     }
-    Verdict verdict = Verdict.worstOf(verdicts);
+    Assessment assessment =
+        rule.assess(Verdict.worstOf(verdicts), found.stream().flatMap(Found::warnings).toList());
     if (output.isJson()) {
-      output.print(document(verdict, found));
+      output.print(document(assessment, found));
+    } else if (assessment.reason().isPresent()) {
+      output.line(assessment.inWords(output.style()));
     } else if (found.stream().allMatch(Found::isNothing)) {
       output.line("every model has its numbers; --all checks them again");
     }
-    return verdict.exitCode();
+    return assessment.verdict().exitCode();
   }
 
   /** In a clone, one page of the manual has the proofs of all protocols in {@code specs}. */
@@ -447,8 +462,8 @@ public final class PinCommand implements Callable<Integer> {
         : String.join("; ", check.differences());
   }
 
-  private ObjectNode document(Verdict verdict, List<Found> found) {
-    ObjectNode document = output.document(verdict).put("dryRun", dryRun);
+  private ObjectNode document(Assessment assessment, List<Found> found) {
+    ObjectNode document = assessment.addTo(output.document()).put("dryRun", dryRun);
     ArrayNode list = document.putArray("models");
     for (Found its : found) {
       for (PinnedCheck check : its.checks()) {

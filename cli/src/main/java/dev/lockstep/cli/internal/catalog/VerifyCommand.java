@@ -13,6 +13,8 @@ import dev.lockstep.cli.internal.output.Table;
 import dev.lockstep.cli.internal.output.TextStyle;
 import dev.lockstep.cli.internal.output.Warnings;
 import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.verdict.Assessment;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.mutants.KillLayer;
 import dev.lockstep.mutants.KillMatrix;
 import dev.lockstep.mutants.KillMatrixText;
@@ -112,6 +114,8 @@ public final class VerifyCommand implements Callable<Integer> {
           "The number of checks that run at the same time (default: one for each processor).")
   int jobs = Runtime.getRuntime().availableProcessors();
 
+  @Mixin VerdictRule rule = new VerdictRule();
+
   @Override
   public Integer call() throws InputException, InterruptedException {
     JobCount.check("--jobs", jobs);
@@ -146,9 +150,9 @@ public final class VerifyCommand implements Callable<Integer> {
           ProgramName.in("`lockstep list` will not show this, since it cannot be kept: ")
               + e.getMessage());
     }
-    Verdict verdict = worst(answers);
+    Assessment assessment = rule.assess(worst(answers), warnings(answers));
     if (output.isJson()) {
-      ObjectNode document = document(verdict, answers, elapsed);
+      ObjectNode document = document(assessment, answers, elapsed);
       ObjectNode proofs = document.putObject("proofs");
       for (Protocol protocol : protocols) {
         catalog
@@ -157,9 +161,18 @@ public final class VerifyCommand implements Callable<Integer> {
       }
       output.print(document);
     } else {
-      show(catalog, verdict, protocols, answers, elapsed);
+      show(catalog, assessment, protocols, answers, elapsed);
     }
-    return verdict.exitCode();
+    return assessment.verdict().exitCode();
+  }
+
+  private static List<String> warnings(List<Answer> answers) {
+    List<String> warnings = new ArrayList<>();
+    for (Answer answer : answers) {
+      String about = answer.protocol() + ": " + answer.question().title() + ": ";
+      answer.warnings().forEach(warning -> warnings.add(about + warning));
+    }
+    return warnings;
   }
 
   /** Returns the protocols that the command line asks for. */
@@ -176,7 +189,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
   private void show(
       Catalog catalog,
-      Verdict verdict,
+      Assessment assessment,
       List<Protocol> protocols,
       List<Answer> answers,
       Duration elapsed) {
@@ -209,13 +222,18 @@ public final class VerifyCommand implements Callable<Integer> {
       }
       output.line("");
     }
-    output.line("%s in %s".formatted(style.verdict(verdict), Output.duration(elapsed)));
+    output.line(
+        "%s in %s%s"
+            .formatted(
+                style.verdict(assessment.verdict()),
+                Output.duration(elapsed),
+                assessment.reason().map(reason -> ": " + reason).orElse("")));
   }
 
-  private ObjectNode document(Verdict verdict, List<Answer> answers, Duration elapsed) {
+  private ObjectNode document(Assessment assessment, List<Answer> answers, Duration elapsed) {
     ObjectNode document =
-        output
-            .document(verdict)
+        assessment
+            .addTo(output.document())
             .put("seed", seed)
             .put("nightly", nightly)
             .put("seconds", elapsed.toMillis() / 1000.0);

@@ -12,7 +12,10 @@ import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.option.JobCount;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.output.Warnings;
 import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.verdict.Assessment;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Bindings;
 import dev.lockstep.conformance.Budget;
@@ -130,6 +133,8 @@ public final class ConformCommand implements Callable<Integer> {
   @Option(names = "--step", description = "With --replay, wait for Enter after each step.")
   boolean step;
 
+  @Mixin VerdictRule rule = new VerdictRule();
+
   /** The first difference is the one that is written. */
   private boolean scenarioIsWritten;
 
@@ -188,10 +193,14 @@ public final class ConformCommand implements Callable<Integer> {
   }
 
   private int conclude(Protocol chosen, List<ConformanceReport> reports, List<Model> left) {
-    Verdict verdict = worst(reports, left);
+    Assessment assessment =
+        rule.assess(
+            worst(reports, left),
+            reports.isEmpty() ? List.of("no model was compared with the code") : List.of());
+    Verdict verdict = assessment.verdict();
     List<String> names = left.stream().map(Model::name).toList();
     if (output.isJson()) {
-      ObjectNode document = document(chosen, reports, verdict);
+      ObjectNode document = document(chosen, reports, assessment);
       if (!names.isEmpty()) {
         names.forEach(document.putArray("notCompared")::add);
       }
@@ -201,7 +210,11 @@ public final class ConformCommand implements Callable<Integer> {
       if (!names.isEmpty()) {
         output.line("interrupted; not compared at all: " + String.join(", ", names));
       }
-      output.line(total(reports, verdict));
+      output.line(
+          assessment.reason().isPresent()
+              ? assessment.inWords(output.style())
+              : total(reports, verdict));
+      Warnings.print(output, "", assessment.warnings());
     }
     return verdict.exitCode();
   }
@@ -221,7 +234,7 @@ public final class ConformCommand implements Callable<Integer> {
       return replayMutant(extracted, scenario, file, models, wrongVersions());
     }
     try (LoadedModel<M> loaded = ScenarioReplay.model(scenario, file, extracted, models, binding)) {
-      return ScenarioReplay.replay(loaded, loaded.cluster(), scenario, output, step);
+      return ScenarioReplay.replay(loaded, loaded.cluster(), scenario, output, step, rule);
     }
   }
 
@@ -236,7 +249,8 @@ public final class ConformCommand implements Callable<Integer> {
           loaded.restrict(wrong.cluster().apply(loaded.constants())),
           scenario,
           output,
-          step);
+          step,
+          rule);
     }
   }
 
@@ -420,10 +434,11 @@ public final class ConformCommand implements Callable<Integer> {
             .toList());
   }
 
-  private ObjectNode document(Protocol chosen, List<ConformanceReport> reports, Verdict verdict) {
-    ObjectNode document = output.document(verdict).put("protocol", chosen.name());
+  private ObjectNode document(
+      Protocol chosen, List<ConformanceReport> reports, Assessment assessment) {
+    ObjectNode document = assessment.addTo(output.document()).put("protocol", chosen.name());
     mutant.ifPresent(id -> document.put("mutant", id));
-    if (verdict == Verdict.INCONCLUSIVE) {
+    if (assessment.verdict() == Verdict.INCONCLUSIVE) {
       files.kept().ifPresent(file -> document.put("checkpoint", file.toString()));
     }
     if (scenarioIsWritten) {

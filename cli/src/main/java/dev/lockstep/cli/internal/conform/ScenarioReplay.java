@@ -10,6 +10,9 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.StepPrompt;
 import dev.lockstep.cli.internal.output.ValueJson;
+import dev.lockstep.cli.internal.output.Warnings;
+import dev.lockstep.cli.internal.verdict.Assessment;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.LoadedModel;
@@ -83,14 +86,21 @@ final class ScenarioReplay {
 
   /** Replays a scenario, shows each step, and returns the exit code. */
   static <M> int replay(
-      LoadedModel<M> loaded, Cluster<M> cluster, Scenario scenario, Output output, boolean step)
+      LoadedModel<M> loaded,
+      Cluster<M> cluster,
+      Scenario scenario,
+      Output output,
+      boolean step,
+      VerdictRule rule)
       throws SpecException {
     Replay<M> replay = loaded.replay(cluster, scenario);
     ObjectNode document = output.document(Verdict.HOLDS);
     document.put("protocol", loaded.binding().protocol()).put("model", loaded.model().name());
     ArrayNode steps = document.putArray("steps");
     StepPrompt pause = new StepPrompt(output, step);
+    int last = 0;
     for (Optional<Stage> stage = replay.next(); stage.isPresent(); stage = replay.next()) {
+      last = stage.get().number();
       if (output.isJson()) {
         steps.add(json(stage.get()));
         continue;
@@ -98,19 +108,35 @@ final class ScenarioReplay {
       ReplayText.lines(stage.get()).forEach(output::line);
       pause.step();
     }
-    Verdict verdict = replay.verdict();
+    Assessment assessment =
+        rule.assess(
+            replay.verdict(),
+            replay.verdict() == Verdict.HOLDS ? notReplayed(scenario, last) : List.of());
+    Verdict verdict = assessment.verdict();
     if (output.isJson()) {
-      document.setAll(output.document(verdict));
-      output.print(document);
+      output.print(assessment.addTo(document));
     } else {
       output.line("");
       output.line(
-          output.style().verdict(verdict)
-              + (verdict == Verdict.HOLDS
-                  ? ": code and spec take the same steps"
-                  : ": code and spec differ"));
+          assessment.inWords(output.style())
+              + switch (verdict) {
+                case HOLDS -> ": code and spec take the same steps";
+                case VIOLATED -> ": code and spec differ";
+                case INCONCLUSIVE -> "";
+              });
+      Warnings.print(output, "", assessment.warnings());
     }
     return verdict.exitCode();
+  }
+
+  /** Returns a warning if the replay ended early, at a step that neither side takes. */
+  private static List<String> notReplayed(Scenario scenario, int last) {
+    int left = scenario.events().size() - last;
+    return left <= 0
+        ? List.of()
+        : List.of(
+            "%s of the scenario could not be replayed, because neither side takes step %d"
+                .formatted(Output.count(left, "later step"), last));
   }
 
   private static ObjectNode json(Stage stage) {

@@ -1,6 +1,8 @@
 package dev.lockstep.cli.internal.simulate;
 
 import dev.lockstep.cli.internal.output.Output;
+import dev.lockstep.cli.internal.output.Warnings;
+import dev.lockstep.cli.internal.verdict.Assessment;
 import dev.lockstep.diagram.ChangeTable;
 import dev.lockstep.diagram.Drawing;
 import dev.lockstep.diagram.Roles;
@@ -87,18 +89,20 @@ record RunText<M>(Film<M> film) {
    * @param roles who takes which step, and who sends what to whom
    * @param again the command that shows all of it again
    */
-  void show(Output output, String protocol, long seed, Roles roles, String again) {
+  void show(
+      Output output, Assessment assessment, String protocol, long seed, Roles roles, String again) {
     RunResult<M> result = film.result();
     output.line(
         "%s: %s; run %d under seed %d: %s after %s steps and %s ms"
             .formatted(
                 output.style().strong(protocol),
-                output.style().verdict(verdict()),
+                assessment.inWords(output.style()),
                 number(),
                 seed,
                 result.outcome(),
                 Output.number(result.steps()),
                 Output.number(Math.round(result.micros() / 1000.0))));
+    Warnings.print(output, "", assessment.warnings());
     output.line("");
     lines(roles, output.columns()).forEach(output::line);
     result

@@ -11,7 +11,10 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Table;
 import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.cli.internal.output.Warnings;
 import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.verdict.Assessment;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.conformance.Bindings;
 import dev.lockstep.scenario.Played;
 import dev.lockstep.scenario.Player;
@@ -84,6 +87,8 @@ public final class ScenarioCommand implements Callable<Integer> {
       description = "Choose each step yourself. With SCENARIO, continue from its end.")
   boolean play;
 
+  @Mixin VerdictRule rule = new VerdictRule();
+
   @Override
   public Integer call() throws Exception {
     Catalog catalog = Catalog.load();
@@ -112,13 +117,30 @@ public final class ScenarioCommand implements Callable<Integer> {
         played.differences().stream()
             .filter(difference -> !write && !difference.expected().isEmpty())
             .toList();
-    Verdict verdict = differences.isEmpty() ? Verdict.HOLDS : Verdict.VIOLATED;
+    Assessment assessment =
+        rule.assess(differences.isEmpty() ? Verdict.HOLDS : Verdict.VIOLATED, warnings(played));
     if (output.isJson()) {
-      output.print(document(played, differences, verdict));
+      output.print(document(played, differences, assessment));
     } else {
-      show(played, differences, verdict);
+      show(played, differences, assessment);
     }
-    return verdict.exitCode();
+    return assessment.verdict().exitCode();
+  }
+
+  /** Counts the results that the file omits, and that were therefore not compared. */
+  private List<String> warnings(Played played) {
+    if (played.results().isEmpty()) {
+      return List.of("the scenario has no command");
+    }
+    List<Played.Difference> omitted =
+        played.differences().stream()
+            .filter(difference -> !write && difference.expected().isEmpty())
+            .toList();
+    return omitted.isEmpty()
+        ? List.of()
+        : List.of(
+            "the file has no result to compare for %s, first at line %d; --write adds the results"
+                .formatted(Output.count(omitted.size(), "command"), omitted.getFirst().line()));
   }
 
   /** Lets a person play, from the start or from the end of a scenario. */
@@ -211,8 +233,9 @@ public final class ScenarioCommand implements Callable<Integer> {
     output.table(0, table);
   }
 
-  private ObjectNode document(Played played, List<Played.Difference> differences, Verdict verdict) {
-    ObjectNode document = output.document(verdict).put("protocol", protocol);
+  private ObjectNode document(
+      Played played, List<Played.Difference> differences, Assessment assessment) {
+    ObjectNode document = assessment.addTo(output.document()).put("protocol", protocol);
     document.put("scenario", scenario);
     ArrayNode steps = document.putArray("commands");
     for (int i = 0; i < played.results().size(); i++) {
@@ -231,7 +254,7 @@ public final class ScenarioCommand implements Callable<Integer> {
     return document;
   }
 
-  private void show(Played played, List<Played.Difference> differences, Verdict verdict) {
+  private void show(Played played, List<Played.Difference> differences, Assessment assessment) {
     output.out().print(played.text());
     output.line("");
     TextStyle style = output.style();
@@ -246,7 +269,8 @@ public final class ScenarioCommand implements Callable<Integer> {
         "%s: %s; %s commands"
             .formatted(
                 style.strong(String.valueOf(scenario)),
-                style.verdict(verdict),
+                assessment.inWords(style),
                 Output.number(played.results().size())));
+    Warnings.print(output, "", assessment.warnings());
   }
 }

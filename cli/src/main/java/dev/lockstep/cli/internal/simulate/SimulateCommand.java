@@ -11,6 +11,8 @@ import dev.lockstep.cli.internal.option.JobCount;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Progress;
 import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.verdict.Assessment;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.conformance.SpecInvariants;
 import dev.lockstep.diagram.Roles;
 import dev.lockstep.mutants.MutantSet;
@@ -42,6 +44,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -171,6 +174,8 @@ public final class SimulateCommand implements Callable<Integer> {
               + " processor).")
   int jobs = Runtime.getRuntime().availableProcessors();
 
+  @Mixin VerdictRule rule = new VerdictRule();
+
   @ArgGroup(validate = false, heading = "%nFaults, each with a rate from 0 (off) to 1:%n")
   FaultOptions faultOptions = new FaultOptions();
 
@@ -226,46 +231,64 @@ public final class SimulateCommand implements Callable<Integer> {
             simulation.alsoChecking(
                 Property.ofSpec(new SpecInvariants<>(files, spec, subject.binding())));
       }
+      List<String> warnings = warnings(files, simulation);
       if (show) {
-        return show(simulation, known, spec).exitCode();
+        return show(simulation, known, spec, warnings).exitCode();
       }
       try (Interruption interruption = Interruption.watch()) {
         SimulationReport<M> report =
-            report(simulation, spec, unchecked(files, simulation), interruption);
+            report(
+                simulation,
+                spec,
+                unchecked(files, simulation, Configuration.INVARIANT, Configuration.PROPERTY),
+                interruption);
+        Assessment assessment = rule.assess(report.verdict(), warnings);
         if (output.isJson()) {
-          output.print(SimulationJson.document(output.document(report.verdict()), report));
+          output.print(SimulationJson.document(assessment.addTo(output.document()), report));
         } else {
-          new SimulationText(output).show(report);
+          new SimulationText(output).show(report, assessment);
         }
-        return report.verdict().exitCode();
+        return assessment.verdict().exitCode();
       }
     }
   }
 
   /** A run that holds says nothing about these, and nobody should have to guess that. */
-  private static List<String> unchecked(SpecFiles files, Simulation<?> simulation)
-      throws SpecException {
+  private static List<String> unchecked(
+      SpecFiles files, Simulation<?> simulation, String... keywords) throws SpecException {
     Set<String> names = new LinkedHashSet<>();
     for (Model model : files.protocol().models()) {
       if (model.kind() == Model.Kind.HOLDS) {
         Configuration configuration = Configuration.of(files.model(model));
-        names.addAll(configuration.names(Configuration.INVARIANT));
-        names.addAll(configuration.names(Configuration.PROPERTY));
+        Stream.of(keywords).map(configuration::names).forEach(names::addAll);
       }
     }
     SimulationReport.checkedBy(simulation).forEach(names::remove);
     return List.copyOf(names);
   }
 
-  private <M> Verdict show(Simulation<M> simulation, Protocol known, Spec spec) {
+  /** Names the invariants that were asked for and that a simulation cannot evaluate. */
+  private List<String> warnings(SpecFiles files, Simulation<?> simulation) throws SpecException {
+    List<String> unchecked =
+        specInvariants ? unchecked(files, simulation, Configuration.INVARIANT) : List.of();
+    return unchecked.isEmpty()
+        ? List.of()
+        : List.of(
+            "in spite of --spec-invariants, these invariants were not checked: "
+                + String.join(", ", unchecked));
+  }
+
+  private <M> Verdict show(
+      Simulation<M> simulation, Protocol known, Spec spec, List<String> warnings) {
     long usedSeed = seed();
     RunText<M> shown =
         onlyRun != null
             ? RunText.of(simulation, spec, usedSeed, onlyRun)
             : RunText.choose(simulation, spec, usedSeed, runs);
     String again = again(usedSeed, shown.number()) + " --show";
-    shown.show(output, protocol, usedSeed, Roles.of(known.diagram(), spec), again);
-    return shown.verdict();
+    Assessment assessment = rule.assess(shown.verdict(), warnings);
+    shown.show(output, assessment, protocol, usedSeed, Roles.of(known.diagram(), spec), again);
+    return assessment.verdict();
   }
 
   /** Unless somebody asks for a certain seed, each time is another chance to find something. */

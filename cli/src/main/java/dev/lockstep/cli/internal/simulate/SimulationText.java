@@ -4,6 +4,8 @@ import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Table;
 import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.cli.internal.output.Warnings;
+import dev.lockstep.cli.internal.verdict.Assessment;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.simulation.Disk;
@@ -30,17 +32,18 @@ final class SimulationText {
     this.output = output;
   }
 
-  <M> void show(SimulationReport<M> report) {
+  <M> void show(SimulationReport<M> report, Assessment assessment) {
     Summary<M> summary = report.summary();
     TextStyle style = output.style();
     output.line(
         "%s: %s; %s under seed %d, %s steps"
             .formatted(
                 style.strong(report.protocol()),
-                style.verdict(report.verdict()),
+                assessment.inWords(style),
                 summary.runs() == 1 ? "1 run" : Output.number(summary.runs()) + " runs",
                 report.campaign().seed(),
                 Output.number(summary.steps())));
+    Warnings.print(output, "", assessment.warnings());
     output.line("  outcomes  " + outcomes(report));
     output.line("  actions   " + coverage(report));
     output.line("  checked   " + String.join(", ", report.checked()));

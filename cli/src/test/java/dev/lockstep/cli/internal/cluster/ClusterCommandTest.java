@@ -40,6 +40,13 @@ final class ClusterCommandTest {
     edit("messages.jsonl", "\n", "\r\n");
     assertThat(judge("--format=json")).isEqualTo(run);
     assertThat(ShellNode.run(folder, INIT).err()).contains("never overwritten");
+
+    CommandRun strict = judge("--strict");
+    assertThat(strict.exitCode()).isEqualTo(3);
+    assertThat(strict.out()).contains("exercised little", "--strict is given");
+    assertThat(folder.resolve("report.html"))
+        .content()
+        .contains("exercised little", "--strict is given");
   }
 
   @Test

@@ -175,6 +175,23 @@ class ConformCommandTest {
         .contains("--step is for --replay");
   }
 
+  @Test
+  void steps_that_a_replay_does_not_reach_are_counted_in_a_warning() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("early.ndjson"),
+            """
+            {"lockstep-trace":1,"spec":"TwoPhaseCommit","constants":{"RM":["rm1","rm2"]}}
+            {"action":"TMCommit","args":[]}
+            {"action":"TMPrepare","args":[]}
+            """);
+    CommandRun run =
+        CommandRun.of("conform", "two-phase-commit", "--replay", file.toString(), "--strict");
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(run.out()).contains("1 later step of the scenario could not be replayed");
+  }
+
   private static String[] with(String[] words, String... more) {
     List<String> all = new ArrayList<>(List.of(words));
     all.addAll(List.of(more));

@@ -46,11 +46,15 @@ class ScenarioCommandTest {
 
     CommandRun shown = CommandRun.of("scenario", "two-phase-commit", file.toString());
     assertThat(shown.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(shown.out()).contains("no result to compare for 1 command, first at line 2");
     assertThat(Files.readString(file)).doesNotContain("sends");
+    String[] strict = {"scenario", "two-phase-commit", file.toString(), "--strict"};
+    assertThat(CommandRun.of(strict).exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
 
     CommandRun.of("scenario", "two-phase-commit", file.toString(), "--write");
     assertThat(Files.readString(file))
         .isEqualTo(TWO + "> TMPrepare\n  sends Prepare(rm1), Prepare(rm2)\n");
+    assertThat(CommandRun.of(strict).exitCode()).isEqualTo(ExitCode.OK);
   }
 
   @Test
