@@ -436,6 +436,148 @@ class TlcFaultsTest extends SmallModels {
     isEnabledInAnInstance("[i \\in Nat |-> a + i]'[1] = 1");
   }
 
+  @Test
+  @Patch("InstanceEnabled")
+  void enabled_binds_the_variables_of_the_instances_around_it_and_no_others() throws Exception {
+    module(
+        "Base",
+        """
+        VARIABLE n
+        Is(v) == n' = v
+        Can(A) == ENABLED (n' = 7 /\\ A)
+        CanKeep(A) == ENABLED (UNCHANGED n /\\ A)
+        CanOwn == Can(n' > 6) /\\ ~Can(n' = 1) /\\ LET other == n' = 1 IN ~ENABLED (Is(7) /\\ other)
+        Apply(F(_)) == F(n' = 3)
+        """);
+    module(
+        "Middle",
+        """
+        VARIABLE n
+        Inner == INSTANCE Base
+        Can(A) == Inner!Can(n' = 8 /\\ A) /\\ ~Inner!Can(n' = 8 /\\ Inner!Is(9))
+        """);
+    holds(
+        """
+        VARIABLES n, k
+        Same == INSTANCE Base
+        Other == INSTANCE Base WITH n <- k
+        Sum == INSTANCE Base WITH n <- n + k
+        Plus(d) == INSTANCE Base WITH n <- k + d
+        Nested == INSTANCE Middle WITH n <- n + k
+        Init == n = 0 /\\ k = 5
+        Next == n' = 1 /\\ k' = k
+        Outer == Same!Can(n' = 1) /\\ Other!Can(n' = 1) /\\ Sum!Can(n' = 1) /\\ Plus(1)!Can(n' = 1)
+        Kept == Other!CanKeep(n' = 1) /\\ Other!Can(UNCHANGED <<n, k>>)
+        Own == Same!CanOwn /\\ Other!CanOwn /\\ Sum!CanOwn
+        Two == Other!Can(Same!Is(1)) /\\ Same!Can(Same!Is(1)) /\\ ~Sum!Can(Other!Is(1) /\\ k' = 2)
+        Deep == Nested!Can(n' = 9)
+        Passed == [][~Other!Apply(LAMBDA a : ENABLED (k' = 4 /\\ a))]_n
+        """,
+        STEPS + "INVARIANTS Outer Kept Own Two Deep PROPERTY Passed");
+  }
+
+  @Test
+  @Patch("InstanceEnabled")
+  void fairness_of_an_instance_tells_its_variables_from_outer_ones() throws Exception {
+    module(
+        "Inner",
+        """
+        VARIABLE n
+        Weak(A) == WF_n(n' = 7 /\\ A)
+        Strong(A) == SF_n(A)
+        Own == Strong(n < 1 /\\ n' = n + 1)
+        """);
+    String model =
+        """
+        VARIABLES n, k
+        Same == INSTANCE Inner
+        Other == INSTANCE Inner WITH n <- k
+        Count == n < 2 /\\ n' = n + 1
+        Spec == n = 0 /\\ k = 0 /\\ [][Count /\\ k' = k]_<<n, k>> /\\ Same!Own
+        Weak == Other!Weak(Count)
+        Strong == Other!Strong(Count)
+        Begins == <>(n = 1)
+        """;
+    for (String property : new String[] {"Weak", "Strong"}) {
+      assertThat(check(model, "SPECIFICATION Spec PROPERTIES Begins " + property).property())
+          .contains(property);
+    }
+  }
+
+  @Test
+  @Patch("NamesakeLevel")
+  void a_definition_with_the_name_of_an_outer_variable_keeps_its_level() throws Exception {
+    module("Inner", "VARIABLE n\ndone == <>(n = 1)\nEnds == \\A i \\in {1} : done");
+    Result result =
+        check(
+            """
+            VARIABLE done
+            Inner == INSTANCE Inner WITH n <- done
+            Init == done = 0
+            Next == done' = 1
+            Ends == Inner!Ends
+            """,
+            STEPS + "PROPERTY Ends");
+
+    assertThat(result.loopsBackTo()).isPresent();
+  }
+
+  @Test
+  @Patch("RecursiveFormula")
+  void temporal_formulas_can_apply_recursive_operators() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        RECURSIVE Turn(_)
+        Turn(n) == IF x = n THEN x' = (n + 1) % 3 ELSE n > 0 /\\ Turn(n - 1)
+        RECURSIVE Fair(_)
+        Fair(S) ==
+          IF S = {} THEN TRUE
+          ELSE \\A n \\in {CHOOSE m \\in S : TRUE} : WF_x(x = n /\\ Turn(n)) /\\ Fair(S \\ {n})
+        Spec == x = 0 /\\ [][Turn(2)]_x /\\ Fair(0 .. 2)
+        RECURSIVE Visits(_), Cases(_), Implied(_), Either(_), Each(_), Above(_)
+        Visits(n) == IF n = 0 THEN <>(x = 0) ELSE <>(x = n) /\\ Visits(n - 1)
+        Cases(n) == CASE n < 0 -> TRUE [] OTHER -> []<>(x = n) /\\ Cases(n - 1)
+        Implied(n) == n >= 0 => (x = n ~> x # n) /\\ Implied(n - 1)
+        Either(n) == n < 0 \\/ ([]<><<Turn(n)>>_x /\\ Either(n - 1))
+        Each(n) == <>(x = n) /\\ \\A m \\in 0 .. n - 1 : Each(m)
+        Above(n) == IF x = n THEN n > 0 ELSE Above(n + 1)
+        All == Visits(2) /\\ Cases(2) /\\ Implied(2) /\\ Either(2) /\\ Each(2) /\\ []<>Above(0)
+        TooMany == Visits(3)
+        """;
+
+    holds(model, "SPECIFICATION Spec PROPERTY All");
+    assertThat(check(model, "SPECIFICATION Spec PROPERTY TooMany").property()).contains("TooMany");
+  }
+
+  @Test
+  @Patch("NestedSpec")
+  void a_recursion_can_state_steps_and_is_refused_if_it_has_no_end() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        RECURSIVE Begins(_)
+        Begins(n) == IF n = 0 THEN x = 0 /\\ [][x' = (x + 1) % 3]_x ELSE Begins(n - 1)
+        Spec == Begins(2)
+        RECURSIVE Leaves(_)
+        Leaves(n) == n >= 0 => [][x = n => x' > n]_x /\\ Leaves(n - 1)
+        RECURSIVE Endless(_), EndlessSteps(_)
+        Endless(n) == IF x = n THEN <>(x = 0) ELSE Endless(n + 1)
+        EndlessSteps(n) == [][x' # n]_x /\\ EndlessSteps(n + 1)
+        Always == Leaves(2)
+        Goal == Endless(0)
+        Steps == EndlessSteps(3)
+        """;
+
+    Result result = check(model, "SPECIFICATION Spec PROPERTY Always");
+    assertThat(result.trace()).hasSize(4);
+    assertThat(result.property()).contains("Always");
+    for (String endless : new String[] {"Goal", "Steps"}) {
+      assertThatThrownBy(() -> check(model, "SPECIFICATION Spec PROPERTY " + endless))
+          .hasMessageContaining("cannot handle the temporal formula");
+    }
+  }
+
   private void isEnabledInAnInstance(String guard) throws Exception {
     module("Inner", "VARIABLES a, b\nCan == ENABLED (a' = 0 /\\ b' = 9 /\\ %s)".formatted(guard));
     holds(

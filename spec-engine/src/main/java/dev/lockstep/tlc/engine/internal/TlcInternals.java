@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -22,6 +24,16 @@ public final class TlcInternals {
   public static void set(Class<?> type, String field, Object owner, Object value) {
     try {
       field(type, field).set(owner, value);
+    } catch (ReflectiveOperationException e) {
+      throw unknown(e);
+    }
+  }
+
+  /** Returns a handle of a field that is read too often for {@link #get}. */
+  public static VarHandle handle(Class<?> type, String field) {
+    try {
+      return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
+          .unreflectVarHandle(type.getDeclaredField(field));
     } catch (ReflectiveOperationException e) {
       throw unknown(e);
     }

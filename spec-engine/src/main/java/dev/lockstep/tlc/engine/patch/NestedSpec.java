@@ -1,23 +1,21 @@
 package dev.lockstep.tlc.engine.patch;
 
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.syntax.Formula;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SubstInNode;
+import tlc2.output.EC;
 import tlc2.tool.Action;
 import tlc2.tool.BuiltInOPs;
-import tlc2.tool.EvalControl;
-import tlc2.tool.EvalException;
-import tlc2.tool.IContextEnumerator;
 import tlc2.tool.Specs;
-import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.SpecProcessor;
 import tlc2.tool.impl.Tool;
@@ -28,8 +26,9 @@ import util.Assert;
 
 /**
  * {@code [][A]_v} is found in a specification or a property also behind {@code \A}, an operator
- * with arguments, an instance with parameters, a {@code LET} or a label. So a refinement can be
- * stated for each key. TLC takes all these for liveness, and refuses them (tlaplus#687).
+ * with arguments, an instance with parameters, a {@code LET}, a label, a constant condition or a
+ * recursion. So a refinement can be stated for each key. TLC takes all these for liveness, and
+ * refuses them (tlaplus#687).
  *
  * <p>Whatever has no such conjunct is left to TLC as it is.
  */
@@ -118,66 +117,57 @@ final class NestedSpec {
     }
     if (conjunct instanceof SubstInNode
         || (conjunct instanceof OpApplNode use && (use.getArgs().length == 0 || isConjunction(use)))
-        || !hasSteps(new Formula(conjunct, context))) {
+        || !hasSteps(new Formula(conjunct, context), new HashSet<>())) {
       return null;
     }
     // Arguments are evaluated where they are written, which is inside of the instances.
     Formula formula = new Formula(Specs.addSubsts(conjunct, substitutions), context);
     for (int i = 0; i < substitutions.length(); i++) {
-      formula = Objects.requireNonNull(inner(formula));
+      formula = Objects.requireNonNull(formula.expanded(tool));
     }
-    Formula inner = inner(formula);
-    return inner == null ? instances(formula) : List.of(inner);
+    if (formula.recursionDepth(tool) == Formula.MAX_RECURSION_DEPTH) {
+      Assert.fail(EC.TLC_LIVE_CANNOT_HANDLE_FORMULA, conjunct.toString());
+    }
+    if (formula.opcode() == ToolGlobals.OPCODE_bf) {
+      return formula.instances(tool, Integer.MAX_VALUE);
+    }
+    Formula inner = formula.opcode() > 0 ? formula.branch(tool) : null;
+    if (formula.equals(inner)) {
+      return List.of();
+    }
+    inner = inner == null ? formula.expanded(tool) : inner;
+    return inner == null ? null : List.of(inner);
   }
 
-  /** Says whether {@code [][A]_v} is among the conjuncts. */
-  private boolean hasSteps(Formula formula) {
-    Formula inner = inner(formula);
-    if (inner != null) {
-      return hasSteps(inner);
-    }
-    if (!(formula.node() instanceof OpApplNode use)) {
+  /**
+   * Returns whether {@code [][A]_v} may be among the conjuncts.
+   *
+   * @param visited the recursive operators that need no further look
+   */
+  private boolean hasSteps(Formula formula, Set<OpDefNode> visited) {
+    if (formula.meaning(tool) instanceof OpDefNode called
+        // A replacement by the configuration can close a recursion, too.
+        && (called.getInRecursive() || !called.equals(((OpApplNode) formula.node()).getOperator()))
+        && !visited.add(called)) {
       return false;
     }
-    if (opcode(use) == ToolGlobals.OPCODE_box) {
-      return use.getArgs()[0] instanceof OpApplNode step && opcode(step) == ToolGlobals.OPCODE_sa;
+    Formula inner = formula.expanded(tool);
+    if (inner != null) {
+      return hasSteps(inner, visited);
     }
-    return (isConjunction(use) || opcode(use) == ToolGlobals.OPCODE_bf)
-        && Arrays.stream(use.getArgs())
-            .anyMatch(part -> hasSteps(new Formula(part, formula.context())));
-  }
-
-  /** Returns what a formula is only another way to write, if it is. */
-  private @Nullable Formula inner(Formula formula) {
-    if (!(formula.node() instanceof OpApplNode use)) {
-      return formula.unwrapped(tool, tool.getId());
-    }
-    return switch (opcode(use) == 0 ? lookup(use, formula.context()) : use) {
-      case LazyValue argument -> new Formula(argument.expr, argument.con);
-      case OpDefNode called when called.getBody() != null && !called.getInRecursive() ->
-          new Formula(
-              called.getBody(), tool.getOpContext(called, use.getArgs(), formula.context(), false));
-      default -> null;
+    return switch (formula.opcode()) {
+      case ToolGlobals.OPCODE_box ->
+          formula.operands().getFirst().opcode() == ToolGlobals.OPCODE_sa;
+      case ToolGlobals.OPCODE_cl,
+          ToolGlobals.OPCODE_land,
+          ToolGlobals.OPCODE_bf,
+          ToolGlobals.OPCODE_ite,
+          ToolGlobals.OPCODE_case,
+          ToolGlobals.OPCODE_pair,
+          ToolGlobals.OPCODE_implies ->
+          formula.operands().stream().anyMatch(part -> hasSteps(part, visited));
+      default -> false;
     };
-  }
-
-  /** Returns the body of {@code \A} for each choice, or null if these depend on the state. */
-  private @Nullable List<Formula> instances(Formula formula) {
-    OpApplNode all = (OpApplNode) formula.node();
-    if (opcode(all) != ToolGlobals.OPCODE_bf) {
-      return null;
-    }
-    List<Formula> instances = new ArrayList<>();
-    try {
-      IContextEnumerator choices =
-          tool.contexts(all, formula.context(), TLCState.Empty, TLCState.Empty, EvalControl.Clear);
-      for (Context choice = choices.nextElement(); choice != null; choice = choices.nextElement()) {
-        instances.add(new Formula(all.getArgs()[0], choice));
-      }
-    } catch (Assert.TLCRuntimeException | EvalException e) {
-      return null;
-    }
-    return instances;
   }
 
   private Object lookup(OpApplNode use, Context context) {

@@ -1,7 +1,6 @@
 package dev.lockstep.tlc.engine.patch;
 
-import dev.lockstep.tlc.engine.internal.TlcInternals;
-import java.lang.reflect.Method;
+import dev.lockstep.tlc.engine.internal.syntax.Formula;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
@@ -14,7 +13,6 @@ import tla2sany.semantic.OpDefNode;
 import tlc2.tool.ITool;
 import tlc2.tool.Specs;
 import tlc2.tool.liveness.LiveExprNode;
-import tlc2.tool.liveness.Liveness;
 import tlc2.util.Context;
 import tlc2.value.impl.LazyValue;
 
@@ -63,9 +61,6 @@ final class TemporalOperators {
   }
 
   private static @Nullable LiveExprNode translated(ITool tool, ExprNode formula, Context context) {
-    Method translate =
-        TlcInternals.method(
-            Liveness.class, "astToLive", ITool.class, ExprNode.class, Context.class);
-    return (LiveExprNode) TlcInternals.call(translate, null, tool, formula, context);
+    return new Formula(formula, context).normalForm(tool);
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.patch;
 
+import dev.lockstep.tlc.engine.internal.syntax.Formula;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;

@@ -278,7 +278,7 @@ public final class ViolatedProperties {
       case 0 -> {
         if (tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition
             && definition.getBody() != null
-            && !definition.getInRecursive()
+            && !(definition.getInRecursive() && owners.containsKey(definition.getBody()))
             && (definition.getArity() == 0 || isTemporal(application))) {
           walk(property, definition.getBody());
           walkArguments(property, application);
@@ -286,7 +286,11 @@ public final class ViolatedProperties {
       }
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land, ToolGlobals.OPCODE_nop ->
           walkArguments(property, application);
-      case ToolGlobals.OPCODE_bf -> {
+      case ToolGlobals.OPCODE_bf,
+          ToolGlobals.OPCODE_ite,
+          ToolGlobals.OPCODE_implies,
+          ToolGlobals.OPCODE_case,
+          ToolGlobals.OPCODE_pair -> {
         if (isTemporal(application)) {
           walkArguments(property, application);
         }
@@ -298,7 +302,9 @@ public final class ViolatedProperties {
 
   private void walkArguments(Property property, OpApplNode application) {
     for (ExprOrOpArgNode argument : application.getArgs()) {
-      walk(property, (SemanticNode) argument);
+      if (argument != null) {
+        walk(property, (SemanticNode) argument);
+      }
     }
   }
 

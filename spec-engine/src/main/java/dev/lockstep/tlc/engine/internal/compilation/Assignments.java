@@ -8,7 +8,6 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.SymbolNode;
 import tlc2.tool.BuiltInOPs;
 import tlc2.tool.ToolGlobals;
 
@@ -40,15 +39,15 @@ final class Assignments {
   Resolved resolve(SemanticNode node, Scope scope, Mode mode, boolean isWrapped) {
     SemanticNode body = Translator.body(node);
     if (body != null) {
-      return resolve(body, Translator.inside(node, scope, true), mode, true);
+      return resolve(body, Translator.inside(node, scope), mode, true);
     } else if (node instanceof OpApplNode name && name.getOperator().getArity() == 0) {
       Object meaning = translator.names.meaning(name.getOperator(), scope, mode);
       if (meaning instanceof Closure closure) {
-        return resolve(closure.node, closure.scope(scope), mode, isWrapped);
+        return resolve(closure.node, closure.home(), mode, isWrapped);
       } else if (meaning instanceof OpDefNode definition && definition.getBody() != null) {
         return resolve(definition.getBody(), scope, mode, isWrapped);
-      } else if (Names.isVariable(meaning)) {
-        return new Resolved((SymbolNode) meaning, scope, isWrapped);
+      } else if (Names.isVariable(name.getOperator())) {
+        return new Resolved(name.getOperator(), scope, isWrapped);
       }
     }
     return new Resolved(node, scope, isWrapped);
@@ -66,8 +65,12 @@ final class Assignments {
       resolved = resolve(resolved.operands()[0], resolved.scope(), next, false);
     }
     return resolved.node() instanceof OpDeclNode variable
-        ? translator.slots.variable(variable, next)
+        ? slot(variable, resolved.scope(), next)
         : null;
+  }
+
+  private Term slot(OpDeclNode variable, Scope scope, Mode mode) {
+    return translator.names.value(translator.names.meaning(variable, scope, mode), scope, mode);
   }
 
   /** Returns {@code UNCHANGED node} as an action. */
@@ -75,7 +78,7 @@ final class Assignments {
     Resolved resolved = resolve(node, scope, mode.primed(), false);
     if (resolved.node() instanceof OpDeclNode variable) {
       Term current = translator.translate(node, scope, mode, false);
-      return translator.actions.keep(translator.slots.variable(variable, mode.primed()), current);
+      return translator.actions.keep(slot(variable, resolved.scope(), mode.primed()), current);
     } else if (resolved.isWrapped() || !resolved.applies(ToolGlobals.OPCODE_tup)) {
       return translator.unchanged(node, scope, mode);
     }

@@ -99,10 +99,8 @@ final class BuiltIns implements ToolGlobals {
       case OPCODE_sor -> sets.product(record(of, scope, mode));
       case OPCODE_exc -> except(of, scope, mode);
       case OPCODE_prime -> value(of[0], scope, mode.primed());
-      case OPCODE_enabled -> {
-        Term action = translator.translate(of[0], scope.insideEnabled(), mode.enabled(), true);
-        yield terms.enabled(action, translator.slots.witnesses());
-      }
+      case OPCODE_enabled ->
+          translator.enabled(scope, () -> translator.translate(of[0], scope, mode.enabled(), true));
       case OPCODE_uc, OPCODE_ue, OPCODE_uf -> terms.error("a bound name has no set");
       default -> operation(opcode, node.getOperator(), all(of, scope, mode, false));
     };

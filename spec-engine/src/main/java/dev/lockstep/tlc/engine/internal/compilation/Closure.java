@@ -2,10 +2,9 @@ package dev.lockstep.tlc.engine.internal.compilation;
 
 import dev.lockstep.evaluator.internal.term.Term;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
@@ -16,32 +15,23 @@ final class Closure {
   /** An expression, or the definition of an operator. */
   final SemanticNode node;
 
-  private final boolean entersEnabled;
-  private final Map<Mode, Term> terms = new EnumMap<>(Mode.class);
+  private final Map<List<Object>, Term> terms = new HashMap<>();
   private Scope home;
-  private @Nullable Scope homeInsideEnabled;
 
-  /**
-   * Creates one.
-   *
-   * @param entersEnabled whether its primes belong to an {@code ENABLED} around its use, as in TLC
-   *     those of an operator do, and those of a {@code LET} around an action
-   */
-  Closure(SemanticNode node, Scope home, boolean entersEnabled) {
+  Closure(SemanticNode node, Scope home) {
     this.node = node;
     this.home = home;
-    this.entersEnabled = entersEnabled;
   }
 
   /** Returns the scope with the definitions of a {@code LET}, each of which sees all of them. */
-  static Scope define(OpDefNode[] definitions, Scope outer, boolean isAroundAction) {
+  static Scope define(OpDefNode[] definitions, Scope outer) {
     List<Closure> closures = new ArrayList<>();
     Scope inner = outer;
     for (OpDefNode definition : definitions) {
       closures.add(
           definition.getArity() == 0
-              ? new Closure(definition.getBody(), outer, isAroundAction)
-              : new Closure(definition, outer, true));
+              ? new Closure(definition.getBody(), outer)
+              : new Closure(definition, outer));
       inner = inner.bind(definition, closures.getLast());
     }
     for (Closure closure : closures) {
@@ -54,25 +44,17 @@ final class Closure {
     return node instanceof SymbolNode;
   }
 
-  /** Returns the scope in which it was written. Of a use, only an ENABLED around it matters. */
-  Scope scope(Scope use) {
-    if (!entersEnabled || use.enabledDepth() <= home.enabledDepth()) {
-      return home;
-    }
-    if (homeInsideEnabled == null) {
-      homeInsideEnabled = home.insideEnabled();
-    }
-    return homeInsideEnabled;
+  /** Returns the scope in which it was written. */
+  Scope home() {
+    return home;
   }
 
-  Term expression(Translator translator, Scope use, Mode mode) {
-    Scope scope = scope(use);
-    Term term = scope == home ? terms.get(mode) : null;
+  Term expression(Translator translator, Mode mode) {
+    List<Object> key = List.of(mode, translator.enabledAt());
+    Term term = terms.get(key);
     if (term == null) {
-      term = translator.translate(node, scope, mode, false);
-      if (scope == home) {
-        terms.put(mode, term);
-      }
+      term = translator.translate(node, home, mode, false);
+      terms.put(key, term);
     }
     return term;
   }

@@ -2,7 +2,7 @@ package dev.lockstep.tlc.engine.internal.compilation;
 
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.Terms;
-import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.scoping.Contexts;
 import dev.lockstep.tlc.engine.internal.scoping.OperatorClosure;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -51,17 +51,20 @@ final class Names {
   Scope scope(Context context) {
     Scope scope = scopes.get(context);
     if (scope == null) {
-      Scope outer = scope((Context) TlcInternals.get(Context.class, "next", context));
-      Object name = TlcInternals.get(Context.class, "name", context);
-      Object meaning = TlcInternals.get(Context.class, "value", context);
+      Scope outer = scope(Contexts.next(context));
+      Object meaning = Contexts.value(context);
       if (meaning instanceof LazyValue lazy) {
-        meaning = new Closure(lazy.expr, scope(lazy.con), false);
+        meaning = new Closure(lazy.expr, scope(lazy.con));
       } else if (meaning instanceof OperatorClosure passed) {
-        meaning = new Closure(passed.operator(), scope(passed.home()), true);
+        meaning = new Closure(passed.operator(), scope(passed.home()));
       } else if (meaning instanceof OpDefNode operator) {
-        meaning = new Closure(operator, outer, true);
+        meaning = new Closure(operator, outer);
       }
-      scope = name == null ? outer.insideEnabled() : outer.bind(name, meaning);
+      // A definition that is bound to itself only marks a call of a recursion.
+      scope =
+          meaning instanceof Closure self && self.node.equals(Contexts.name(context))
+              ? outer
+              : outer.bind(Contexts.name(context), meaning, scope(Contexts.enclosing(context)));
       scopes.put(context, scope);
     }
     return scope;
@@ -71,7 +74,7 @@ final class Names {
   static Object argument(SemanticNode argument, Scope scope) {
     if (argument instanceof OpArgNode operator) {
       Object bound = scope.find(operator.getOp());
-      return bound != null ? bound : new Closure(operator.getOp(), scope, true);
+      return bound != null ? bound : new Closure(operator.getOp(), scope);
     }
     Object bound =
         argument instanceof OpApplNode name
@@ -79,7 +82,7 @@ final class Names {
                 && name.getArgs().length == 0
             ? scope.find(name.getOperator())
             : null;
-    return bound != null ? bound : new Closure(argument, scope, false);
+    return bound != null ? bound : new Closure(argument, scope);
   }
 
   static boolean isVariable(Object meaning) {
@@ -90,7 +93,13 @@ final class Names {
   /** Returns what a name means. ENABLED does not commute with the substitution of variables. */
   Object meaning(SymbolNode name, Scope scope, Mode mode) {
     boolean isVariable = isVariable(name);
-    Object bound = scope.find(name, isVariable && mode == Mode.WITNESS);
+    if (isVariable && mode == Mode.WITNESS) {
+      int position = scope.positionOfSubstitution(name, translator.enabledAt());
+      if (position >= 0) {
+        return translator.slots.witness(position);
+      }
+    }
+    Object bound = scope.find(name);
     return bound != null ? bound : isVariable ? name : translator.tool.lookup(name);
   }
 
@@ -106,7 +115,7 @@ final class Names {
     if (meaning instanceof Term term) {
       return term;
     } else if (meaning instanceof Closure closure) {
-      Scope home = closure.scope(scope);
+      Scope home = closure.home();
       if (closure.node instanceof SymbolNode operator) {
         // The closure of a LET is what its own name means.
         Object named = meaning(operator, home, mode);
@@ -119,7 +128,7 @@ final class Names {
       }
       return isAction
           ? translator.translate(closure.node, home, mode, true)
-          : closure.expression(translator, scope, mode);
+          : closure.expression(translator, mode);
     } else if (isVariable(meaning)) {
       return translator.slots.variable((SymbolNode) meaning, mode);
     } else if (meaning instanceof OpDefNode definition) {

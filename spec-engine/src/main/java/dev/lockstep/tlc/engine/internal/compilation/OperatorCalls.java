@@ -70,7 +70,7 @@ final class OperatorCalls {
     if (definition.getInRecursive() && !(definition.getBody() instanceof SubstInNode)) {
       // TLC's contexts leave out the LET around an action.
       boolean isKnown = ofModules.contains(definition) || scope.find(definition) != null;
-      Scope home = isKnown ? scope : Closure.define(new OpDefNode[] {definition}, scope, true);
+      Scope home = isKnown ? scope : Closure.define(new OpDefNode[] {definition}, scope);
       return recursive(definition, arguments, home, mode, isAction);
     } else if (isAction || !ofModules.contains(definition)) {
       // An action's slots stay bound while the rest runs, so its term does not fit everywhere.
@@ -99,9 +99,9 @@ final class OperatorCalls {
     return term;
   }
 
-  private static List<Object> key(OpDefNode definition, Scope scope, Mode mode) {
+  private List<Object> key(OpDefNode definition, Scope scope, Mode mode) {
     List<Object> key = new ArrayList<>();
-    Collections.addAll(key, definition.getUid(), scope.boundary(), mode);
+    Collections.addAll(key, definition.getUid(), scope.boundary(), mode, translator.enabledAt());
     return key;
   }
 
@@ -120,7 +120,7 @@ final class OperatorCalls {
       if (formal.getArity() > 0 || slotsInUse.contains(formal.getUid())) {
         return null;
       } else if (arguments[i] instanceof Closure argument) {
-        Term value = argument.expression(translator, scope, mode);
+        Term value = argument.expression(translator, mode);
         boolean isComputed = value.deservesSlot();
         Evaluated parameter = parameter(formal, isComputed ? slot(formal) : value, mode);
         bound[i] = parameter;

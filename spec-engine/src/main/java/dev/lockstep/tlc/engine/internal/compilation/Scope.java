@@ -12,28 +12,22 @@ import tla2sany.semantic.SymbolNode;
  */
 public final class Scope {
 
-  public static final Scope EMPTY = new Scope(null, Boundary.INSTANCE, Boundary.INSTANCE);
-
-  /** The entries after which the definitions of a module may mean something else. */
-  private enum Boundary {
-    INSTANCE,
-    ENABLED
-  }
+  public static final Scope EMPTY = new Scope(null, "", "", null);
 
   private final @Nullable Scope outer;
   private final Object name;
   private final Object meaning;
   private final Scope boundary;
-  private final int enabledDepth;
 
-  private Scope(@Nullable Scope outer, Object name, Object meaning) {
+  /** The innermost substitution of a variable around this one in the text, if there is one. */
+  private final @Nullable Scope enclosingSubstitution;
+
+  private Scope(@Nullable Scope outer, Object name, Object meaning, @Nullable Scope enclosing) {
     this.outer = outer;
     this.name = name;
     this.meaning = meaning;
-    this.enabledDepth =
-        (outer == null ? 0 : outer.enabledDepth) + (name == Boundary.ENABLED ? 1 : 0);
-    boolean isBoundary = name instanceof Boundary || name instanceof OpDeclNode;
-    this.boundary = isBoundary || outer == null ? this : outer.boundary;
+    this.boundary = name instanceof OpDeclNode || outer == null ? this : outer.boundary;
+    this.enclosingSubstitution = enclosing == null ? null : enclosing.substitution();
   }
 
   /** Returns the scope in which a name has a value. */
@@ -42,11 +36,12 @@ public final class Scope {
   }
 
   Scope bind(Object symbol, Object to) {
-    return new Scope(this, symbol, to);
+    return bind(symbol, to, this);
   }
 
-  Scope insideEnabled() {
-    return bind(Boundary.ENABLED, Boundary.ENABLED);
+  /** Binds a name at a place that stands in the text inside of {@code enclosing}. */
+  Scope bind(Object symbol, Object to, Scope enclosing) {
+    return new Scope(this, symbol, to, enclosing);
   }
 
   /** Returns the part of the scope on which the definitions of a module depend. */
@@ -54,25 +49,38 @@ public final class Scope {
     return boundary;
   }
 
-  /** Returns how many {@code ENABLED} stand around the place. */
-  int enabledDepth() {
-    return enabledDepth;
+  /** Returns the innermost substitution of a variable around this place, if there is one. */
+  @Nullable Scope substitution() {
+    return Names.isVariable(name) ? this : enclosingSubstitution;
+  }
+
+  /**
+   * Returns the position of a variable's substitution among those around {@code place}, the
+   * innermost first; -1 if this scope has none, or if it is not around that place.
+   */
+  @SuppressWarnings("ReferenceEquality") // Each binding is a scope of its own.
+  int positionOfSubstitution(SymbolNode variable, Scope place) {
+    Scope binding = binding(variable);
+    int position = 0;
+    for (Scope at = place.substitution(); at != null; at = at.enclosingSubstitution, position++) {
+      if (at == binding) {
+        return position;
+      }
+    }
+    return -1;
   }
 
   @Nullable Object find(Object symbol) {
-    return find(symbol, false);
+    Scope binding = binding(symbol);
+    return binding == null ? null : binding.meaning;
   }
 
-  /** Returns the meaning of a name, if wanted only from inside the innermost {@code ENABLED}. */
   @SuppressWarnings("ReferenceEquality") // a name is a node of the syntax tree
-  @Nullable Object find(Object symbol, boolean isInsideEnabled) {
-    for (Scope scope = this; scope != null; scope = scope.outer) {
-      if (scope.name == symbol) {
-        return scope.meaning;
-      } else if (isInsideEnabled && scope.name == Boundary.ENABLED) {
-        break;
-      }
+  private @Nullable Scope binding(Object symbol) {
+    Scope scope = this;
+    while (scope != null && scope.name != symbol) {
+      scope = scope.outer;
     }
-    return null;
+    return scope;
   }
 }

@@ -17,8 +17,11 @@ final class Slots {
   private final Terms terms;
   private final IdentityHashMap<Object, Deque<Integer>> unused = new IdentityHashMap<>();
 
-  /** The variables that an ENABLED looks for. As in TLC, those of instances go by their names. */
-  private final Map<UniqueString, Integer> witnesses = new LinkedHashMap<>();
+  /**
+   * The variables that an ENABLED looks for: those of the state by their names, and those of
+   * instances by the positions of their substitutions.
+   */
+  private final Map<Object, Integer> witnesses = new LinkedHashMap<>();
 
   Slots(Terms terms) {
     this.terms = terms;
@@ -27,15 +30,16 @@ final class Slots {
   Term variable(SymbolNode variable, Mode mode) {
     UniqueString name = variable.getName();
     if (mode == Mode.WITNESS) {
-      if (!witnesses.containsKey(name)) {
-        witnesses.put(name, terms.newSlot());
-      }
-      return terms.primed(witnesses.get(name));
+      return witness(name);
     } else if (name.getVarLoc() < 0) {
       throw EvaluationException.error("the variable " + name + " is not one of the state");
     }
     boolean isNext = mode == Mode.PRIMED || mode == Mode.ENABLED_NEXT;
     return terms.slot(name.getVarLoc() + (isNext ? terms.variables() : 0));
+  }
+
+  Term witness(Object variable) {
+    return terms.primed(witnesses.computeIfAbsent(variable, unknown -> terms.newSlot()));
   }
 
   int[] witnesses() {

@@ -7,6 +7,8 @@ import dev.lockstep.evaluator.internal.term.Terms;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.APSubstInNode;
 import tla2sany.semantic.AtNode;
@@ -41,6 +43,7 @@ public final class Translator {
   final Names names;
   private final BuiltIns builtIns;
   private int nodes;
+  private Scope enabledAt = Scope.EMPTY;
 
   public Translator(FastTool tool) {
     this(tool, new ValueConverter());
@@ -112,12 +115,34 @@ public final class Translator {
    * Returns {@code ENABLED <<action>>_subscript}, or without a subscript {@code ENABLED action}.
    */
   public Term enabled(SemanticNode action, @Nullable SemanticNode subscript, Scope scope) {
-    Scope inside = scope.insideEnabled();
-    Term step = whole(action, inside, Mode.ENABLED, true);
-    if (subscript != null) {
-      step = actions.and(List.of(step, terms.not(unchanged(subscript, inside, Mode.ENABLED))));
+    return enabled(
+        scope,
+        () -> {
+          Term step = whole(action, scope, Mode.ENABLED, true);
+          return subscript == null
+              ? step
+              : actions.and(List.of(step, terms.not(unchanged(subscript, scope, Mode.ENABLED))));
+        });
+  }
+
+  /** Returns an {@code ENABLED} that is written in {@code scope}. */
+  Term enabled(Scope scope, Supplier<Term> action) {
+    Scope outer = enabledAt;
+    enabledAt = Objects.requireNonNullElse(scope.substitution(), Scope.EMPTY);
+    try {
+      return terms.enabled(action.get(), slots.witnesses());
+    } finally {
+      enabledAt = outer;
     }
-    return terms.enabled(step, slots.witnesses());
+  }
+
+  /**
+   * Returns the place of the innermost {@code ENABLED} that is being translated. It binds the
+   * primed variables of the instances around that place, also in arguments (Specifying Systems,
+   * 17.8).
+   */
+  Scope enabledAt() {
+    return enabledAt;
   }
 
   /** Returns {@code UNCHANGED node} as a predicate on a step. */
@@ -163,7 +188,7 @@ public final class Translator {
       SemanticNode body = body(node);
       return body == null
           ? literal(node, scope)
-          : translate(body, inside(node, scope, isAction && !mode.isInEnabled()), mode, isAction);
+          : translate(body, inside(node, scope), mode, isAction);
     } catch (EvaluationException e) {
       return terms.fail(e);
     }
@@ -198,10 +223,10 @@ public final class Translator {
   }
 
   /** Returns the scope of the {@link #body}. */
-  static Scope inside(SemanticNode node, Scope scope, boolean isAroundAction) {
+  static Scope inside(SemanticNode node, Scope scope) {
     Scope inner = scope;
     if (node instanceof LetInNode let) {
-      inner = Closure.define(let.getLets(), scope, isAroundAction);
+      inner = Closure.define(let.getLets(), scope);
     } else if (!(node instanceof LabelNode)) {
       Subst[] substitutions =
           node instanceof SubstInNode instance

@@ -1,0 +1,232 @@
+package dev.lockstep.tlc.engine.internal.syntax;
+
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.scoping.Contexts;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.APSubstInNode;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.EvalControl;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.ITool;
+import tlc2.tool.Specs;
+import tlc2.tool.TLCState;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.SymbolNodeValueLookupProvider;
+import tlc2.tool.impl.Tool;
+import tlc2.tool.liveness.LiveExprNode;
+import tlc2.tool.liveness.Liveness;
+import tlc2.util.Context;
+import tlc2.value.IValue;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.LazyValue;
+
+/** An expression of a spec, and what its names stand for. */
+public record Formula(SemanticNode node, Context context) {
+
+  /** The depth at which a recursion of temporal level is taken for endless. */
+  public static final int MAX_RECURSION_DEPTH = 200;
+
+  /** The {@link #opcode} of a node that applies no operator. */
+  private static final int NO_OPERATOR = -1;
+
+  /** Returns the code of the built-in operator that it applies, or 0 for any other operator. */
+  public int opcode() {
+    return node instanceof OpApplNode use
+        ? BuiltInOPs.getOpCode(use.getOperator().getName())
+        : NO_OPERATOR;
+  }
+
+  /** Returns the operands of an application. The condition of {@code OTHER} is left out. */
+  public List<Formula> operands() {
+    return Arrays.stream(((OpApplNode) node).getArgs())
+        .filter(Objects::nonNull)
+        .map(operand -> new Formula(operand, context))
+        .toList();
+  }
+
+  /** Returns what is inside, if this is an instance's definition, a {@code LET} or a label. */
+  public @Nullable Formula unwrapped(SymbolNodeValueLookupProvider tool, int id) {
+    return switch (node) {
+      case SubstInNode instance ->
+          new Formula(instance.getBody(), with(instance.getSubsts(), tool, id));
+      case APSubstInNode instance ->
+          new Formula(instance.getBody(), with(instance.getSubsts(), tool, id));
+      case LetInNode let -> new Formula(let.getBody(), context);
+      case LabelNode label -> new Formula(label.getBody(), context);
+      default -> null;
+    };
+  }
+
+  private Context with(Subst[] substitutions, SymbolNodeValueLookupProvider tool, int id) {
+    Context inner = context;
+    for (Subst substitution : substitutions) {
+      inner =
+          inner.cons(
+              substitution.getOp(),
+              tool.getVal(substitution.getExpr(), context, /* cachable= */ false, id));
+    }
+    return inner;
+  }
+
+  /** Returns the meaning of the name that it applies, or null if it applies none. */
+  public @Nullable Object meaning(Tool tool) {
+    return opcode() == 0 ? tool.lookup(((OpApplNode) node).getOperator(), context, false) : null;
+  }
+
+  /** Returns what it abbreviates, such as the body of a definition, or null if there is nothing. */
+  public @Nullable Formula expanded(Tool tool) {
+    if (!(node instanceof OpApplNode use)) {
+      return unwrapped(tool, tool.getId());
+    }
+    if (opcode() == ToolGlobals.OPCODE_nop) {
+      return operands().getFirst();
+    }
+    return switch (meaning(tool)) {
+      case LazyValue argument -> new Formula(argument.expr, argument.con);
+      case OpDefNode called when called.getBody() != null ->
+          new Formula(called.getBody(), withArguments(tool, called, use.getArgs()));
+      case null, default -> null;
+    };
+  }
+
+  /** Evaluates the constant arguments of a recursion, which would else grow with each call. */
+  private Context withArguments(Tool tool, OpDefNode called, ExprOrOpArgNode[] arguments) {
+    // Binding a definition to itself changes no meaning, and lets recursionDepth count the calls.
+    Context inner = called.getInRecursive() ? context.cons(called, called) : context;
+    for (int i = 0; i < arguments.length; i++) {
+      IValue value =
+          called.getInRecursive() ? new Formula(arguments[i], context).constant(tool) : null;
+      inner =
+          inner.cons(
+              called.getParams()[i],
+              value != null ? value : tool.getVal(arguments[i], context, false));
+    }
+    return inner;
+  }
+
+  /** Returns how many calls of the recursive operator that it applies were expanded around it. */
+  @SuppressWarnings("ReferenceEquality") // A definition is a node of the syntax tree.
+  public int recursionDepth(Tool tool) {
+    Object called = meaning(tool);
+    int depth = 0;
+    for (Context at = context; at != Context.Empty; at = Contexts.next(at)) {
+      depth += Contexts.name(at) == called ? 1 : 0;
+    }
+    return depth;
+  }
+
+  /** Returns its level. The parser's alone can be too low inside of a recursion. */
+  public int level(Tool tool) {
+    return Math.max(
+        Specs.getLevel((LevelNode) node, context), tool.getLevelBound(node, context, tool.getId()));
+  }
+
+  /** Returns its value if it is constant and TLC can evaluate it, and else null. */
+  public @Nullable IValue constant(Tool tool) {
+    if (!(node instanceof ExprNode expression)
+        || expression.getLevel() > LevelConstants.ConstantLevel
+        || level(tool) > LevelConstants.ConstantLevel) {
+      return null;
+    }
+    try {
+      return tool.eval(node, context, TLCState.Empty);
+    } catch (RuntimeException hasNoValue) {
+      return null;
+    }
+  }
+
+  /**
+   * Returns the operand to which a constant condition reduces an {@code IF}, a {@code CASE}, an
+   * implication, a conjunction or a disjunction; null if there is no such condition. For an
+   * implication whose premise is false, it returns the implication itself, which TLC evaluates to
+   * true without a look at the conclusion.
+   */
+  public @Nullable Formula branch(Tool tool) {
+    return switch (opcode()) {
+      case ToolGlobals.OPCODE_ite ->
+          operands().getFirst().constant(tool) instanceof BoolValue condition
+              ? operands().get(condition.val ? 1 : 2)
+              : null;
+      case ToolGlobals.OPCODE_case -> arm(tool);
+      case ToolGlobals.OPCODE_implies ->
+          operands().getFirst().constant(tool) instanceof BoolValue condition
+              ? (condition.val ? operands().getLast() : this)
+              : null;
+      case ToolGlobals.OPCODE_land, ToolGlobals.OPCODE_cl -> decisive(tool, false);
+      case ToolGlobals.OPCODE_lor, ToolGlobals.OPCODE_dl -> decisive(tool, true);
+      default -> null;
+    };
+  }
+
+  private @Nullable Formula arm(Tool tool) {
+    for (Formula arm : operands()) {
+      List<Formula> parts = arm.operands();
+      if (parts.size() == 1) {
+        return parts.getFirst();
+      }
+      if (!(parts.getFirst().constant(tool) instanceof BoolValue condition)) {
+        return null;
+      }
+      if (condition.val) {
+        return parts.getLast();
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Formula decisive(Tool tool, boolean value) {
+    for (Formula operand : operands()) {
+      if (operand.constant(tool) instanceof BoolValue constant && constant.val == value) {
+        return operand;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns the body of a bounded quantifier for each choice, or null if the choices depend on the
+   * state or are more than {@code limit}.
+   */
+  public @Nullable List<Formula> instances(Tool tool, int limit) {
+    OpApplNode quantifier = (OpApplNode) node;
+    List<Formula> instances = new ArrayList<>();
+    try {
+      IContextEnumerator choices =
+          tool.contexts(quantifier, context, TLCState.Empty, TLCState.Empty, EvalControl.Clear);
+      for (Context choice = choices.nextElement(); choice != null; choice = choices.nextElement()) {
+        if (instances.size() == limit) {
+          return null;
+        }
+        instances.add(new Formula(quantifier.getArgs()[0], choice));
+      }
+    } catch (RuntimeException notConstant) {
+      return null;
+    }
+    return instances;
+  }
+
+  /** Returns TLC's tree of a temporal formula. */
+  public LiveExprNode normalForm(ITool tool) {
+    Method translate =
+        TlcInternals.method(
+            Liveness.class, "astToLive", ITool.class, ExprNode.class, Context.class);
+    return (LiveExprNode)
+        Objects.requireNonNull(TlcInternals.call(translate, null, tool, node, context));
+  }
+}

@@ -1,0 +1,85 @@
+package dev.lockstep.tlc.engine.patch;
+
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.syntax.Formula;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
+import tlc2.output.EC;
+import tlc2.tool.ITool;
+import tlc2.tool.impl.Tool;
+import tlc2.tool.liveness.LiveExprNode;
+import tlc2.tool.liveness.Liveness;
+import tlc2.util.Context;
+import util.Assert;
+
+/**
+ * A temporal formula can apply recursive operators. TLC 1.7 unfolds both branches of each {@code
+ * IF} and so never ends, and TLC 1.8 refuses a recursion of temporal level. Here, a recursion of a
+ * lower level is left to the evaluator, and a constant condition selects its branch.
+ */
+final class RecursiveFormula {
+
+  private RecursiveFormula() {}
+
+  @Before("tlc2.tool.liveness.Liveness.astToLive(ITool, ExprNode, Context)")
+  static @Nullable LiveExprNode translate(ITool any, ExprNode node, Context context) {
+    if (!(node instanceof OpApplNode use) || !(any instanceof Tool tool)) {
+      return null;
+    }
+    Formula formula = new Formula(use, context);
+    if (tool.lookup(use.getOperator(), context, false) instanceof OpDefNode called
+        && called.getInRecursive()) {
+      int level = level(tool, formula);
+      return level < LevelConstants.TemporalLevel
+          ? predicate(tool, use, context, level)
+          : unfolded(tool, formula);
+    }
+    if (formula.opcode() == 0 || formula.level(tool) < LevelConstants.TemporalLevel) {
+      return null;
+    }
+    Formula branch = formula.branch(tool);
+    if (formula.equals(branch)) {
+      return predicate(tool, use, context, LevelConstants.ConstantLevel);
+    }
+    return branch == null ? null : branch.normalForm(tool);
+  }
+
+  /**
+   * The parser gives all operators of one {@code RECURSIVE} statement the highest of their levels.
+   */
+  private static int level(Tool tool, Formula call) {
+    int level = call.level(tool);
+    boolean takesOperators =
+        call.operands().stream().anyMatch(it -> it.node() instanceof OpArgNode);
+    if (level < LevelConstants.TemporalLevel || takesOperators) {
+      return level;
+    }
+    int bound = tool.getLevelBound(call.node(), call.context(), tool.getId());
+    return Math.max(bound, LevelConstants.VariableLevel);
+  }
+
+  private static LiveExprNode unfolded(Tool tool, Formula call) {
+    if (call.recursionDepth(tool) == Formula.MAX_RECURSION_DEPTH) {
+      Assert.fail(EC.TLC_LIVE_CANNOT_HANDLE_FORMULA, call.node().toString());
+    }
+    return Objects.requireNonNull(call.expanded(tool)).normalForm(tool);
+  }
+
+  private static @Nullable LiveExprNode predicate(
+      ITool tool, ExprNode formula, Context context, int level) {
+    return (LiveExprNode)
+        TlcInternals.call(
+            TlcInternals.method(
+                Liveness.class, "astToLive", ITool.class, ExprNode.class, Context.class, int.class),
+            null,
+            tool,
+            formula,
+            context,
+            level);
+  }
+}
