@@ -101,6 +101,7 @@ final class CommandTables {
     append(file, "read", "[]");
     directRow(table, file, "set", "the last read is empty", "violated");
     WriteHistory.main(file.toString(), "cas-register", "100000", "20", "1", "20");
+    directRow(table, file, "cas-register", "five values", "holds");
     append(file, "read", "99");
     directRow(table, file, "cas-register", "the last read has what nobody wrote", "violated");
     return table;

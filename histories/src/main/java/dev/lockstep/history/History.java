@@ -1,5 +1,6 @@
 package dev.lockstep.history;
 
+import dev.lockstep.history.internal.GuessedOperations;
 import java.util.List;
 
 /**
@@ -14,7 +15,7 @@ public record History(String name, List<Operation> operations, int skipped, List
 
   /** Copies the lists. */
   public History {
-    operations = List.copyOf(operations);
+    operations = operations instanceof GuessedOperations ? operations : List.copyOf(operations);
     warnings = List.copyOf(warnings);
   }
 }

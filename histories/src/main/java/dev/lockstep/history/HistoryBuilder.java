@@ -1,5 +1,7 @@
 package dev.lockstep.history;
 
+import dev.lockstep.history.internal.Guess;
+import dev.lockstep.history.internal.GuessedOperations;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +25,9 @@ final class HistoryBuilder {
       Set.of(
           "write", "put", "append", "cas", "enqueue", "push", "add", "remove", "contains", "txn");
 
+  /** The operations whose answer is a value that may be null. */
+  private static final Set<String> WITH_RESULT = Set.of("read", "get", "dequeue", "pop");
+
   /** What a transaction does with an item. */
   private static final Set<String> STEPS = Set.of("r", "w", "append");
 
@@ -39,6 +44,7 @@ final class HistoryBuilder {
   private final SortedSet<String> unused = new TreeSet<>();
   private final List<String> warnings = new ArrayList<>();
   private final List<Fault> faults = new ArrayList<>();
+  private final List<Guess> guesses = new ArrayList<>();
   private final Doubts doubts = new Doubts();
   private final StatedOrder byTime = new StatedOrder("time");
   private final StatedOrder byIndex = new StatedOrder("index");
@@ -47,6 +53,14 @@ final class HistoryBuilder {
   private Place place = new Place(0, 0, 0);
 
   private int events;
+
+  /** The operation that the last event answered with ok, if it did. */
+  private @Nullable Operation justAnswered;
+
+  /** The answers to reads that have no field {@code value}. */
+  private int withoutValue;
+
+  private @Nullable Place firstWithoutValue;
 
   HistoryBuilder(String file, Keys keys) {
     this(file, keys, Limits.EVENTS);
@@ -72,6 +86,23 @@ final class HistoryBuilder {
     warnings.add(warning);
   }
 
+  /** Takes a guess about damaged or ambiguous input. */
+  void guess(Guess guess) {
+    guesses.add(guess);
+  }
+
+  /** Returns whether an operation that was invoked before this line has no answer so far. */
+  boolean awaitsAnswerAt(int line) {
+    return open.values().stream().anyMatch(begun -> begun.place().line() < line);
+  }
+
+  /** Returns whether the last event is an ok whose value is more than an echo of the argument. */
+  boolean endsWithResult() {
+    return justAnswered != null
+        && (justAnswered.argument().isNil()
+            || !justAnswered.result().equals(justAnswered.argument()));
+  }
+
   /** Takes the name of a field that says nothing to a checker. */
   void unused(String field) {
     if (!USUAL.contains(field.startsWith(":") ? field.substring(1) : field)) {
@@ -82,6 +113,7 @@ final class HistoryBuilder {
   /** Takes the next event of the log. */
   void add(Event event) throws HistoryException {
     place = new Place(event.line(), events, place.line());
+    justAnswered = null;
     Value process = event.process() == null && isOfLongFork(event) ? ONLY_CLIENT : event.process();
     if (process == null || process.isNil()) {
       throw problem("there is no process", "Say which client it was: \"process\": 3.");
@@ -151,12 +183,25 @@ final class HistoryBuilder {
       warnings.add("fields that are not looked at: " + String.join(", ", unused));
     }
     byTime.warning().or(byIndex::warning).ifPresent(warnings::add);
+    byTime.guess().ifPresent(guesses::add);
+    byIndex.guess().ifPresent(guesses::add);
+    if (withoutValue > 0) {
+      warnings.add(
+          (withoutValue == 1
+                  ? "the answer to a read in %2$s has no value, and counts as null"
+                  : "%1$,d answers to reads have no value, and count as null; the first is in %2$s")
+              .formatted(withoutValue, firstWithoutValue));
+    }
     if (all.isEmpty()) {
       warnings.add("the log has no operations");
     } else {
       warnings.addAll(doubts.about(all));
     }
-    return new History(file, all, faults.size(), warnings);
+    return new History(
+        file,
+        guesses.isEmpty() ? all : new GuessedOperations(all, guesses),
+        faults.size(),
+        warnings);
   }
 
   private void invoke(Value process, Event event) throws HistoryException {
@@ -242,8 +287,13 @@ final class HistoryBuilder {
     } else if (outcome == Outcome.OK) {
       byTime.answer(event.time(), place);
       byIndex.answer(event.index(), place);
+      if (event.value() == null && WITH_RESULT.contains(function) && withoutValue++ == 0) {
+        firstWithoutValue = place;
+      }
     }
-    operations.set(begun.number(), operation(begun, process, result, outcome, event.line()));
+    Operation operation = operation(begun, process, result, outcome, event.line());
+    operations.set(begun.number(), operation);
+    justAnswered = operation.isOk() ? operation : null;
   }
 
   /**

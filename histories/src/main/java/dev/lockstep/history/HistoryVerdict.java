@@ -6,6 +6,6 @@ public enum HistoryVerdict {
   HOLDS,
   /** A counterexample exists. */
   VIOLATED,
-  /** A budget ran out before either could be said. */
+  /** A budget ran out first, or the verdict depends on a damaged or ambiguous line of the log. */
   INCONCLUSIVE
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.history;
 
+import dev.lockstep.history.internal.Guess;
 import java.io.BufferedReader;
 import java.io.FilterReader;
 import java.io.IOException;
@@ -28,6 +29,12 @@ final class LogLines {
   /** What is left of an event whose line was joined to the one before. */
   private static final Pattern JOINED = Pattern.compile("\\s:(?:invoke|ok|fail|info)\\s+:\\w");
 
+  /** The remains of an event in a skipped line: a type and an f, or a process and half a type. */
+  private static final Pattern DAMAGED =
+      Pattern.compile(
+          "(?<!:type ):(?:invoke|ok|fail|info)\\t++:\\w|(?<!:type ):(?:invoke|ok|fail|info)"
+              + " ++:(?:read|write|cas|txn|get|put|add|append)\\b|jepsen\\.(?:util|print)\\W++\\d++(?:\\s++:|\\s*+$)");
+
   private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*+m");
 
   private static final String HINT =
@@ -43,6 +50,11 @@ final class LogLines {
   private final EdnValues values = new EdnValues();
   private final Parser parser = EdnValues.parser();
 
+  /** The skipped lines that may have been events. */
+  private int damaged;
+
+  private int firstDamaged;
+
   private LogLines(String file, HistoryBuilder builder) {
     this.file = file;
     this.builder = builder;
@@ -51,11 +63,7 @@ final class LogLines {
   static void read(String file, BufferedReader reader, HistoryBuilder builder)
       throws HistoryException, IOException {
     LastCharacter end = new LastCharacter(reader);
-    boolean endsWithValue = new LogLines(file, builder).lines(new BufferedReader(end));
-    // Unlike a text or a list, a number or a word does not show whether it is whole.
-    if (endsWithValue && Character.isLetterOrDigit(end.last)) {
-      builder.warn("the last line has no line end, so its value may have been cut off");
-    }
+    new LogLines(file, builder).lines(new BufferedReader(end), end);
   }
 
   /** Says whether {@code text} has an event as Jepsen prints it. */
@@ -63,24 +71,32 @@ final class LogLines {
     return EVENT.matcher(text).find();
   }
 
-  /** Returns whether the last line is an event that does not end with nil. */
-  private boolean lines(BufferedReader reader) throws HistoryException, IOException {
+  private void lines(BufferedReader reader, LastCharacter end)
+      throws HistoryException, IOException {
     boolean isLog = false;
     int events = 0;
     int others = 0;
     int firstOther = 0;
     int number = 1;
-    int lastEvent = 0;
+    Event last = null;
+    boolean endsWithOther = false;
     for (String read = reader.readLine(); read != null; read = reader.readLine()) {
       String line = read.indexOf('\033') < 0 ? read : COLOUR.matcher(read).replaceAll("");
       Matcher event = EVENT.matcher(line);
       isLog |= LOGGED.matcher(line).matches();
+      last = null;
+      endsWithOther = false;
       if (event.find() && (isLog || line.substring(0, event.start()).isBlank())) {
-        builder.add(event(number, event, line.substring(event.end()), reader));
+        last = event(number, event, line.substring(event.end()), reader);
+        builder.add(last);
         events++;
-        lastEvent = line.endsWith("nil") ? 0 : number;
       } else if (!line.isBlank()) {
         firstOther = others++ == 0 ? number : firstOther;
+        if (DAMAGED.matcher(line).find()) {
+          noteDamage(number);
+        } else {
+          endsWithOther = true;
+        }
       }
       number++;
     }
@@ -97,7 +113,45 @@ final class LogLines {
               ? "one line of the log is no operation and was skipped"
               : "%,d lines of the log are no operations and were skipped".formatted(others));
     }
-    return lastEvent == number - 1;
+    if (endsWithOther
+        && end.last != '\n'
+        && end.last != '\r'
+        && builder.awaitsAnswerAt(number - 1)) {
+      noteDamage(number - 1);
+    }
+    guessAboutDamage();
+    if (last != null && Character.isLetterOrDigit(end.last)) {
+      guessAboutValue(last);
+    }
+  }
+
+  private void noteDamage(int number) {
+    firstDamaged = damaged++ == 0 ? number : firstDamaged;
+  }
+
+  private void guessAboutDamage() {
+    if (damaged > 0) {
+      String reason =
+          "line %d was skipped, but it may be an event that was damaged or cut off. Repair or remove it"
+              .formatted(firstDamaged);
+      boolean mayHideAnswer = damaged > 1 || builder.awaitsAnswerAt(firstDamaged);
+      builder.warn(reason);
+      builder.guess(Guess.aboutDamage(reason, firstDamaged, mayHideAnswer));
+    }
+  }
+
+  /** Unlike a text or a list, a number or a word does not show whether it is whole. */
+  private void guessAboutValue(Event last) {
+    Value value = last.value();
+    boolean mayGoOn =
+        value instanceof Value.Int || value instanceof Value.Decimal || value instanceof Value.Word;
+    if (mayGoOn && builder.endsWithResult()) {
+      String reason =
+          "line %d has no line end, so its value may have been cut off. End the line if it is whole, or else remove it"
+              .formatted(last.line());
+      builder.warn(reason);
+      builder.guess(Guess.aboutDamage(reason, last.line(), true));
+    }
   }
 
   private Event event(int number, Matcher event, String rest, BufferedReader reader)

@@ -1,6 +1,8 @@
 package dev.lockstep.history;
 
+import dev.lockstep.history.internal.Guess;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -8,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,12 @@ final class StatedOrder {
   private @Nullable String first;
   private int misplaced;
 
+  /** The first stated value. Differences from it fit a double, which epoch nanoseconds do not. */
+  private @Nullable BigDecimal origin;
+
+  /** For each position, the difference of its stated value from the origin, or NaN. */
+  private double[] offsets = {};
+
   StatedOrder(String field) {
     this.field = field;
   }
@@ -35,6 +44,7 @@ final class StatedOrder {
     BigDecimal when = stated == null ? null : when(stated);
     if (when != null) {
       Stated now = new Stated(when, place);
+      keep(now);
       compare(now, "invocation", latestAnswer, "answer");
       latestInvocation = later(latestInvocation, now);
     }
@@ -45,6 +55,7 @@ final class StatedOrder {
     BigDecimal when = stated == null ? null : when(stated);
     if (when != null) {
       Stated now = new Stated(when, place);
+      keep(now);
       compare(now, "answer", latestInvocation, "invocation");
       latestAnswer = later(latestAnswer, now);
     }
@@ -55,13 +66,39 @@ final class StatedOrder {
     return Optional.ofNullable(first)
         .map(
             pair ->
-                ("the events are not in the order of their %1$s: %2$s%3$s. The verdict is about the"
-                        + " order in the file. If `%1$s` is right, as when the logs of several"
+                ("the events are not in the order of their %1$s: %2$s%3$s. A verdict needs both"
+                        + " orders to agree on it. If `%1$s` is right, as when the logs of several"
                         + " clients were joined, sort the events by it and check again")
                     .formatted(
                         field,
                         pair,
                         misplaced > 1 ? " (%,d such events)".formatted(misplaced) : ""));
+  }
+
+  /** Returns the guess that the order in the file is the right one, if the two orders differ. */
+  Optional<Guess> guess() {
+    if (first == null) {
+      return Optional.empty();
+    }
+    double[] stated = offsets;
+    return Optional.of(
+        Guess.between(
+            ("the order of the events by their %s does not confirm the verdict for their order in"
+                 + " the file: %s. Sort the events by this field if it is right, or else remove it")
+                .formatted(field, first),
+            operations ->
+                Reordering.byTime(operations, at -> at < stated.length ? stated[at] : Double.NaN)));
+  }
+
+  private void keep(Stated event) {
+    int index = event.place().index();
+    if (index >= offsets.length) {
+      int length = offsets.length;
+      offsets = Arrays.copyOf(offsets, 2 * index + 1);
+      Arrays.fill(offsets, length, offsets.length, Double.NaN);
+    }
+    origin = origin == null ? event.when() : origin;
+    offsets[index] = event.when().subtract(origin, MathContext.DECIMAL64).doubleValue();
   }
 
   private void compare(Stated now, String kind, @Nullable Stated above, String otherKind) {

@@ -124,7 +124,9 @@ class HistoryFormatsTest {
         .isEqualTo("this line has two events");
     assertThat(refused("0 :invoke :write hello world\n").problem()).startsWith("more follows");
     assertThat(read("1\t:invoke\t:read\tnil\n1\t:ok\t:read\t1").warnings())
-        .containsExactly("the last line has no line end, so its value may have been cut off");
+        .containsExactly(
+            "line 2 has no line end, so its value may have been cut off. End the line if it is"
+                + " whole, or else remove it");
   }
 
   @ParameterizedTest

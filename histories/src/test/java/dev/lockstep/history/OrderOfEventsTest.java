@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OrderOfEventsTest {
 
   private static String event(int process, String type, String more) {
-    return "{\"process\":%d,\"type\":\"%s\",\"f\":\"read\"%s}".formatted(process, type, more);
+    return "{\"process\":%d,\"type\":\"%s\",\"f\":\"read\",\"value\":null%s}"
+        .formatted(process, type, more);
   }
 
   /** Two clients one after the other, whose four events have these values of a field. */
@@ -55,7 +56,7 @@ class OrderOfEventsTest {
             Keys.FIELD,
             "{:process 0, :type :invoke, :f :read, :time 1}",
             "{:process 1, :type :invoke, :f :read, :time 3}",
-            "{:process 0, :type :ok, :f :read, :time 2}");
+            "{:process 0, :type :ok, :f :read, :value nil, :time 2}");
 
     assertThat(history.warnings())
         .singleElement()

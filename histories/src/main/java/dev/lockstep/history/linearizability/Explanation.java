@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -74,6 +75,26 @@ final class Explanation<S> {
     Operation read = conflict.operations().getFirst();
     return failure(
         read, List.of(), List.of(), conflict, Prefixes.answered(operations).indexOf(read));
+  }
+
+  /** Explains why the search for registers has found no order. */
+  Found ofRegister(RegisterSearch finished) {
+    Operation stuck = finished.stuck();
+    List<Operation> window = finished.window();
+    int prefix = Prefixes.answered(operations).indexOf(stuck);
+    if (!finished.isStuckAtFirstViolation()) {
+      String reason = "These operations have no order, whatever happened before them";
+      return failure(stuck, List.of(), List.of(), new DirectCheck.Conflict(reason, window), prefix);
+    }
+    List<Operation> order = finished.order();
+    S state = object.initial();
+    for (Operation operation : order) {
+      state = Objects.requireNonNull(object.step(state, operation));
+    }
+    List<String> states = List.of(object.show(state));
+    return new Found(
+        new Failure(key, stuck, order, states, 1, false, window, around(window), prefix),
+        Optional.empty());
   }
 
   /**

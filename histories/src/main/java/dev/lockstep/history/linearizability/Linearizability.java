@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param operations how many operations there are, those that failed not counted
  * @param objects how many objects they are about
  * @param failure what no order explains; if and only if the verdict is violated
- * @param exhausted which budget ran out, a sentence; if and only if the verdict is inconclusive
+ * @param exhausted which budget ran out, or which damaged or ambiguous line the verdict depends on,
+ *     a sentence; if and only if the verdict is inconclusive
  * @param undecided the keys of the objects about which nothing could be said
  * @param configurations how many configurations were kept
  */

@@ -7,6 +7,7 @@ import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.Guesses;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.model.ObjectModel;
 import java.util.ArrayList;
@@ -78,9 +79,31 @@ public final class LinearizabilityChecker {
    */
   public LinearizabilityReport explain(History history)
       throws HistoryException, InterruptedException {
+    long deadline = System.nanoTime() + budget.time().toNanos();
+    LinearizabilityReport report = search(history, deadline);
+    Linearizability found = report.result();
+    Optional<String> guess =
+        Guesses.<InterruptedException>behind(
+            found.verdict(), history, other -> search(other, deadline).result().verdict());
+    if (guess.isEmpty()) {
+      return report;
+    }
+    return new LinearizabilityReport(
+        new Linearizability(
+            HistoryVerdict.INCONCLUSIVE,
+            found.operations(),
+            found.objects(),
+            Optional.empty(),
+            guess,
+            List.of(),
+            found.configurations()),
+        Optional.empty());
+  }
+
+  private LinearizabilityReport search(History history, long deadline)
+      throws HistoryException, InterruptedException {
     List<Partition<?>> partitions = partitions(history);
     int operations = partitions.stream().mapToInt(Partition::length).sum();
-    long deadline = System.nanoTime() + budget.time().toNanos();
     long steps = FIRST_ROUND;
     List<Partition<?>> open = partitions;
     Optional<String> exhausted = Optional.empty();

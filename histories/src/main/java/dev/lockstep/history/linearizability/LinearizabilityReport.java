@@ -7,7 +7,8 @@ import java.util.Optional;
  * Immutable.
  *
  * @param reason a sentence without its full stop. The {@linkplain Failure#window window} then has
- *     the operations that break the rule. For a read of what nobody wrote, the failure has no order
- *     and no states, and an earlier answer may be wrong, too
+ *     the operations that break the rule. If the rule was found without ordering the earlier
+ *     answers, as for a stale read, the failure has no order and no states, and an earlier answer
+ *     may be wrong, too
  */
 public record LinearizabilityReport(Linearizability result, Optional<String> reason) {}

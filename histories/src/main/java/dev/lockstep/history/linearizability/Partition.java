@@ -4,6 +4,8 @@ import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.model.SequentialObject;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of one object, and the search for their order. */
@@ -14,12 +16,17 @@ final class Partition<S> {
 
   private static final long SLICE = 50_000;
 
+  /** Beside the search for registers, the general one may keep this many words of bits. */
+  private static final long MAX_WORDS_BESIDE = 8_000_000;
+
   private final Value key;
   private final SequentialObject<S> object;
   private final List<Operation> operations;
   private final DirectCheck first;
   private final DirectCheck later;
+  private final Supplier<Optional<RegisterHistory>> asRegister;
   private boolean hard;
+  private @Nullable RegisterSearch registerSearch;
   private @Nullable OrderSearch<S> search;
   private OrderSearch.Answer answer = OrderSearch.Answer.OPEN;
   private int size;
@@ -31,18 +38,21 @@ final class Partition<S> {
    * @param operations those that did not fail, in the order of their invocations
    * @param first is asked before the search
    * @param later is asked once, when the search turns out to be hard
+   * @param asRegister is asked after that; a register has a search of its own for hard cases
    */
   Partition(
       Value key,
       SequentialObject<S> object,
       List<Operation> operations,
       DirectCheck first,
-      DirectCheck later) {
+      DirectCheck later,
+      Supplier<Optional<RegisterHistory>> asRegister) {
     this.key = key;
     this.object = object;
     this.operations = operations;
     this.first = first;
     this.later = later;
+    this.asRegister = asRegister;
   }
 
   Value key() {
@@ -70,27 +80,61 @@ final class Partition<S> {
   /** Goes on searching, if that is not finished; forgets what is no longer needed. */
   void run(long steps) {
     if (answer == OrderSearch.Answer.OPEN && search == null) {
-      ask(first);
+      accept(first.check(operations));
     }
     if (answer != OrderSearch.Answer.OPEN) {
       return;
     }
+    RegisterSearch special = registerSearch;
+    if (special == null) {
+      runGeneralSearch(steps);
+    } else {
+      runBothSearches(special, steps);
+    }
+    if (answer == OrderSearch.Answer.FOUND || conflict != null) {
+      search = null;
+      registerSearch = null;
+    }
+  }
+
+  private void runGeneralSearch(long steps) {
     OrderSearch<S> running = search();
     answer = running.run(steps);
     size = running.size();
     if (answer == OrderSearch.Answer.OPEN
         && !hard
         && running.steps() * running.costOfStep() > HARD * length()) {
-      ask(later);
       hard = true;
-    }
-    if (answer == OrderSearch.Answer.FOUND || conflict != null) {
-      search = null;
+      accept(later.check(operations));
+      if (answer == OrderSearch.Answer.OPEN) {
+        asRegister.get().ifPresent(this::beginRegisterSearch);
+      }
     }
   }
 
-  private void ask(DirectCheck check) {
-    DirectCheck.Result result = check.check(operations);
+  private void beginRegisterSearch(RegisterHistory register) {
+    accept(StaleRead.check(register));
+    if (answer == OrderSearch.Answer.OPEN) {
+      registerSearch = RegisterSearch.of(register).orElse(null);
+    }
+  }
+
+  /** The general search goes depth first, so it may find an order where the other one struggles. */
+  private void runBothSearches(RegisterSearch special, long steps) {
+    OrderSearch<S> general = search();
+    answer = special.run(steps);
+    if (answer == OrderSearch.Answer.FOUND) {
+      accept(new DirectCheck.Order(special.order()));
+    } else if (answer == OrderSearch.Answer.OPEN
+        && special.isStruggling()
+        && (long) general.size() * general.costOfStep() < MAX_WORDS_BESIDE) {
+      answer = general.run(steps / general.costOfStep() / 4);
+      registerSearch = answer == OrderSearch.Answer.OPEN ? special : null;
+    }
+    size = general.size() + special.size();
+  }
+
+  private void accept(DirectCheck.Result result) {
     if (result instanceof DirectCheck.Order order) {
       Replay.of(object, operations, order.operations());
       answer = OrderSearch.Answer.FOUND;
@@ -123,6 +167,10 @@ final class Partition<S> {
   Explanation.Found failure(long deadline) {
     Explanation<S> explanation = new Explanation<>(key, object, operations, deadline);
     DirectCheck.Conflict found = conflict;
+    RegisterSearch special = registerSearch;
+    if (special != null) {
+      return explanation.ofShortSearch().orElseGet(() -> explanation.ofRegister(special));
+    }
     if (found == null) {
       return explanation.ofSearch(search());
     }

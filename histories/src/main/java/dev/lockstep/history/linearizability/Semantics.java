@@ -58,7 +58,14 @@ sealed interface Semantics {
             case REGISTER, CAS_REGISTER, KEY_VALUE, STACK, MUTEX -> DirectCheck.NONE;
           };
       DirectCheck later = operations -> UnwrittenRead.check(model, initial, operations);
-      return (key, operations) -> new Partition<>(key, objects.get(), operations, first, later);
+      return (key, operations) ->
+          new Partition<>(
+              key,
+              objects.get(),
+              operations,
+              first,
+              later,
+              () -> RegisterHistory.of(model, initial, operations));
     }
   }
 
@@ -88,7 +95,8 @@ sealed interface Semantics {
     public BiFunction<Value, List<Operation>, Partition<?>> partitions(History history) {
       OwnObject<S> object = new OwnObject<>(model);
       return (key, operations) ->
-          new Partition<>(key, object, operations, DirectCheck.NONE, DirectCheck.NONE);
+          new Partition<>(
+              key, object, operations, DirectCheck.NONE, DirectCheck.NONE, Optional::empty);
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.Guesses;
 import dev.lockstep.history.session.VersionGraph.Edge;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -41,11 +42,20 @@ public final class SessionChecker {
   }
 
   /**
-   * Checks a history of reads and writes.
+   * Checks a history of reads and writes. The result is inconclusive only if it depends on a
+   * damaged or ambiguous line, which the {@linkplain History#warnings warnings} name.
    *
    * @throws HistoryException if it has other operations, or a value is written twice to a key
    */
   public Sessions check(History history) throws HistoryException {
+    Sessions found = checkAsRead(history);
+    return Guesses.behind(found.verdict(), history, other -> checkAsRead(other).verdict()).isEmpty()
+        ? found
+        : new Sessions(
+            HistoryVerdict.INCONCLUSIVE, found.operations(), found.processes(), List.of());
+  }
+
+  private Sessions checkAsRead(History history) throws HistoryException {
     Map<Value, List<Operation>> byKey = new LinkedHashMap<>();
     Set<Value> processes = new HashSet<>();
     int operations = 0;

@@ -3,9 +3,13 @@ package dev.lockstep.history.transaction;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.internal.Guesses;
 import dev.lockstep.history.linearizability.Budget;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -97,7 +101,35 @@ public final class IsolationChecker {
    * @throws HistoryException as {@link #check} does
    */
   public static Levels levels(Items items, History history, Budget budget) throws HistoryException {
-    return LevelSearch.run(history, items == Items.LISTS, new Allowance(budget));
+    Allowance allowance = new Allowance(budget);
+    Levels found = LevelSearch.run(history, items == Items.LISTS, allowance);
+    Map<History, Levels> ofOthers = new HashMap<>();
+    Map<IsolationLevel, HistoryVerdict> verdicts = new EnumMap<>(found.verdicts());
+    Optional<String> guess = Optional.empty();
+    for (Map.Entry<IsolationLevel, HistoryVerdict> level : verdicts.entrySet()) {
+      Optional<String> behind =
+          Guesses.behind(
+              level.getValue(),
+              history,
+              other -> {
+                Levels known = ofOthers.get(other);
+                if (known == null) {
+                  known = LevelSearch.run(other, items == Items.LISTS, allowance);
+                  ofOthers.put(other, known);
+                }
+                return known.verdicts().getOrDefault(level.getKey(), HistoryVerdict.INCONCLUSIVE);
+              });
+      if (behind.isPresent()) {
+        level.setValue(HistoryVerdict.INCONCLUSIVE);
+        guess = behind;
+      }
+    }
+    return guess.isEmpty() ? found : new Levels(verdicts, undecided(history, guess));
+  }
+
+  /** Returns the result for a history whose anomalies may rest on a guess. */
+  private static Isolation undecided(History history, Optional<String> guess) {
+    return new Findings().result(history, HistoryVerdict.INCONCLUSIVE, guess);
   }
 
   /**
@@ -134,6 +166,34 @@ public final class IsolationChecker {
    */
   public Isolation check(History history) throws HistoryException {
     Allowance allowance = new Allowance(budget);
+    Isolation found = checkAsRead(history, allowance);
+    Optional<String> guess =
+        Guesses.behind(found.verdict(), history, other -> checkAsRead(other, allowance).verdict());
+    return guess.isEmpty() ? found : undecided(history, guess);
+  }
+
+  /**
+   * Returns sentences on the promises of the level that this history cannot test. So far, there is
+   * one: read uncommitted forbids interleaved writes, and registers show the order of two writes
+   * only if the second transaction read the first one's value.
+   *
+   * @throws HistoryException as {@link #check} does
+   */
+  public List<String> warnings(History history) throws HistoryException {
+    if (items == Items.LISTS
+        || requirement.level() != IsolationLevel.READ_UNCOMMITTED
+        || requirement.cycles().isEmpty()) {
+      return List.of();
+    }
+    try {
+      TransactionReader reader = TransactionReader.read(history, false, new Allowance(budget));
+      return UnorderedWrites.warning(reader).stream().toList();
+    } catch (Allowance.Exhausted e) {
+      return List.of("it is not known whether interleaved writes (G0) can show: " + e.getMessage());
+    }
+  }
+
+  private Isolation checkAsRead(History history, Allowance allowance) throws HistoryException {
     Findings findings = new Findings(requirement.excused());
     boolean holds = false;
     Optional<String> exhausted = Optional.empty();

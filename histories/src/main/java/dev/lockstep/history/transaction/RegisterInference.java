@@ -93,6 +93,32 @@ final class RegisterInference {
       }
     }
     access(transaction, found);
+    orderVersions(transaction);
+  }
+
+  /**
+   * Draws that a transaction's version of a register follows every version that it read before its
+   * last write. The read itself orders the two transactions from read committed up, but at read
+   * uncommitted only writes count. Intermediate values and those of transactions that may have
+   * aborted are no versions (Adya 1999).
+   */
+  private void orderVersions(Transaction transaction) {
+    Map<Value, Value> left = new HashMap<>();
+    for (Step step : transaction.steps().reversed()) {
+      Value key = step.key();
+      if (step.kind() == Step.Kind.WRITE) {
+        left.putIfAbsent(key, step.value());
+        continue;
+      }
+      Value own = left.get(key);
+      if (own != null) {
+        Write write = reader.writes().getOrDefault(key, Map.of()).get(step.value());
+        if (write != null && reader.isInstalled(write)) {
+          graph.add(
+              write.transaction(), transaction.number(), Edge.Type.WW, key, step.value(), own);
+        }
+      }
+    }
   }
 
   /** Notes what a transaction found and left; nothing is known of what a pending one read. */

@@ -96,6 +96,11 @@ final class TransactionReader {
     return write != null && writers.contains(write.transaction());
   }
 
+  /** Returns whether a write is a version for certain: the last of a transaction that committed. */
+  boolean isInstalled(Write write) {
+    return write.next().isNil() && transactions.get(write.transaction()).isCommitted();
+  }
+
   boolean hasLists() {
     return lists;
   }

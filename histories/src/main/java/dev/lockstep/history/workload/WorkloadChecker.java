@@ -4,6 +4,7 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.Guesses;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -84,6 +86,21 @@ public final class WorkloadChecker {
    * @throws HistoryException if an operation is not one of the workload's, or is malformed
    */
   public WorkloadResult check(History history) throws HistoryException {
+    WorkloadResult found = checkAsRead(history);
+    return Guesses.behind(found.verdict(), history, other -> checkAsRead(other).verdict())
+        .map(
+            guess ->
+                new WorkloadResult(
+                    found.operations(),
+                    found.objects(),
+                    new TreeMap<>(),
+                    List.of(),
+                    List.of(guess),
+                    List.of()))
+        .orElse(found);
+  }
+
+  private WorkloadResult checkAsRead(History history) throws HistoryException {
     Findings findings = new Findings(history);
     Map<Value, List<Operation>> byKey = new LinkedHashMap<>();
     for (Operation operation : history.operations()) {

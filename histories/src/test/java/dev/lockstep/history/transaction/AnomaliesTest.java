@@ -51,6 +51,45 @@ class AnomaliesTest {
     return isolation.anomalies().stream().map(Anomaly::name).toList();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "VIOLATED | [[:w a 1] [:r b 2] [:w b 3]] / [[:w b 2] [:r a 1] [:w a 4]]",
+        "VIOLATED | [[:r a 2] [:w a 1]] / [[:r a 1] [:w a 2]]",
+        "VIOLATED | [[:w a 1] [:r c 1] [:w c 2]] / [[:w b 1] [:r a 1] [:w a 2]] / [[:w c 1] [:r b"
+            + " 1] [:w b 2]]",
+        "VIOLATED | [[:w a 1] [:w b 5] [:r b 2] [:w b 3]] / [[:w b 2] [:r a nil] [:r a 1] [:w a"
+            + " 4]]",
+        // A read without a later write is a G1c, and an intermediate value is no version.
+        "HOLDS    | [[:w a 1] [:r b 2]] / [[:w b 2] [:r a 1] [:w a 4]]",
+        "HOLDS    | [[:w a 1] [:w b 3] [:r b 2]] / [[:w b 2] [:r a 1] [:w a 4]]",
+        "HOLDS    | [[:w a 1] [:r b 2] [:w b 3] [:w a 5]] / [[:w b 2] [:r a 1] [:w a 4]]",
+      })
+  void registers_show_a_write_cycle_if_transactions_overwrite_what_they_read(
+      HistoryVerdict verdict, String transactions) throws Exception {
+    Isolation found =
+        registers(Consistency.READ_UNCOMMITTED, concurrent(transactions.split(" / ", -1)));
+
+    assertThat(found.verdict()).isEqualTo(verdict);
+    assertThat(names(found).contains("G0")).isEqualTo(verdict == HistoryVerdict.VIOLATED);
+  }
+
+  @Test
+  void a_warning_says_that_blind_writes_can_hide_a_write_cycle() throws Exception {
+    IsolationChecker checker =
+        new IsolationChecker(IsolationChecker.Items.REGISTERS, Consistency.READ_UNCOMMITTED);
+    String first = "[[:w a 1] [:w b 1]]";
+
+    assertThat(checker.warnings(Histories.of(serial(first, "[[:r a 1] [:w a 2] [:w b 2]]"))))
+        .singleElement()
+        .asString()
+        .contains("G0", "1 register, first to b in lines 3 and 4");
+    assertThat(
+            checker.warnings(Histories.of(serial(first, "[[:r a 1] [:r b 1] [:w a 2] [:w b 2]]"))))
+        .isEmpty();
+  }
+
   @Test
   void a_serial_history_has_none() throws Exception {
     Isolation found =

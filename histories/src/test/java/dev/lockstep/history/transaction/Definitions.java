@@ -424,7 +424,9 @@ final class Definitions {
   /** Says whether all reads of an item are of versions in this order. */
   private boolean fits(List<Txn> committed, Value key, List<Value> order, IsolationLevel level) {
     if (level == IsolationLevel.READ_UNCOMMITTED) {
-      return !lists || fitsDirtyReads(committed, key, order);
+      return lists
+          ? fitsDirtyReads(committed, key, order)
+          : committed.stream().allMatch(txn -> overwritesWhatItRead(txn, key, order));
     }
     for (Txn txn : committed) {
       List<Value> own = txn.writes(key);
@@ -451,6 +453,21 @@ final class Definitions {
         if (future || !version || (!ownVersion && isIntermediate(committed, key, seen))) {
           return false;
         }
+      }
+    }
+    return true;
+  }
+
+  /** Returns whether a transaction's version follows all that it read before writing it. */
+  private static boolean overwritesWhatItRead(Txn txn, Value key, List<Value> order) {
+    int newestRead = -1;
+    for (Access access : txn.accesses()) {
+      int place = access.key().equals(key) ? order.indexOf(access.value()) : -1;
+      if (!access.write()) {
+        newestRead =
+            txn.writes(key).contains(access.value()) ? newestRead : Math.max(newestRead, place);
+      } else if (place >= 0 && place < newestRead) {
+        return false;
       }
     }
     return true;

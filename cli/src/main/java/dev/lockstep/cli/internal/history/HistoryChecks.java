@@ -8,6 +8,7 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
+import dev.lockstep.history.internal.Guesses;
 import dev.lockstep.history.linearizability.Failure;
 import dev.lockstep.history.linearizability.Linearizability;
 import dev.lockstep.history.linearizability.LinearizabilityReport;
@@ -46,7 +47,7 @@ final class HistoryChecks {
         .put("objects", found.objects())
         .put("configurations", found.configurations());
     found.failure().ifPresent(failure -> explain(failure, explained.reason(), lines, json));
-    found.exhausted().ifPresent(budget -> giveUp(budget, found, lines, json));
+    found.exhausted().ifPresent(reason -> giveUp(history, reason, found, lines, json));
     return new HistoryReport(
         history.name(),
         verdict(found.verdict()),
@@ -71,7 +72,7 @@ final class HistoryChecks {
   }
 
   private static void giveUp(
-      String budget, Linearizability found, List<String> lines, ObjectNode json) {
+      History history, String reason, Linearizability found, List<String> lines, ObjectNode json) {
     List<String> keys =
         found.undecided().stream().filter(key -> !key.isNil()).map(Object::toString).toList();
     lines.add(
@@ -82,12 +83,14 @@ final class HistoryChecks {
                     + (keys.size() == 1 ? "key " : Output.number(keys.size()) + " keys, ")
                     + some(keys, SHOWN_KEYS))
             + ": "
-            + budget
+            + reason
             + ".");
-    lines.add(
-        "  What to do: give it more with --budget-states or --budget-seconds, or record shorter"
-            + " histories with fewer operations that never return.");
-    json.put("exhausted", budget);
+    if (!Guesses.reasons(history).contains(reason)) {
+      lines.add(
+          "  What to do: give it more with --budget-states or --budget-seconds, or record shorter"
+              + " histories with fewer operations that never return.");
+    }
+    json.put("exhausted", reason);
     ArrayNode undecided = json.putArray("undecided");
     keys.forEach(undecided::add);
   }

@@ -11,6 +11,7 @@ import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Phases;
 import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.history.Fault;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
@@ -189,6 +190,8 @@ public final class HistoryCommand implements Callable<Integer> {
           "The number of keys that are checked at the same time (default: one for each processor).")
   int jobs = Runtime.getRuntime().availableProcessors();
 
+  @Mixin VerdictRule rule = new VerdictRule();
+
   @Mixin Output output;
 
   /** One way to check a history, as the options say. */
@@ -244,7 +247,7 @@ public final class HistoryCommand implements Callable<Integer> {
     for (Path file : files.subList(reports.size() + unread.size(), files.size())) {
       ObjectNode json = members.objectNode().put("exhausted", cause).put("skipped", 0);
       json.putArray("warnings");
-      List<String> lines = List.of("  Not decided: " + cause + ".");
+      List<String> lines = List.of(HistoryReport.notDecided(cause));
       reports.add(
           new HistoryReport(
               file.toString(),
@@ -279,20 +282,16 @@ public final class HistoryCommand implements Callable<Integer> {
         History history = read(file, keys, faults);
         phase.prepared();
         Activity.enter(file + " was checked");
-        HistoryReport report = check.of(history, started);
+        HistoryReport report =
+            check.of(history, started).withWarnings(history.warnings()).assessedBy(rule);
         progress.clear();
         report.json().put("skipped", history.skipped());
-        ArrayNode warnings = report.json().putArray("warnings");
-        history.warnings().forEach(warnings::add);
         reports.add(report);
         output.phases().found(report.verdict());
         output.phases().begin(Phases.REPORTING);
         page.add(history, faults, report);
         if (!output.isJson()) {
           print(report);
-          history
-              .warnings()
-              .forEach(text -> output.line("  " + output.style().unsure("warning: ") + text));
         }
         continue;
       } catch (HistoryException e) {
@@ -426,6 +425,9 @@ public final class HistoryCommand implements Callable<Integer> {
                 .style()
                 .dim(" (" + report.figures() + ", " + Output.duration(report.elapsed()) + ")"));
     report.lines().forEach(output::line);
+    report
+        .warnings()
+        .forEach(text -> output.line("  " + output.style().unsure("warning: ") + text));
   }
 
   private void draw(List<HistoryReport> reports)

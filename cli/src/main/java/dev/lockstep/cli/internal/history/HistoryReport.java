@@ -1,11 +1,15 @@
 package dev.lockstep.cli.internal.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.verdict.Assessment;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.history.Operation;
 import dev.lockstep.tlc.Verdict;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What was found about one history, ready to be printed.
@@ -16,6 +20,7 @@ import java.util.Optional;
  * @param picture the operations that matter, as SVG
  * @param offending the operations that show a violation, beginning with one that cannot be
  *     explained
+ * @param warnings the limits of the verdict, as sentences
  */
 record HistoryReport(
     String name,
@@ -25,7 +30,20 @@ record HistoryReport(
     ObjectNode json,
     Optional<String> picture,
     Duration elapsed,
-    List<Operation> offending) {
+    List<Operation> offending,
+    List<String> warnings) {
+
+  HistoryReport(
+      String name,
+      Verdict verdict,
+      String figures,
+      List<String> lines,
+      ObjectNode json,
+      Optional<String> picture,
+      Duration elapsed,
+      List<Operation> offending) {
+    this(name, verdict, figures, lines, json, picture, elapsed, offending, List.of());
+  }
 
   HistoryReport(
       String name,
@@ -36,5 +54,27 @@ record HistoryReport(
       Optional<String> picture,
       Duration elapsed) {
     this(name, verdict, figures, lines, json, picture, elapsed, List.of());
+  }
+
+  /** Returns this report with more warnings. */
+  HistoryReport withWarnings(List<String> more) {
+    List<String> all = Stream.concat(warnings.stream(), more.stream()).toList();
+    return new HistoryReport(name, verdict, figures, lines, json, picture, elapsed, offending, all);
+  }
+
+  /** Returns the final report, from which text, JSON, JUnit XML and HTML are all written. */
+  HistoryReport assessedBy(VerdictRule rule) {
+    Assessment assessment = rule.assess(verdict, warnings);
+    List<String> text = new ArrayList<>();
+    assessment.reason().ifPresent(reason -> text.add(notDecided(reason)));
+    text.addAll(lines);
+    ObjectNode members = assessment.addTo(json.objectNode().setAll(json));
+    return new HistoryReport(
+        name, assessment.verdict(), figures, text, members, picture, elapsed, offending, warnings);
+  }
+
+  /** Returns the line that says why a history is inconclusive. */
+  static String notDecided(String reason) {
+    return "  Not decided: " + reason + ".";
   }
 }

@@ -27,7 +27,11 @@ final class HistoryXml {
     for (HistoryReport report : reports) {
       cases.add(
           new Case(
-              "history", report.name(), Optional.of(report.elapsed()), problem(report), List.of()));
+              "history",
+              report.name(),
+              Optional.of(report.elapsed()),
+              problem(report),
+              report.warnings()));
     }
     unreadable.forEach(error -> cases.add(Case.unreadable("history", error.file(), error.text())));
     JUnitXml.write(file, List.of(new Suite("histories", Optional.empty(), cases)));

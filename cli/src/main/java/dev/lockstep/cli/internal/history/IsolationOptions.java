@@ -7,6 +7,7 @@ import dev.lockstep.history.transaction.AnomalyKind;
 import dev.lockstep.history.transaction.IsolationChecker;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
+import dev.lockstep.history.transaction.Levels;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,8 +82,14 @@ final class IsolationOptions {
         throw InputException.of("--strongest decides every level as it is defined")
             .hint("Leave out --consistency and --allow, which ask about one level.");
       }
-      return (history, started) ->
-          IsolationReport.of(history, IsolationChecker.levels(items, history, budget), started);
+      IsolationChecker weakest =
+          new IsolationChecker(items, IsolationLevel.READ_UNCOMMITTED, budget);
+      return (history, started) -> {
+        Levels levels = IsolationChecker.levels(items, history, budget);
+        boolean onlyWeakest = levels.strongest().equals(List.of(IsolationLevel.READ_UNCOMMITTED));
+        return IsolationReport.of(history, levels, started)
+            .withWarnings(onlyWeakest ? weakest.warnings(history) : List.of());
+      };
     }
     String word = consistency.orElse(IsolationLevel.SERIALIZABLE.word());
     IsolationLevel level =

@@ -7,6 +7,7 @@ import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.internal.Guesses;
 import dev.lockstep.history.transaction.Anomaly;
 import dev.lockstep.history.transaction.AnomalyKind;
 import dev.lockstep.history.transaction.Isolation;
@@ -51,7 +52,9 @@ final class IsolationReport {
         anomaly ->
             checker.forbids(anomaly) ? "" : level.excludes(anomaly) ? "--allow" : level.word());
     String but = allowed.isEmpty() ? "" : " except for " + String.join(" and ", allowed);
-    return report.finish(history, level.word() + but, started);
+    List<String> warnings =
+        report.found.verdict() == HistoryVerdict.HOLDS ? checker.warnings(history) : List.of();
+    return report.finish(history, level.word() + but, started).withWarnings(warnings);
   }
 
   /** Reports the verdicts of all levels. */
@@ -113,8 +116,10 @@ final class IsolationReport {
         .exhausted()
         .ifPresent(
             reason -> {
-              if (found.verdict() == HistoryVerdict.INCONCLUSIVE) {
-                lines.add("  Not decided: " + reason + ".");
+              if (Guesses.reasons(history).contains(reason)) {
+                lines.add(HistoryReport.notDecided(reason));
+              } else if (found.verdict() == HistoryVerdict.INCONCLUSIVE) {
+                lines.add(HistoryReport.notDecided(reason));
                 lines.add(
                     "  What to do: give it more with --budget-seconds, --budget-states or"
                         + " LOCKSTEP_JAVA_OPTS=-Xmx…, log events in the order in which they happen,"

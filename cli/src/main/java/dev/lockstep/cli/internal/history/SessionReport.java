@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.internal.Guesses;
 import dev.lockstep.history.picture.Words;
 import dev.lockstep.history.session.Guarantee;
 import dev.lockstep.history.session.SessionChecker;
@@ -44,6 +46,11 @@ final class SessionReport {
     found.failures().stream().limit(SHOWN).forEach(failure -> explain(failure, lines));
     if (found.failures().size() > SHOWN) {
       lines.add("  … and " + (found.failures().size() - SHOWN) + " more");
+    }
+    if (found.verdict() == HistoryVerdict.INCONCLUSIVE) {
+      String reason = String.join("; or ", Guesses.reasons(history));
+      lines.add(HistoryReport.notDecided(reason));
+      json.put("exhausted", reason);
     }
     return new HistoryReport(
         history.name(),

@@ -32,7 +32,7 @@ final class TimelineJson {
       throws IOException {
     json.writeStartObject();
     json.writeStringField("text", String.join("\n", report.lines()).stripIndent());
-    json.writeObjectField("warnings", history.warnings());
+    json.writeObjectField("warnings", report.warnings());
     List<Integer> offending =
         report.offending().stream().map(Operation::number).distinct().toList();
     json.writeObjectField("offending", offending);

@@ -42,6 +42,43 @@ class HistoryCommandTest {
   }
 
   @Test
+  void every_output_of_a_batch_has_the_same_warnings_and_strict_verdicts() throws IOException {
+    String invoke = "{:process 0, :type :invoke, :f :read}";
+    String clean = log("clean.edn", invoke, "{:process 0, :type :ok, :value nil}").toString();
+    String bad = log("bad.edn", invoke, invoke).toString();
+    String sparse = log("sparse.edn", invoke, "{:process 0, :type :ok}").toString();
+    Path xml = folder.resolve("run.xml");
+    Path page = folder.resolve("run.html");
+    String warning = "the answer to a read in line 2 has no value";
+    String reason = "there are warnings, and --strict is given";
+
+    CommandRun text = CommandRun.of("history", "--model=register", "--strict", clean, sparse);
+    CommandRun json =
+        CommandRun.of(
+            "history",
+            "--model=register",
+            "--strict",
+            "--format=json",
+            "--junit=" + xml,
+            "--report=" + page,
+            bad,
+            clean,
+            sparse);
+
+    assertThat(CommandRun.of("history", "--model=register", sparse).out())
+        .contains("sparse.edn: holds", warning);
+    assertThat(text.out())
+        .contains("clean.edn: holds", "sparse.edn: inconclusive", warning, reason);
+    JsonNode histories = new ObjectMapper().readTree(json.out()).get("histories");
+    assertThat(histories.findValuesAsText("verdict")).containsExactly("holds", "inconclusive");
+    assertThat(histories.get(1).toString()).contains(warning, reason);
+    assertThat(histories.at("/2/file").asText()).isEqualTo(bad);
+    assertThat(histories.at("/2/line").asInt()).isEqualTo(2);
+    assertThat(Files.readString(xml)).contains(warning, reason, "bad.edn:2");
+    assertThat(Files.readString(page)).contains(warning, reason, "bad.edn:2");
+  }
+
+  @Test
   void half_of_each_of_two_long_transactions_is_shown_with_the_steps_that_matter()
       throws IOException {
     List<String> events = new ArrayList<>();

@@ -1,0 +1,65 @@
+package dev.lockstep.history;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntToDoubleFunction;
+
+/** Sorts the events of a log by the times that they state, and keeps the order of each process. */
+final class Reordering {
+
+  private record Timed(double time, int position) {}
+
+  private Reordering() {}
+
+  /**
+   * Returns the operations with the positions that their events have after sorting.
+   *
+   * @param timeAt the time of the event at a position, or NaN if it states none
+   */
+  static List<Operation> byTime(List<Operation> operations, IntToDoubleFunction timeAt) {
+    Map<Integer, Value> processes = new HashMap<>();
+    for (Operation operation : operations) {
+      processes.put(operation.invoked(), operation.process());
+      if (!operation.isPending()) {
+        processes.put(operation.returned(), operation.process());
+      }
+    }
+    List<Timed> events = new ArrayList<>();
+    Map<Value, Double> latest = new HashMap<>();
+    double previous = Double.NEGATIVE_INFINITY;
+    for (int position : processes.keySet().stream().sorted().toList()) {
+      double stated = timeAt.applyAsDouble(position);
+      previous = Double.isNaN(stated) ? previous : stated;
+      events.add(new Timed(latest.merge(processes.get(position), previous, Math::max), position));
+    }
+    int[] moved = new int[events.getLast().position() + 1];
+    events.sort(Comparator.comparingDouble(Timed::time));
+    for (int i = 0; i < events.size(); i++) {
+      moved[events.get(i).position()] = i;
+    }
+    List<Operation> sorted = new ArrayList<>(operations);
+    sorted.sort(Comparator.comparingInt(operation -> moved[operation.invoked()]));
+    for (int number = 0; number < sorted.size(); number++) {
+      sorted.set(number, moved(sorted.get(number), number, moved));
+    }
+    return sorted;
+  }
+
+  private static Operation moved(Operation operation, int number, int[] positions) {
+    return new Operation(
+        number,
+        operation.process(),
+        operation.function(),
+        operation.key(),
+        operation.argument(),
+        operation.result(),
+        operation.outcome(),
+        positions[operation.invoked()],
+        operation.isPending() ? Operation.NEVER : positions[operation.returned()],
+        operation.invokedLine(),
+        operation.returnedLine());
+  }
+}

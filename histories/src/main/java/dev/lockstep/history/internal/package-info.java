@@ -1,0 +1,7 @@
+/**
+ * The guesses that a reader made about a damaged or ambiguous log, and their effect on verdicts.
+ */
+@NullMarked
+package dev.lockstep.history.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,276 @@
+package dev.lockstep.history.linearizability;
+
+import dev.lockstep.history.linearizability.PendingPool.Effect;
+import dev.lockstep.history.linearizability.RegisterHistory.Access;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A position in the history of a register, with the operations that are open there. Each answered
+ * operation has one bit while it is open, so that a set of them is a {@code long}. Reads and
+ * updates (writes and successful cas operations) have separate sets of bits.
+ */
+final class OpenOperations {
+
+  /** The value of a register that no later answer depends on. */
+  static final int IRRELEVANT = -2;
+
+  /** The unknown value at the start of a window. Every read and every cas succeeds on it. */
+  static final int ANY = -3;
+
+  final RegisterHistory history;
+  final PendingPool pool;
+
+  private final int[] slots;
+  private boolean fits = true;
+
+  /** For each position, how many answered and how many pending operations have been invoked. */
+  private final int[] begun;
+
+  private final int[] begunPending;
+
+  private final Access[] readAt = new Access[Long.SIZE];
+  private final Access[] updateAt = new Access[Long.SIZE];
+
+  /** For each value, the open operations that name it in this role. */
+  private final long[] reading;
+
+  private final long[] refusing;
+  private final long[] expecting;
+  private final long[] writing;
+
+  /** For each value, the last answered operation to be invoked that expects it. */
+  private final int[] lastExpected;
+
+  /** For each value, the last event that invokes a write of it. */
+  private final int[] lastWritten;
+
+  /** For each counter of the pool, how many of its operations have been invoked. */
+  private final int[] supply;
+
+  private long reads;
+  private long refusals;
+  private long updates;
+  private long writes;
+  private int position = -1;
+
+  /** The values that open operations expect. */
+  private final WantedValues wanted;
+
+  /** The same, with the values from which pending cas operations lead to them. */
+  private final WantedValues wantedIndirectly;
+
+  OpenOperations(RegisterHistory history) {
+    this.history = history;
+    pool = new PendingPool(history);
+    int values = history.valueCount();
+    reading = new long[values];
+    refusing = new long[values];
+    expecting = new long[values];
+    writing = new long[values];
+    lastExpected = new int[values];
+    lastWritten = new int[values];
+    supply = new int[pool.counters()];
+    wanted = new WantedValues(pool, supply, false);
+    wantedIndirectly = new WantedValues(pool, supply, true);
+    begun = countBegun(history.answered);
+    begunPending = countBegun(history.pending);
+    slots = new int[history.length()];
+    assignSlots();
+    findLastUses();
+  }
+
+  private int[] countBegun(List<Access> accesses) {
+    int[] counts = new int[history.length()];
+    int count = 0;
+    for (int at = 0; at < counts.length; at++) {
+      int end = history.due(at).operation().returned();
+      while (count < accesses.size() && accesses.get(count).operation().invoked() < end) {
+        count++;
+      }
+      counts[at] = count;
+    }
+    return counts;
+  }
+
+  private void assignSlots() {
+    long[] used = new long[2];
+    for (int at = 0; at < history.length() && fits; at++) {
+      for (int i = begunAt(at - 1); i < begun[at]; i++) {
+        int side = history.answered.get(i).isRead() ? 0 : 1;
+        fits &= used[side] != -1;
+        slots[i] = Long.numberOfTrailingZeros(~used[side]);
+        used[side] |= 1L << slots[i];
+      }
+      used[history.due(at).isRead() ? 0 : 1] &= ~(1L << slots[history.returns[at]]);
+    }
+  }
+
+  private void findLastUses() {
+    Arrays.fill(lastExpected, -1);
+    for (int i = 0; i < history.length(); i++) {
+      Access access = history.answered.get(i);
+      if (!access.isWrite() && !access.refused()) {
+        lastExpected[access.expected()] = i;
+      }
+    }
+    for (List<Access> accesses : List.of(history.answered, history.pending)) {
+      for (Access access : accesses) {
+        if (!access.isRead()) {
+          lastWritten[access.written()] =
+              Math.max(lastWritten[access.written()], access.operation().invoked());
+        }
+      }
+    }
+  }
+
+  /** Returns whether at most 64 answered reads and 64 answered updates are ever open at once. */
+  boolean fits() {
+    return fits;
+  }
+
+  /** Moves forwards or backwards to a position, in time proportional to the distance. */
+  void moveTo(int target) {
+    while (position < target) {
+      if (position >= 0) {
+        toggle(history.returns[position]);
+      }
+      position++;
+      toggleInvocations(1);
+    }
+    while (position > target) {
+      toggleInvocations(-1);
+      position--;
+      toggle(history.returns[position]);
+    }
+  }
+
+  /** Adds or takes back the invocations between the previous position and this one. */
+  private void toggleInvocations(int direction) {
+    for (int i = begunAt(position - 1); i < begun[position]; i++) {
+      toggle(i);
+    }
+    for (int i = position == 0 ? 0 : begunPending[position - 1]; i < begunPending[position]; i++) {
+      supply[pool.ofPending[i].counter()] += direction;
+      supply[pool.ofPending[i].written()] += direction;
+    }
+  }
+
+  private void toggle(int index) {
+    Access access = history.answered.get(index);
+    long bit = 1L << slots[index];
+    if (access.isRead()) {
+      readAt[slots[index]] = access;
+      reads ^= bit;
+      refusals ^= access.refused() ? bit : 0;
+      (access.refused() ? refusing : reading)[access.expected()] ^= bit;
+      return;
+    }
+    updateAt[slots[index]] = access;
+    updates ^= bit;
+    writing[access.written()] ^= bit;
+    if (access.isWrite()) {
+      writes ^= bit;
+    } else {
+      expecting[access.expected()] ^= bit;
+    }
+  }
+
+  private int begunAt(int at) {
+    return at < 0 ? 0 : begun[at];
+  }
+
+  int position() {
+    return position;
+  }
+
+  /** Returns the bit of the operation that returns at this position. */
+  long dueBit() {
+    return 1L << slots[history.returns[position]];
+  }
+
+  /** Returns the reads, or else the updates, that were invoked since the previous position. */
+  long invoked(boolean ofReads) {
+    long bits = 0;
+    for (int i = begunAt(position - 1); i < begun[position]; i++) {
+      bits |= history.answered.get(i).isRead() == ofReads ? 1L << slots[i] : 0;
+    }
+    return bits;
+  }
+
+  /** Returns the read with the lowest of these bits. */
+  Access read(long bits) {
+    return readAt[Long.numberOfTrailingZeros(bits)];
+  }
+
+  /** Returns the update with the lowest of these bits. */
+  Access update(long bits) {
+    return updateAt[Long.numberOfTrailingZeros(bits)];
+  }
+
+  long updates() {
+    return updates;
+  }
+
+  long writes() {
+    return writes;
+  }
+
+  long refusals() {
+    return refusals;
+  }
+
+  /** Returns the reads, refused cas operations included, that get their answer from a value. */
+  long readsOf(int value) {
+    if (value < 0) {
+      return value == ANY ? reads : refusals;
+    }
+    return reading[value] | (refusals & ~refusing[value]);
+  }
+
+  /** Returns the cas operations that succeed on a value. */
+  long casFrom(int value) {
+    if (value < 0) {
+      return value == ANY ? updates & ~writes : 0;
+    }
+    return expecting[value];
+  }
+
+  /** Returns the updates with these values; {@code expected} is none for writes. */
+  long updatesWith(int expected, int written) {
+    return writing[written] & (expected == RegisterHistory.NONE ? writes : expecting[expected]);
+  }
+
+  /** Returns how many pending operations with this effect are invoked and still unused. */
+  int remaining(Effect effect, long[] usage) {
+    int invoked = supply[effect.counter()];
+    return invoked == 0
+        ? 0
+        : Math.min(
+            invoked - PendingPool.count(usage, effect.counter()),
+            supply[effect.written()] - PendingPool.count(usage, effect.written()));
+  }
+
+  /** Returns whether a later operation expects a value that nothing can write any more. */
+  boolean isIrreplaceable(int value, long available, long[] usage) {
+    return value >= 0
+        && lastWritten[value] < history.due(position).operation().returned()
+        && lastExpected[value] >= begun[position]
+        && (writing[value] & available) == 0
+        && supply[value] == PendingPool.count(usage, value);
+  }
+
+  /** Returns the values that open operations expect, and optionally those that lead to them. */
+  WantedValues wanted(boolean indirectly) {
+    WantedValues values = indirectly ? wantedIndirectly : wanted;
+    if (values.resetFor(position)) {
+      for (long bits = reads & ~refusals; bits != 0; bits &= bits - 1) {
+        values.add(read(bits).expected());
+      }
+      for (long bits = updates & ~writes; bits != 0; bits &= bits - 1) {
+        values.add(update(bits).expected());
+      }
+    }
+    return values;
+  }
+}

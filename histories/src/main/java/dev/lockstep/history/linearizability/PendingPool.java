@@ -1,0 +1,188 @@
+package dev.lockstep.history.linearizability;
+
+import dev.lockstep.history.linearizability.RegisterHistory.Access;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The unanswered writes and cas operations of a register, grouped by their effect. Once they are
+ * invoked, operations with the same effect are interchangeable, so a search only counts how many of
+ * them it has used.
+ *
+ * <p>There is a counter for each effect, and one for all effects that write the same value. The
+ * second adds nothing to an exact count, but it survives when counts are merged: if one order uses
+ * a write of 3 and another a cas to 3, both have used an operation that writes 3.
+ *
+ * <p>A <i>usage</i> is a sorted array with an entry for each counter that is not zero: the counter
+ * in the high half, and its count in the low half. Usages are never modified.
+ */
+final class PendingPool {
+
+  static final long[] UNUSED = {};
+
+  /**
+   * The effect that some unanswered operations share.
+   *
+   * @param counter its own counter; the counter of all that write its value is {@code written}
+   * @param expected the old value of a cas, or {@link RegisterHistory#NONE} for a write
+   */
+  record Effect(int counter, int expected, int written) {}
+
+  private static final Effect[] NO_EFFECTS = {};
+
+  /** The effect of each operation in {@link RegisterHistory#pending}. */
+  final Effect[] ofPending;
+
+  /** All effects, in the order of their first invocations. */
+  final List<Effect> effects = new ArrayList<>();
+
+  /** For each value, the effects that write it. */
+  final Effect[][] writing;
+
+  /** For each value, the effects of cas operations that expect it. */
+  final Effect[][] expecting;
+
+  /** For each counter, the last position at which its value can help to explain an answer. */
+  private final int[] neededUntil;
+
+  PendingPool(RegisterHistory history) {
+    int values = history.valueCount();
+    ofPending = new Effect[history.pending.size()];
+    writing = new Effect[values][];
+    expecting = new Effect[values][];
+    Arrays.fill(writing, NO_EFFECTS);
+    Arrays.fill(expecting, NO_EFFECTS);
+    Map<Long, Effect> known = new HashMap<>();
+    for (int i = 0; i < ofPending.length; i++) {
+      Access access = history.pending.get(i);
+      ofPending[i] =
+          known.computeIfAbsent(
+              (long) access.expected() * values + access.written(), key -> add(access, values));
+    }
+    neededUntil = new int[values + effects.size()];
+    findLastNeeds(history);
+  }
+
+  private Effect add(Access access, int values) {
+    Effect effect = new Effect(values + effects.size(), access.expected(), access.written());
+    effects.add(effect);
+    append(writing, access.written(), effect);
+    if (!access.isWrite()) {
+      append(expecting, access.expected(), effect);
+    }
+    return effect;
+  }
+
+  private static void append(Effect[][] table, int value, Effect effect) {
+    table[value] = Arrays.copyOf(table[value], table[value].length + 1);
+    table[value][table[value].length - 1] = effect;
+  }
+
+  /**
+   * A value is needed as long as an answer expects it, or a value that a pending cas makes of it.
+   */
+  private void findLastNeeds(RegisterHistory history) {
+    Arrays.fill(neededUntil, -1);
+    Deque<Integer> reached = new ArrayDeque<>();
+    for (int position = history.length() - 1; position >= 0; position--) {
+      Access due = history.due(position);
+      if (due.refused()) {
+        // Any value can explain a refused cas.
+        for (int value = 0; value < history.valueCount(); value++) {
+          neededUntil[value] = Math.max(neededUntil[value], position);
+        }
+        break;
+      }
+      reached.add(due.expected());
+      while (!reached.isEmpty()) {
+        int value = reached.remove();
+        if (value != RegisterHistory.NONE && neededUntil[value] < 0) {
+          neededUntil[value] = position;
+          Arrays.stream(writing[value]).forEach(effect -> reached.add(effect.expected()));
+        }
+      }
+    }
+    effects.forEach(effect -> neededUntil[effect.counter()] = neededUntil[effect.written()]);
+  }
+
+  int counters() {
+    return neededUntil.length;
+  }
+
+  /** Returns whether a value, or the value of a counter, matters at this position or later. */
+  boolean isNeeded(int counter, int position) {
+    return neededUntil[counter] >= position;
+  }
+
+  static int count(long[] usage, int counter) {
+    int index = -Arrays.binarySearch(usage, (long) counter << Integer.SIZE) - 1;
+    return index < usage.length && counter(usage[index]) == counter ? (int) usage[index] : 0;
+  }
+
+  /** Returns a usage with one more use of an effect, without the counters that no longer matter. */
+  long[] use(long[] usage, Effect effect, int position) {
+    long[] sum = new long[usage.length + 2];
+    int size = 0;
+    int next = 0;
+    for (int counter : new int[] {effect.written(), effect.counter(), Integer.MAX_VALUE}) {
+      for (; next < usage.length && counter(usage[next]) < counter; next++) {
+        if (isNeeded(counter(usage[next]), position)) {
+          sum[size++] = usage[next];
+        }
+      }
+      if (counter != Integer.MAX_VALUE) {
+        boolean present = next < usage.length && counter(usage[next]) == counter;
+        sum[size++] = (present ? usage[next++] : (long) counter << Integer.SIZE) + 1;
+      }
+    }
+    return Arrays.copyOf(sum, size);
+  }
+
+  /** Returns whether no count that still matters is higher in {@code usage} than in the other. */
+  @SuppressWarnings("ReferenceEquality") // Most configurations share their usage.
+  boolean isAtMost(long[] usage, long[] other, int position) {
+    if (usage == other) {
+      return true;
+    }
+    int next = 0;
+    for (long entry : usage) {
+      while (next < other.length && other[next] < entry) {
+        next++;
+      }
+      boolean covered = next < other.length && counter(other[next]) == counter(entry);
+      if (!covered && isNeeded(counter(entry), position)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the lower count of the two usages for each counter. */
+  @SuppressWarnings("ReferenceEquality") // Most configurations share their usage.
+  static long[] minimum(long[] usage, long[] other) {
+    if (usage == other) {
+      return usage;
+    }
+    long[] minimum = new long[usage.length];
+    int size = 0;
+    int next = 0;
+    for (long entry : usage) {
+      while (next < other.length && counter(other[next]) < counter(entry)) {
+        next++;
+      }
+      if (next < other.length && counter(other[next]) == counter(entry)) {
+        minimum[size++] = Math.min(entry, other[next]);
+      }
+    }
+    return Arrays.copyOf(minimum, size);
+  }
+
+  private static int counter(long entry) {
+    return (int) (entry >>> Integer.SIZE);
+  }
+}

@@ -1,0 +1,230 @@
+package dev.lockstep.history.linearizability;
+
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.linearizability.OrderSearch.Answer;
+import dev.lockstep.history.linearizability.RegisterSweep.Mode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether the history of a register is linearizable, even if thousands of its operations
+ * have no answer. It can stop at any time and go on later.
+ *
+ * <p>A narrow restricted {@link RegisterSweep} looks for an order. Where it gets stuck, two passes
+ * over a window around that answer take turns: a relaxed one tries to show that no order exists,
+ * and a restricted one tries to get through from a checkpoint. The windows grow longer and the
+ * passes wider until one of them succeeds. In the limit, the restricted pass drops nothing and
+ * decides by itself. Every answer is therefore exact, and only the effort depends on heuristics.
+ */
+final class RegisterSearch {
+
+  private static final int MIN_WIDTH = 4;
+  private static final int MAX_DOUBLINGS = 24;
+
+  /** The distance between checkpoints, and the length of the shortest window. */
+  private static final int STRIDE = 16;
+
+  /** After getting through, a pass halves its width whenever it has advanced this far. */
+  private static final int NARROWING = 32;
+
+  /** From this level of effort on, the search counts as struggling. */
+  private static final int HIGH_EFFORT = 5;
+
+  /** The work of a pass that takes about as long as one step of {@link OrderSearch}. */
+  private static final int WORK_PER_STEP = 8;
+
+  /** The work that may be spent on shortening the window of an explanation. */
+  private static final long WINDOW_WORK = 20_000_000;
+
+  private final OpenOperations open;
+  private final RegisterHistory history;
+
+  /** The configurations at every {@link #STRIDE}th position. */
+  private final List<List<RegisterConfiguration>> checkpoints = new ArrayList<>();
+
+  /** The last checkpoint that stands for all orders; no pass has to start before it. */
+  private int lastExact;
+
+  private RegisterSweep sweep;
+  private Answer answer = Answer.OPEN;
+  private int peak;
+
+  /** The furthest position that a restricted pass has reached, and its best configuration there. */
+  private int furthest = -1;
+
+  private RegisterConfiguration best = RegisterConfiguration.start(RegisterHistory.INITIAL, 0);
+
+  /** Each level of effort takes about four times as long as the one before. */
+  private int effort;
+
+  /** The part of the effort that goes into the length of the window instead of the width. */
+  private int reach;
+
+  private RegisterSearch(OpenOperations open) {
+    this.open = open;
+    history = open.history;
+    checkpoints.add(List.of(best));
+    sweep = restrictedFrom(0);
+  }
+
+  /** Returns a search, or nothing if too many answered operations are open at the same time. */
+  static Optional<RegisterSearch> of(RegisterHistory history) {
+    return Optional.of(new OpenOperations(history))
+        .filter(OpenOperations::fits)
+        .map(RegisterSearch::new);
+  }
+
+  /** Returns the largest number of configurations that one answer needed. */
+  int size() {
+    return peak;
+  }
+
+  /** Returns whether the search has been stuck at one answer for long. */
+  boolean isStruggling() {
+    return effort >= HIGH_EFFORT;
+  }
+
+  /** Goes on for about as long as that many steps of an {@link OrderSearch} take. */
+  Answer run(long steps) {
+    long work = 0;
+    while (answer == Answer.OPEN && work / WORK_PER_STEP < steps) {
+      if (sweep.mode() == Mode.RESTRICTED && sweep.position() == history.length()) {
+        furthest = history.length();
+        best = sweep.configurations().getFirst();
+        answer = Answer.FOUND;
+        break;
+      }
+      long before = sweep.work();
+      boolean advanced = sweep.advance();
+      work += sweep.work() - before;
+      peak = Math.max(peak, sweep.peak());
+      if (sweep.mode() == Mode.RELAXED) {
+        afterRelaxedStep(advanced);
+      } else if (advanced) {
+        afterRestrictedStep();
+      } else {
+        afterDeadEnd();
+      }
+    }
+    return answer;
+  }
+
+  private void afterRestrictedStep() {
+    int position = sweep.position();
+    int index = position / STRIDE;
+    if (position % STRIDE == 0) {
+      if (index == checkpoints.size()) {
+        checkpoints.add(sweep.configurations());
+      } else {
+        checkpoints.set(index, sweep.configurations());
+      }
+      lastExact = sweep.isExact() ? index : lastExact;
+    }
+    if (position > furthest && (position - furthest) % NARROWING == 0) {
+      sweep.setWidth(Math.max(MIN_WIDTH, sweep.width() / 2));
+      effort = 0;
+    }
+  }
+
+  private void afterDeadEnd() {
+    if (sweep.position() > furthest) {
+      furthest = sweep.position();
+      best = sweep.configurations().getFirst();
+      effort = 1;
+      reach = 0;
+    } else if (reach < effort && windowLength() < history.length()) {
+      reach++;
+    } else {
+      effort++;
+      reach = 0;
+    }
+    if (sweep.isExact()) {
+      answer = Answer.NONE;
+    } else {
+      sweep = RegisterSweep.relaxedFrom(open, windowStart(), width());
+    }
+  }
+
+  private void afterRelaxedStep(boolean advanced) {
+    // Longer windows also reach forwards, where a plainer violation may be.
+    long end = Math.min(history.length(), furthest + 1 + windowLength() - STRIDE);
+    if (!advanced) {
+      answer = Answer.NONE;
+    } else if (sweep.position() >= end) {
+      sweep = restrictedFrom(Math.max(lastExact, windowStart() / STRIDE));
+    }
+  }
+
+  private RegisterSweep restrictedFrom(int checkpoint) {
+    return new RegisterSweep(
+        open,
+        Mode.RESTRICTED,
+        width(),
+        checkpoint * STRIDE,
+        checkpoints.get(checkpoint),
+        checkpoint == lastExact);
+  }
+
+  private int width() {
+    return MIN_WIDTH << Math.min(MAX_DOUBLINGS, effort - reach);
+  }
+
+  private long windowLength() {
+    return (long) STRIDE << (2 * reach);
+  }
+
+  private int windowStart() {
+    return (int) Math.max(0, furthest - windowLength());
+  }
+
+  /** Returns the order that was found, or else one for the longest prefix that was explained. */
+  List<Operation> order() {
+    return RegisterOrder.of(open, best, furthest);
+  }
+
+  /**
+   * Returns the operation whose answer no order explains, once the answer is that there is none.
+   */
+  Operation stuck() {
+    return history.due(sweep.position()).operation();
+  }
+
+  /** Returns whether {@link #order} explains all answers before that of {@link #stuck}. */
+  boolean isStuckAtFirstViolation() {
+    return sweep.position() == furthest;
+  }
+
+  /**
+   * Returns a short run of operations that ends with {@link #stuck} and has no order, whatever
+   * happened before it. They are in the order of their invocations.
+   */
+  List<Operation> window() {
+    int end = sweep.position() + 1;
+    int tooShort = 0;
+    int length = sweep.mode() == Mode.RELAXED ? end - windowStart() : end;
+    long work = 0;
+    while (length - tooShort > 1 && work < WINDOW_WORK) {
+      int tried = Math.min(2 * tooShort + 1, (tooShort + length) >>> 1);
+      RegisterSweep attempt = RegisterSweep.relaxedFrom(open, end - tried, 4 * sweep.width());
+      boolean advanced = true;
+      while (advanced && attempt.position() < end && work + attempt.work() < WINDOW_WORK) {
+        advanced = attempt.advance();
+      }
+      work += attempt.work();
+      tooShort = advanced ? tried : tooShort;
+      length = advanced ? length : tried;
+    }
+    int cut = length == end ? -1 : history.due(end - length - 1).operation().returned();
+    List<Operation> window = new ArrayList<>();
+    for (int position = end - length; position < end; position++) {
+      Operation operation = history.due(position).operation();
+      if (operation.invoked() > cut || position == end - 1) {
+        window.add(operation);
+      }
+    }
+    window.sort(Comparator.comparingInt(Operation::invoked));
+    return window;
+  }
+}

@@ -1,0 +1,390 @@
+package dev.lockstep.history.linearizability;
+
+import dev.lockstep.history.linearizability.PendingPool.Effect;
+import dev.lockstep.history.linearizability.RegisterConfiguration.Step;
+import dev.lockstep.history.linearizability.RegisterHistory.Access;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One pass over the history of a register, answer by answer, with the set of configurations that
+ * explain all answers so far. As in Lowe's just-in-time linearization (2017), operations take
+ * effect only when one of them is about to return.
+ *
+ * <p>These rules keep the set small and lose no order:
+ *
+ * <ul>
+ *   <li>A read takes effect as soon as the register has its value.
+ *   <li>When a write takes effect, the other open writes become optional, because they could have
+ *       taken effect unseen just before it. So no write needs to follow an update that nobody saw.
+ *   <li>Of the updates with the same effect, the one that returns first is used first, and pending
+ *       ones are used last.
+ *   <li>A pending operation takes effect only on the way to a value that an open operation needs.
+ *   <li>A configuration that another one dominates is dropped.
+ * </ul>
+ *
+ * <p>If there are still more configurations than the width allows, the {@link Mode} decides.
+ */
+final class RegisterSweep {
+
+  /** The treatment of the configurations that exceed the width. */
+  enum Mode {
+    /** Drops them. A pass that reaches the end has found an order. */
+    RESTRICTED,
+    /** Merges them. A pass that is left without a configuration has shown that there is none. */
+    RELAXED
+  }
+
+  private static final Comparator<RegisterConfiguration> BY_SCORE =
+      (one, other) -> Long.compare(one.score, other.score);
+
+  /** The cost of using a pending operation, and the surcharge for the last one of its effect. */
+  private static final int PENDING_COST = 100;
+
+  private static final int SCARCITY_COST = 100;
+
+  /** The cost of leaving a value for good that a later operation expects. */
+  private static final int DEAD_END_COST = 10_000;
+
+  /** A restricted pass ignores scores that exceed the best by this much for each unit of width. */
+  private static final int MARGIN = 20;
+
+  private final OpenOperations open;
+  private final PendingPool pool;
+  private final Mode mode;
+  private int width;
+  private int position;
+  private List<RegisterConfiguration> configurations;
+  private boolean exact;
+  private long work;
+  private int peak;
+
+  /** The configurations in which the operation that is due has taken effect. */
+  private final List<RegisterConfiguration> finished = new ArrayList<>();
+
+  /** The configurations that need at least one more update for that. */
+  private final List<RegisterConfiguration> unfinished = new ArrayList<>();
+
+  private long dueRead;
+  private long dueUpdate;
+  private long maxScore;
+
+  /**
+   * Creates a pass.
+   *
+   * @param configurations those just after the answer that precedes {@code position}
+   * @param exact whether these stand for all orders up to there
+   */
+  RegisterSweep(
+      OpenOperations open,
+      Mode mode,
+      int width,
+      int position,
+      List<RegisterConfiguration> configurations,
+      boolean exact) {
+    this.open = open;
+    this.pool = open.pool;
+    this.mode = mode;
+    this.width = width;
+    this.position = position;
+    this.configurations = configurations;
+    this.exact = exact;
+  }
+
+  /** Returns a relaxed pass that assumes nothing about the operations before a position. */
+  static RegisterSweep relaxedFrom(OpenOperations open, int position, int width) {
+    open.moveTo(position);
+    RegisterConfiguration start =
+        RegisterConfiguration.start(
+            position == 0 ? RegisterHistory.INITIAL : OpenOperations.ANY,
+            open.updates() & ~open.invoked(false));
+    return new RegisterSweep(open, Mode.RELAXED, width, position, List.of(start), true);
+  }
+
+  Mode mode() {
+    return mode;
+  }
+
+  int position() {
+    return position;
+  }
+
+  int width() {
+    return width;
+  }
+
+  void setWidth(int width) {
+    this.width = width;
+  }
+
+  /** Returns the configurations before the answer at this position, the most promising first. */
+  List<RegisterConfiguration> configurations() {
+    return configurations;
+  }
+
+  /** Returns whether no configuration was dropped or merged for lack of width. */
+  boolean isExact() {
+    return exact;
+  }
+
+  /** Returns the number of configurations that were created or compared. */
+  long work() {
+    return work;
+  }
+
+  /** Returns the largest number of configurations that one answer needed. */
+  int peak() {
+    return peak;
+  }
+
+  /** Moves past the next answer. Returns false, and stays, if no configuration explains it. */
+  boolean advance() {
+    open.moveTo(position);
+    boolean isRead = open.history.due(position).isRead();
+    dueRead = isRead ? open.dueBit() : 0;
+    dueUpdate = isRead ? 0 : open.dueBit();
+    maxScore = Long.MAX_VALUE;
+    long newReads = open.invoked(true);
+    long newUpdates = open.invoked(false);
+    for (RegisterConfiguration before : configurations) {
+      begin(before, newReads, newUpdates);
+    }
+    List<RegisterConfiguration> expanded = new ArrayList<>();
+    while (!unfinished.isEmpty()) {
+      int from = expanded.size();
+      select(unfinished, expanded);
+      // Cheap moves come first, because what they finish rules out most of the expensive ones.
+      List<RegisterConfiguration> layer = expanded.subList(from, expanded.size());
+      layer.forEach(this::applyAnswered);
+      layer.forEach(configuration -> applyPending(configuration, true));
+      layer.forEach(configuration -> applyPending(configuration, false));
+    }
+    peak = Math.max(peak, expanded.size() + finished.size());
+    if (finished.isEmpty()) {
+      return false;
+    }
+    configurations = new ArrayList<>();
+    select(finished, configurations);
+    position++;
+    return true;
+  }
+
+  /** Adds the operations that were invoked since the last answer. */
+  private void begin(RegisterConfiguration before, long newReads, long newUpdates) {
+    work++;
+    int value = before.value;
+    if (value >= 0 && !pool.isNeeded(value, position)) {
+      value = OpenOperations.IRRELEVANT;
+    }
+    long unread = before.unread | (newReads & ~open.readsOf(value));
+    long required = before.required | newUpdates;
+    long available = before.available | newUpdates;
+    if (((unread & dueRead) | (required & dueUpdate)) == 0) {
+      finish(
+          new RegisterConfiguration(
+              value,
+              unread,
+              required,
+              available & ~dueUpdate,
+              before.usage,
+              before.cost,
+              false,
+              before.last));
+    }
+    // An optional update goes both ways, since this is its last chance to take effect.
+    if (((unread & dueRead) | (available & dueUpdate)) != 0) {
+      unfinished.add(
+          new RegisterConfiguration(
+              value, unread, required, available, before.usage, before.cost, false, before.last));
+    }
+  }
+
+  private void applyAnswered(RegisterConfiguration from) {
+    long enabled = from.available & (open.casFrom(from.value) | (from.idle ? 0 : open.writes()));
+    for (long bits = enabled; bits != 0; bits &= bits - 1) {
+      long bit = Long.lowestOneBit(bits);
+      Access update = open.update(bit);
+      boolean isNecessary = bit == dueUpdate || (!update.isWrite() && (from.required & bit) != 0);
+      int value = update.written();
+      if ((isNecessary || isAwaited(from, value) || startsChain(from, value))
+          && !hasEarlierTwin(from, bit)) {
+        apply(from, update.expected(), update.written(), bit, null, 0);
+      }
+    }
+  }
+
+  /** Returns whether an update with the same effect returns earlier and can take its place. */
+  private boolean hasEarlierTwin(RegisterConfiguration from, long bit) {
+    Access update = open.update(bit);
+    boolean isRequiredCas = !update.isWrite() && (from.required & bit) != 0;
+    long twins =
+        open.updatesWith(update.expected(), update.written())
+            & (isRequiredCas ? from.required : from.available);
+    for (long bits = twins & ~bit; bits != 0; bits &= bits - 1) {
+      if (open.update(bits).operation().returned() < update.operation().returned()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether an open read or cas could take effect on this value. */
+  private boolean isAwaited(RegisterConfiguration from, int value) {
+    return ((from.unread & open.readsOf(value)) | (from.available & open.casFrom(value))) != 0;
+  }
+
+  /** Returns whether pending cas operations may lead from this value to an awaited one. */
+  private boolean startsChain(RegisterConfiguration from, int value) {
+    return pool.expecting[value].length > 0
+        && isAffordable(from, 1)
+        && (waitsForChange(from) || open.wanted(true).contains(value));
+  }
+
+  /** Returns whether the margin leaves room for that many pending operations. */
+  private boolean isAffordable(RegisterConfiguration from, int operations) {
+    long score = from.score + (long) operations * PENDING_COST - RegisterConfiguration.UNREAD_COST;
+    exact &= score <= maxScore;
+    return score <= maxScore;
+  }
+
+  /** Returns whether a refused cas is unexplained, which any other value would explain. */
+  private boolean waitsForChange(RegisterConfiguration from) {
+    return (from.unread & open.refusals()) != 0;
+  }
+
+  /** Tries the pending operations that write an awaited value, or else those that start a chain. */
+  private void applyPending(RegisterConfiguration from, boolean awaited) {
+    if (from.value == OpenOperations.ANY
+        || pool.effects.isEmpty()
+        || !isAffordable(from, awaited ? 1 : 2)) {
+      return;
+    }
+    if (from.value >= 0) {
+      for (Effect cas : pool.expecting[from.value]) {
+        applyPending(from, cas, awaited);
+      }
+    }
+    if (!from.idle) {
+      for (Effect effect : waitsForChange(from) ? pool.effects : open.wanted(!awaited).writes()) {
+        if (effect.expected() == RegisterHistory.NONE) {
+          applyPending(from, effect, awaited);
+        }
+      }
+    }
+  }
+
+  private void applyPending(RegisterConfiguration from, Effect effect, boolean awaited) {
+    work++;
+    int value = effect.written();
+    if (isAwaited(from, value) != awaited
+        || (open.updatesWith(effect.expected(), value) & from.available) != 0
+        || (!awaited && !startsChain(from, value))) {
+      return;
+    }
+    int remaining = open.remaining(effect, from.usage);
+    if (remaining > 0) {
+      int cost = PENDING_COST + SCARCITY_COST / remaining;
+      apply(from, effect.expected(), effect.written(), 0, effect, cost);
+    }
+  }
+
+  /** Lets an update take effect: the answered one with this bit, or else a pending one. */
+  private void apply(
+      RegisterConfiguration from,
+      int expected,
+      int written,
+      long bit,
+      @Nullable Effect pending,
+      int cost) {
+    work++;
+    boolean isWrite = expected == RegisterHistory.NONE;
+    long unread = from.unread & ~open.readsOf(written);
+    long required = from.required & ~(isWrite ? open.writes() : bit);
+    boolean isDeadEnd =
+        written != from.value && open.isIrreplaceable(from.value, from.available, from.usage);
+    RegisterConfiguration next =
+        new RegisterConfiguration(
+            written,
+            unread,
+            required,
+            from.available & ~bit,
+            from.usage,
+            from.cost + cost + (isDeadEnd ? DEAD_END_COST : 0),
+            unread == from.unread && (isWrite || required == from.required),
+            new Step(from.last, position, pending == null ? open.update(bit) : null, pending));
+    if (pending != null) {
+      next.deferUse(pending);
+    }
+    if (next.score > maxScore) {
+      exact = false;
+    } else if (((unread & dueRead) | (next.available & dueUpdate)) == 0) {
+      finish(next);
+    } else {
+      unfinished.add(next);
+    }
+  }
+
+  private void finish(RegisterConfiguration configuration) {
+    finished.add(configuration);
+    if (mode == Mode.RESTRICTED) {
+      maxScore = Math.min(maxScore, configuration.score + (long) MARGIN * width);
+    }
+  }
+
+  /** Moves the best candidates that nothing in {@code kept} dominates to its end. */
+  private void select(List<RegisterConfiguration> candidates, List<RegisterConfiguration> kept) {
+    candidates.sort(BY_SCORE);
+    int from = kept.size();
+    Map<Integer, RegisterConfiguration> merged = new LinkedHashMap<>();
+    for (RegisterConfiguration candidate : candidates) {
+      candidate.countUse(pool, position);
+      if (isDominated(candidate, kept)) {
+        continue;
+      }
+      boolean hasRoom = kept.size() - from < width && candidate.score <= maxScore;
+      if (mode == Mode.RELAXED && mergeUsage(candidate, kept, from)) {
+        exact = false;
+      } else if (hasRoom) {
+        kept.add(candidate);
+      } else {
+        exact = false;
+        if (mode == Mode.RESTRICTED) {
+          break;
+        }
+        merged.merge(candidate.value, candidate, RegisterConfiguration::merge);
+      }
+    }
+    for (RegisterConfiguration candidate : merged.values()) {
+      if (!isDominated(candidate, kept)) {
+        kept.add(candidate);
+      }
+    }
+    candidates.clear();
+  }
+
+  private boolean isDominated(RegisterConfiguration candidate, List<RegisterConfiguration> kept) {
+    work += 1 + kept.size() / 8;
+    for (int i = 0; i < kept.size(); i++) {
+      if (kept.get(i).dominates(candidate, pool, position)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Merges a candidate into a configuration that differs only in its usage, if there is one. */
+  private static boolean mergeUsage(
+      RegisterConfiguration candidate, List<RegisterConfiguration> kept, int from) {
+    for (int i = from; i < kept.size(); i++) {
+      if (kept.get(i).differsOnlyInUsage(candidate)) {
+        kept.set(i, kept.get(i).merge(candidate));
+        return true;
+      }
+    }
+    return false;
+  }
+}

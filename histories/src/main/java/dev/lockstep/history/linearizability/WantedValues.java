@@ -1,0 +1,79 @@
+package dev.lockstep.history.linearizability;
+
+import dev.lockstep.history.linearizability.PendingPool.Effect;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The values that are worth writing at one position. It is filled again for each position. */
+final class WantedValues {
+
+  private final PendingPool pool;
+  private final int[] supply;
+  private final boolean followsCas;
+  private final boolean[] present;
+  private final int[] values;
+  private final List<Effect> writes = new ArrayList<>();
+  private int size;
+  private int position = -1;
+
+  /**
+   * Creates an empty set.
+   *
+   * @param supply for each counter of the pool, how many operations are invoked at the position
+   * @param followsCas whether a value is also wanted if a pending cas turns it into a wanted one
+   */
+  WantedValues(PendingPool pool, int[] supply, boolean followsCas) {
+    this.pool = pool;
+    this.supply = supply;
+    this.followsCas = followsCas;
+    present = new boolean[pool.writing.length];
+    values = new int[present.length];
+  }
+
+  /** Empties the set, unless it is for this position already. Returns whether it did. */
+  boolean resetFor(int target) {
+    if (position == target) {
+      return false;
+    }
+    position = target;
+    while (size > 0) {
+      present[values[--size]] = false;
+    }
+    writes.clear();
+    return true;
+  }
+
+  void add(int value) {
+    int next = size;
+    mark(value);
+    for (; next < size; next++) {
+      for (Effect effect : pool.writing[values[next]]) {
+        if (supply[effect.counter()] == 0) {
+          // The effects are in the order of their first invocations.
+          break;
+        }
+        if (effect.expected() == RegisterHistory.NONE) {
+          writes.add(effect);
+        } else if (followsCas) {
+          mark(effect.expected());
+        }
+      }
+    }
+  }
+
+  private void mark(int value) {
+    if (!present[value]) {
+      present[value] = true;
+      values[size++] = value;
+    }
+  }
+
+  boolean contains(int value) {
+    return present[value];
+  }
+
+  /** Returns the effects of the pending writes of these values. */
+  List<Effect> writes() {
+    return writes;
+  }
+}

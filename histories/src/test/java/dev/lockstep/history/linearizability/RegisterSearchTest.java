@@ -1,0 +1,186 @@
+package dev.lockstep.history.linearizability;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.history.Cases;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Outcome;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.linearizability.OrderSearch.Answer;
+import dev.lockstep.history.linearizability.RegisterSweep.Mode;
+import dev.lockstep.history.model.Model;
+import dev.lockstep.history.model.SequentialObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests the search for registers. The checker uses it only for hard histories, so the comparisons
+ * on small ones call it directly.
+ */
+class RegisterSearchTest {
+
+  private static final List<Model> MODELS =
+      List.of(Model.CAS_REGISTER, Model.CAS_REGISTER, Model.REGISTER, Model.KEY_VALUE);
+
+  private static List<Operation> notFailed(History history) {
+    return history.operations().stream().filter(o -> o.outcome() != Outcome.FAILED).toList();
+  }
+
+  private static <S> boolean hasOrder(SequentialObject<S> object, List<Operation> operations) {
+    return new OrderSearch<>(object, operations, Operation::isOk, object.initialStates(), true)
+            .run(Long.MAX_VALUE)
+        == Answer.FOUND;
+  }
+
+  private static boolean reachesEnd(RegisterSweep sweep, RegisterHistory register) {
+    while (sweep.position() < register.length()) {
+      if (!sweep.advance()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static void assertDecides(Model model, List<Operation> operations, boolean holds) {
+    Optional<RegisterHistory> encoded = RegisterHistory.of(model, Value.Nil.NIL, operations);
+    if (encoded.isEmpty()) {
+      assertThat(model).isEqualTo(Model.KEY_VALUE);
+      return;
+    }
+    RegisterHistory register = encoded.get();
+    SequentialObject<?> object = model.object(Value.Nil.NIL);
+    RegisterSearch search = RegisterSearch.of(register).orElseThrow();
+    assertThat(search.run(Long.MAX_VALUE)).isEqualTo(holds ? Answer.FOUND : Answer.NONE);
+    if (!holds) {
+      int end = search.stuck().returned();
+      assertThat(search.window()).contains(search.stuck());
+      assertThat(hasOrder(object, until(operations, end))).isFalse();
+      if (search.isStuckAtFirstViolation()) {
+        assertThat(hasOrder(object, until(operations, end - 1))).isTrue();
+      }
+      return;
+    }
+    Replay.of(object, operations, search.order());
+    assertThat(StaleRead.check(register)).isInstanceOf(DirectCheck.Undecided.class);
+    OpenOperations open = new OpenOperations(register);
+    for (int start = 0; start < register.length(); start += 1 + start / 4) {
+      int width = 1 << (start + operations.size()) % 6;
+      assertThat(reachesEnd(RegisterSweep.relaxedFrom(open, start, width), register)).isTrue();
+    }
+    List<RegisterConfiguration> initial =
+        List.of(RegisterConfiguration.start(RegisterHistory.INITIAL, 0));
+    RegisterSweep narrow = new RegisterSweep(open, Mode.RESTRICTED, 1, 0, initial, true);
+    assertThat(reachesEnd(narrow, register) || !narrow.isExact()).isTrue();
+  }
+
+  /** Returns a prefix in which later answers are known, but need not be explained yet. */
+  private static List<Operation> until(List<Operation> operations, int end) {
+    return Prefixes.until(
+        operations.stream()
+            .filter(o -> o.returned() <= end || !o.result().equals(new Value.Bool(false)))
+            .toList(),
+        end);
+  }
+
+  private static List<Operation> random(Model model, long seed, int count, int wrong) {
+    Random random = new Random(~seed);
+    History history =
+        RandomHistory.of(
+            model,
+            seed,
+            1 + random.nextInt(count),
+            1 + random.nextInt(6),
+            2 + random.nextInt(3),
+            random.nextInt(25),
+            wrong);
+    boolean refusals = random.nextBoolean();
+    return notFailed(history).stream()
+        .filter(o -> !o.function().equals("append"))
+        .filter(o -> refusals || !o.result().equals(new Value.Bool(false)))
+        .toList();
+  }
+
+  @Test
+  void agrees_with_the_definition_on_small_histories() {
+    Cases.run(
+        "register search",
+        5000,
+        seed -> {
+          Model model = MODELS.get(Math.floorMod(seed, MODELS.size()));
+          List<Operation> operations = random(model, seed, 8, 25);
+          assertDecides(
+              model, operations, BruteForce.isLinearizable(model, Value.Nil.NIL, operations));
+        });
+  }
+
+  @Test
+  void agrees_with_the_general_search_on_longer_histories() {
+    Cases.run(
+        "register search, longer",
+        600,
+        seed -> {
+          Model model = MODELS.get(Math.floorMod(seed, MODELS.size()));
+          List<Operation> operations = random(model, seed, 60, 5);
+          assertDecides(model, operations, hasOrder(model.object(Value.Nil.NIL), operations));
+        });
+  }
+
+  private static LinearizabilityReport check(RegisterClients clients) throws Exception {
+    return new LinearizabilityChecker(Model.CAS_REGISTER, Value.Nil.NIL, Budget.DEFAULT, 1)
+        .explain(clients.history());
+  }
+
+  @Test
+  void the_work_for_a_correct_register_with_timeouts_is_linear() {
+    Cases.run(
+        "register with timeouts",
+        4,
+        seed -> {
+          int count = 5_000;
+          RegisterClients clients =
+              new RegisterClients(seed)
+                  .run(count, seed % 2 == 0 ? 10 : 20, 0.05, seed % 4 == 0 ? 0 : 5);
+          List<Operation> operations = notFailed(clients.history());
+          RegisterSearch search =
+              RegisterHistory.of(Model.CAS_REGISTER, Value.Nil.NIL, operations)
+                  .flatMap(RegisterSearch::of)
+                  .orElseThrow();
+
+          assertThat(search.run(1_000L * count)).isEqualTo(Answer.FOUND);
+          assertThat(check(clients).result().verdict()).isEqualTo(HistoryVerdict.HOLDS);
+        });
+  }
+
+  @Test
+  void a_stale_read_among_timeouts_is_explained_by_its_write_and_the_next_one() throws Exception {
+    RegisterClients clients = new RegisterClients(1).run(2_000, 20, 0.05, 5);
+    clients.alone("write", -7).alone("write", -8).alone("read", -7).run(2_000, 20, 0.05, 5);
+
+    LinearizabilityReport report = check(clients);
+
+    assertThat(report.reason().orElseThrow()).startsWith("The value -7 had been replaced");
+    assertThat(report.result().failure().orElseThrow().window())
+        .map(o -> o.function() + " " + o.result())
+        .containsExactly("write -7", "write -8", "read -7");
+  }
+
+  @Test
+  void timeouts_explain_a_stale_read_but_not_more_stale_reads_than_there_are_timeouts()
+      throws Exception {
+    RegisterClients clients = new RegisterClients(1).run(2_000, 10, 0.05, 5);
+    clients.alone("write", 2).alone("read", 1);
+    assertThat(check(clients).result().verdict()).isEqualTo(HistoryVerdict.HOLDS);
+
+    for (int i = 0; i < 100; i++) {
+      clients.alone("write", 2).alone("read", 1);
+    }
+
+    Failure failure = check(clients).result().failure().orElseThrow();
+    assertThat(failure.stuck().result()).isEqualTo(new Value.Int(1));
+    assertThat(failure.window()).contains(failure.stuck()).hasSizeLessThanOrEqualTo(202);
+  }
+}
