@@ -69,9 +69,8 @@ class CheckRemarksTest {
     assertThat(free.property()).contains("Stays");
     assertThat(free.warnings())
         .anyMatch(warning -> warning.startsWith("SYMMETRY is left out"))
-        .anyMatch(warning -> warning.startsWith("temporal properties were checked up to the VIEW"))
         .anyMatch(warning -> warning.startsWith("the run comes back to step 1 up to the VIEW"))
-        .hasSize(3);
+        .hasSize(2);
     assertThat(safe.warnings()).isEmpty();
     assertThat(safe.distinct()).isEqualTo(3);
   }
@@ -111,44 +110,6 @@ class CheckRemarksTest {
         .singleElement()
         .asString()
         .contains("runs that never leave the constraints");
-  }
-
-  @Test
-  void a_reduction_that_can_hide_what_breaks_an_invariant_is_a_warning_if_it_holds()
-      throws Exception {
-    Result view = check("SPECIFICATION Spec VIEW ViewOfSeat INVARIANT Quick");
-    Result symmetry =
-        check(
-            TestSpecs.source(
-                directory,
-                "Host",
-                """
-                ---- MODULE Host ----
-                EXTENDS TLC
-                CONSTANTS Guest, Host
-                VARIABLES seated, wrong
-                Init == seated = {} /\\ wrong = FALSE
-                Next ==
-                  \\E guest \\in Guest :
-                    seated' = {guest} /\\ wrong' = (seated = {Host} /\\ guest # Host)
-                Alike == Permutations(Guest)
-                Right == ~wrong
-                ====
-                """,
-                "INIT Init NEXT Next SYMMETRY Alike INVARIANT Right"
-                    + " CONSTANTS Guest = {a, b, c} Host = b"),
-            Options.deterministic());
-
-    assertThat(view.verdict()).isEqualTo(Verdict.HOLDS);
-    assertThat(view.warnings())
-        .containsExactly(
-            "the VIEW leaves out turns: invariant Quick was only checked in one of the states that"
-                + " look alike");
-    assertThat(symmetry.verdict()).isEqualTo(Verdict.HOLDS);
-    assertThat(symmetry.warnings())
-        .containsExactly(
-            "SYMMETRY takes for alike what the value of Host sets apart: it can hide what violates"
-                + " an invariant");
   }
 
   @Test

@@ -35,6 +35,11 @@ public final class Explorer {
     return compiled.invariants.firstViolated(state, 0, Batch.ALL_CHANGED);
   }
 
+  /** Returns whether a state satisfies the state constraints. */
+  public boolean satisfiesConstraints(Value[] state) {
+    return compiled.stateConstraints.firstViolated(state, 0, Batch.ALL_CHANGED) == Predicates.NONE;
+  }
+
   /** Returns the first initial states, as often as they are generated. */
   public List<Successor> initialStates(int limit) {
     List<Successor> states = new ArrayList<>();

@@ -37,4 +37,20 @@ public record Model(
     actionConstraints = List.copyOf(actionConstraints);
     permutations = List.copyOf(permutations);
   }
+
+  public Model withoutInvariantsAndSymmetry() {
+    return new Model(
+        terms,
+        variables,
+        init,
+        next,
+        List.of(),
+        impliedInits,
+        impliedActions,
+        stateConstraints,
+        actionConstraints,
+        view,
+        List.of(),
+        checksDeadlock);
+  }
 }

@@ -72,7 +72,7 @@ public final class Group {
   }
 
   /** Returns the number of permutations. */
-  int order() {
+  public int order() {
     return images.length;
   }
 

@@ -52,6 +52,15 @@ public final class LeastState {
     return least;
   }
 
+  /** Returns the image of a state under the permutation with that number in the group. */
+  public Value[] permuted(Value[] state, int permutation) {
+    Value[] image = new Value[state.length];
+    for (int i = 0; i < state.length; i++) {
+      image[i] = permutation == 0 ? state[i] : imageOfItem(state[i], permutation);
+    }
+    return image;
+  }
+
   private int compare(int one, int other) {
     for (Value[] variable : images) {
       Value left = image(variable, one);

@@ -5,7 +5,9 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import tlc2.tool.ITool;
 import tlc2.tool.liveness.LiveExprNode;
+import tlc2.tool.liveness.Liveness;
 
 /** Reads TLC's trees of temporal formulas, most of whose classes are not public. */
 public final class LiveExpressions {
@@ -39,6 +41,25 @@ public final class LiveExpressions {
       default ->
           throw new IllegalStateException("a temporal formula of an unknown kind: " + formula);
     };
+  }
+
+  /** Returns the state predicates and actions in the temporal properties and in the fairness. */
+  public static List<LiveExprNode> predicates(ITool tool) {
+    Method parse = TlcInternals.method(Liveness.class, "parseLiveness", ITool.class);
+    List<LiveExprNode> predicates = new ArrayList<>();
+    addPredicates(
+        (LiveExprNode) Objects.requireNonNull(TlcInternals.call(parse, null, tool)), predicates);
+    return predicates;
+  }
+
+  private static void addPredicates(LiveExprNode formula, List<LiveExprNode> predicates) {
+    Kind kind = kind(formula);
+    switch (kind) {
+      case CONSTANT -> {}
+      case STATE, ENABLED, ACTION -> predicates.add(formula);
+      case NOT, ALWAYS, EVENTUALLY -> addPredicates(body(formula), predicates);
+      case AND, OR -> operands(formula, kind).forEach(part -> addPredicates(part, predicates));
+    }
   }
 
   /** Returns what stands behind {@code ~}, {@code []} or {@code <>}. */

@@ -2,27 +2,19 @@ package dev.lockstep.tlc.engine.internal.checking;
 
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
-import tla2sany.semantic.ASTConstants;
-import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpDefNode;
-import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.ModelConfig;
 import tlc2.util.Vect;
-import tlc2.value.IMVPerm;
-import tlc2.value.impl.Value;
 
 /**
  * Temporal properties in a model whose configuration takes several states for one. TLC checks them
@@ -45,10 +37,6 @@ public final class LivenessUnderReduction {
               "SYMMETRY is left out, for it can hide what violates a temporal property; a"
                   + " configuration without temporal properties can have it");
     }
-    if (tool.getViewSpec() != null) {
-      spec.diagnosis()
-          .warn("temporal properties were checked up to the VIEW: it can hide what violates them");
-    }
     // Not every release of TLC says so itself.
     if (tool.hasStateOrActionConstraints()) {
       spec.diagnosis().warn(TlcWarnings.WITHIN_CONSTRAINTS);
@@ -67,23 +55,6 @@ public final class LivenessUnderReduction {
                     .formatted(name));
       }
     }
-    if (tool.hasSymmetry()) {
-      warnOfAsymmetry(spec);
-    }
-    if (tool.getViewSpec() == null) {
-      return;
-    }
-    Set<String> seen = variables((ExprNode) tool.getViewSpec());
-    for (OpDefNode invariant : definitions(tool, tool.getModelConfig().getInvariants())) {
-      Set<String> hidden = variables(invariant.getBody());
-      hidden.removeAll(seen);
-      if (!hidden.isEmpty()) {
-        spec.diagnosis()
-            .warn(
-                "the VIEW leaves out %s: invariant %s was only checked in one of the states that look alike"
-                    .formatted(String.join(", ", hidden), invariant.getName()));
-      }
-    }
   }
 
   /** Warns of a model that holds because it has no state. */
@@ -97,28 +68,6 @@ public final class LivenessUnderReduction {
     }
   }
 
-  /** What a constant sets apart, the formulas can tell apart as well. */
-  private static void warnOfAsymmetry(LoadedSpec spec) {
-    List<String> apart = new ArrayList<>();
-    spec.constants()
-        .forEach(
-            (name, constant) -> {
-              Value value = spec.values().toTlc(constant);
-              for (IMVPerm permutation : Reductions.permutations(spec.tool())) {
-                if (!spec.values().fromTlc(value.permute(permutation)).equals(constant)) {
-                  apart.add(name);
-                  return;
-                }
-              }
-            });
-    if (!apart.isEmpty()) {
-      spec.diagnosis()
-          .warn(
-              "SYMMETRY takes for alike what the value of %s sets apart: it can hide what violates an invariant"
-                  .formatted(String.join(" and of ", apart)));
-    }
-  }
-
   private static List<OpDefNode> definitions(FastTool tool, Vect<?> names) {
     List<OpDefNode> definitions = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
@@ -129,17 +78,6 @@ public final class LivenessUnderReduction {
       }
     }
     return definitions;
-  }
-
-  /** Returns the variables on which the value of an expression may depend. */
-  private static Set<String> variables(ExprNode expression) {
-    Set<String> variables = new TreeSet<>();
-    for (SymbolNode name : expression.getAllParams()) {
-      if (name.getKind() == ASTConstants.VariableDeclKind) {
-        variables.add(name.getName().toString());
-      }
-    }
-    return variables;
   }
 
   /** Leaves the temporal properties out, since no run that the spec allows can break them. */

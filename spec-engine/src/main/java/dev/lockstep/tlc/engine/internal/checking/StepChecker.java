@@ -135,7 +135,12 @@ public final class StepChecker {
     return Optional.empty();
   }
 
-  private void initial(TLCState state, BiConsumer<TLCState, Boolean> sink) {
+  /**
+   * Checks an initial state.
+   *
+   * @throws Finding if something is wrong with it
+   */
+  public void initial(TLCState state, BiConsumer<TLCState, Boolean> sink) {
     if (!state.allAssigned()) {
       throw Finding.of(spec.diagnosis().incomplete("an initial state", state));
     }

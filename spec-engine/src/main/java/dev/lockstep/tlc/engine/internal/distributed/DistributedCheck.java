@@ -19,6 +19,7 @@ import dev.lockstep.tlc.engine.internal.checking.StepChecker.Finding;
 import dev.lockstep.tlc.engine.internal.distributed.RemoteWorker.Suspect;
 import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -223,7 +224,7 @@ public abstract class DistributedCheck implements ModelChecker.Run {
     }
     LivenessUnderReduction.afterwards(spec);
     LivenessUnderReduction.warnOfNoState(spec, counts);
-    return StepChecker.nothing(counts);
+    return new ReductionGuard(spec, counts, () -> cancelled).result();
   }
 
   /** A violation is reported only if the server finds it, too. */

@@ -22,6 +22,7 @@ import dev.lockstep.tlc.engine.internal.compilation.Translator;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
+import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -144,7 +145,12 @@ final class CompiledCheck implements ModelChecker.Run {
           .compare(search.sample(), counts.generated());
       LivenessUnderReduction.afterwards(spec);
       LivenessUnderReduction.warnOfNoState(spec, counts);
-      return StepChecker.nothing(counts);
+      return new ReductionGuard(spec, counts, Thread.currentThread()::isInterrupted)
+          .result(
+              model,
+              translator.values(),
+              search.sample(),
+              run -> Counterexamples.states(replay.run(run, /* mayLeaveModel= */ true)));
     }
   }
 

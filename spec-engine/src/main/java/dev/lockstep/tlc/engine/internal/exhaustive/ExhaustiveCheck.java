@@ -22,6 +22,7 @@ import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
+import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -299,7 +300,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     }
     LivenessUnderReduction.afterwards(spec);
     LivenessUnderReduction.warnOfNoState(spec, progress());
-    return counts();
+    return new ReductionGuard(spec, progress(), () -> cancelled).result();
   }
 
   private Result violated(MessageRecorder.Finding finding, CancellableChecker checked)

@@ -5,8 +5,10 @@ import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ASTConstants;
@@ -63,6 +65,7 @@ final class FormulaDependencies {
   private final Set<SymbolNode> open = new HashSet<>();
   private final Set<SymbolNode> closed = new HashSet<>();
   private final List<TlaValue> constants = new ArrayList<>();
+  private final Map<String, TlaValue> definitions = new TreeMap<>();
   private final Set<String> literals = new TreeSet<>();
   private @Nullable String obstacle;
   private @Nullable String stringOperator;
@@ -76,6 +79,11 @@ final class FormulaDependencies {
   /** Returns the values that the formulas rest on. */
   List<TlaValue> constants() {
     return constants;
+  }
+
+  /** Returns those of the {@link #constants} that are the values of definitions, by name. */
+  Map<String, TlaValue> definitions() {
+    return definitions;
   }
 
   /** Returns the strings that the formulas spell out, names of fields included. */
@@ -265,6 +273,9 @@ final class FormulaDependencies {
     Optional<TlaValue> listed = listed(value);
     if (listed.isPresent()) {
       constants.add(listed.get());
+      if (operator instanceof OpDefNode) {
+        definitions.put(operator.getName().toString(), listed.get());
+      }
       walkText(operator, true);
     } else if (operator instanceof OpDefNode) {
       walkText(operator, false);

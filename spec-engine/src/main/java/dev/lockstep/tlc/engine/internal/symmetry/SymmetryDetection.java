@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.impl.FastTool;
@@ -44,7 +45,7 @@ public final class SymmetryDetection {
     this.modelValues = modelValues;
     this.constants = constants;
     this.footprint = new FormulaDependencies(tool, values);
-    for (String root : roots()) {
+    for (String root : roots(tool)) {
       OpDefNode definition = definitions.get(root);
       if (definition == null) {
         footprint.hinder(root + ", which has no definition in " + tool.getRootFile());
@@ -59,6 +60,24 @@ public final class SymmetryDetection {
     }
   }
 
+  /** Returns the values of the constant definitions that the formulas of a model use, by name. */
+  public static Map<String, TlaValue> valuesInUse(FastTool tool, TlcValues values) {
+    FormulaDependencies used = new FormulaDependencies(tool, values);
+    for (String root : roots(tool)) {
+      OpDefNode definition = tool.getSpecProcessor().getRootModule().getOpDef(root);
+      if (definition != null) {
+        used.add(definition);
+      }
+    }
+    Stream.of(tool.getImpliedInits(), tool.getImpliedActions())
+        .flatMap(Stream::of)
+        .forEach(property -> used.add(property.pred));
+    Stream.of(tool.getModelConstraints(), tool.getActionConstraints())
+        .flatMap(Stream::of)
+        .forEach(used::add);
+    return used.definitions();
+  }
+
   private IMVPerm[] declaredPermutations() {
     try {
       return Reductions.permutations(tool);
@@ -69,7 +88,7 @@ public final class SymmetryDetection {
   }
 
   /** Returns what decides about states and steps: the behaviors and the invariants. */
-  private List<String> roots() {
+  private static List<String> roots(FastTool tool) {
     ModelConfig config = tool.getModelConfig();
     List<String> names = new ArrayList<>(List.of(tool.getInvNames()));
     names.add(0, config.getNext());

@@ -1,0 +1,138 @@
+package dev.lockstep.tlc.engine.internal.reduction;
+
+import dev.lockstep.evaluator.internal.search.Explorer;
+import dev.lockstep.evaluator.internal.search.Model;
+import dev.lockstep.evaluator.internal.search.SampledState;
+import dev.lockstep.evaluator.internal.search.Successor;
+import dev.lockstep.evaluator.internal.symmetry.Group;
+import dev.lockstep.evaluator.internal.symmetry.LeastState;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+
+/** The states of a model without temporal properties, as Lockstep's engine evaluates them. */
+final class CompiledStateSpace implements StateSpace<Value[]> {
+
+  private static final long MEMORY_BYTES = 2 << 20;
+  private static final BitSet NO_LABELS = new BitSet();
+
+  private final FastTool tool;
+  private final ValueConverter values;
+  private final List<SampledState> sample;
+  private final Function<List<Value[]>, List<TLCState>> replay;
+  private final Group group;
+  private final LeastState images;
+  private final Explorer reduced;
+
+  /** Has no invariants and no symmetry, which are needed for few of the generated states. */
+  private final Explorer plain;
+
+  CompiledStateSpace(
+      FastTool tool,
+      Model model,
+      ValueConverter values,
+      List<SampledState> sample,
+      Function<List<Value[]>, List<TLCState>> replay) {
+    this.tool = tool;
+    this.values = values;
+    this.sample = sample;
+    this.replay = replay;
+    this.group = new Group(model.permutations());
+    this.images = new LeastState(group, model.variables(), MEMORY_BYTES);
+    this.reduced = new Explorer(model);
+    this.plain = new Explorer(model.withoutInvariantsAndSymmetry());
+  }
+
+  @Override
+  public List<Step<Value[]>> initialStates(int limit) {
+    return steps(plain.initialStates(limit), tool.getImpliedInitNames());
+  }
+
+  @Override
+  public List<Step<Value[]>> steps(Value[] state) {
+    return steps(plain.successors(state), tool.getImpliedActNames());
+  }
+
+  private static List<Step<Value[]>> steps(List<Successor> successors, String[] properties) {
+    return successors.stream()
+        .map(
+            to ->
+                new Step<>(
+                    to.state(), to.isInModel(), name(properties, to.violatedProperty()), NO_LABELS))
+        .toList();
+  }
+
+  private static @Nullable String name(String[] names, int index) {
+    return index < 0 ? null : names[index];
+  }
+
+  @Override
+  public BitSet stutteringLabels(Value[] state) {
+    return NO_LABELS;
+  }
+
+  @Override
+  public @Nullable String violatedInvariant(Value[] state) {
+    return name(tool.getInvNames(), reduced.violatedInvariant(state));
+  }
+
+  @Override
+  public boolean satisfiesConstraints(Value[] state) {
+    return plain.satisfiesConstraints(state);
+  }
+
+  @Override
+  public long identity(Value[] state) {
+    return Value.sequence(state).hash();
+  }
+
+  @Override
+  public long fingerprint(Value[] state) {
+    return reduced.fingerprint(state);
+  }
+
+  @Override
+  public long view(Value[] state) {
+    return plain.fingerprint(state);
+  }
+
+  @Override
+  public int permutations() {
+    return group.order();
+  }
+
+  @Override
+  public Value[] permuted(Value[] state, int permutation) {
+    return images.permuted(state, permutation);
+  }
+
+  @Override
+  public long size(Value[] state) {
+    return Value.sequence(state).weight() / 4;
+  }
+
+  @Override
+  public int stepCost() {
+    return 1 + permutations() / (tool.getViewSpec() == null ? 120 : 6);
+  }
+
+  @Override
+  public List<Value[]> searchSample() {
+    return sample.stream().map(SampledState::state).toList();
+  }
+
+  @Override
+  public TLCState toTlc(Value[] state) {
+    return values.toTlc(state);
+  }
+
+  @Override
+  public List<TLCState> confirmed(List<Value[]> run) {
+    return replay.apply(run);
+  }
+}

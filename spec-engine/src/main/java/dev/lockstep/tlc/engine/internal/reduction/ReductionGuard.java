@@ -1,0 +1,216 @@
+package dev.lockstep.tlc.engine.internal.reduction;
+
+import dev.lockstep.evaluator.internal.search.Model;
+import dev.lockstep.evaluator.internal.search.SampledState;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.ModelChecker.Printed;
+import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
+import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker.Finding;
+import dev.lockstep.tlc.engine.internal.compilation.ValueConverter;
+import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
+import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
+import dev.lockstep.tlc.engine.internal.reduction.Sampler.Suspect;
+import dev.lockstep.tlc.internal.EngineErrors;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+
+/**
+ * Decides the result of a search that has found no violation. If the model has a SYMMETRY or a
+ * VIEW, the guard first evaluates a sample of the states that the search has left out. A violation
+ * among them becomes the result, and any other difference between merged states becomes a warning.
+ */
+public final class ReductionGuard {
+
+  private static final int MAX_STATE_LENGTH = 300;
+
+  private final LoadedSpec spec;
+  private final FastTool tool;
+  private final Progress counts;
+  private final BooleanSupplier cancelled;
+  private final boolean hasView;
+  private final boolean hasSymmetry;
+
+  /**
+   * Prepares the guard for a complete search.
+   *
+   * @param cancelled tells whether the check has to end early
+   */
+  public ReductionGuard(LoadedSpec spec, Progress counts, BooleanSupplier cancelled) {
+    this.spec = spec;
+    this.tool = spec.tool();
+    this.counts = counts;
+    this.cancelled = cancelled;
+    this.hasView = tool.getViewSpec() != null;
+    this.hasSymmetry = Reductions.permutations(tool).length > 0;
+  }
+
+  /** Returns the result, with the sample evaluated by TLC. */
+  public Result result() {
+    return result(() -> new TlcStateSpace(spec));
+  }
+
+  /**
+   * Returns the result, with the sample evaluated by Lockstep's engine where it can be.
+   *
+   * @param replay has TLC confirm the steps of a run
+   */
+  public Result result(
+      Model model,
+      ValueConverter values,
+      List<SampledState> sample,
+      Function<List<Value[]>, List<TLCState>> replay) {
+    return tool.livenessIsTrue()
+        ? result(() -> new CompiledStateSpace(tool, model, values, sample, replay))
+        : result();
+  }
+
+  private <S> Result result(Supplier<StateSpace<S>> space) {
+    Result holds = StepChecker.nothing(counts);
+    if ((!hasView && !hasSymmetry) || counts.distinct() == 0) {
+      return holds;
+    }
+    // What the spec prints from now on belongs to no step of the search.
+    TlcCompatibility.printTo(new PrintBuffer());
+    SideEffects effects = new SideEffects(spec);
+    Optional<SideEffects.Use> use =
+        effects.writes().or(effects::reads).or(effects::draws).or(effects::files);
+    if (use.isPresent()) {
+      warnUntested("the spec uses " + use.get().name());
+      return holds;
+    }
+    try {
+      return sample(space.get()).orElse(holds);
+    } catch (EngineErrors.Disagreement e) {
+      throw e;
+    } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+      if (cancelled.getAsBoolean()) {
+        return holds.inconclusive("it was ended early");
+      }
+      warnUntested("the test failed (" + EvaluationFailure.sentence(e.toString()) + ")");
+      return holds;
+    }
+  }
+
+  private <S> Optional<Result> sample(StateSpace<S> space) {
+    StateComparison<S> comparison =
+        new StateComparison<>(space, hasView, tool.getModelConfig().getCheckDeadlock(), cancelled);
+    Sampler<S> sampler = new Sampler<>(space, comparison, hasView);
+    sampler.run(counts.generated());
+    Optional<Suspect<S>> suspect = sampler.suspect();
+    if (suspect.isPresent()) {
+      return judge(space.confirmed(suspect.get().run()), suspect.get().fault().subject());
+    }
+    comparison.difference().ifPresent(difference -> warn(space, difference));
+    new ReductionWarnings(spec).warn(sampler.isComplete());
+    return Optional.empty();
+  }
+
+  /** Returns the violation that TLC's evaluator finds at the end of a run, or else warns. */
+  private Optional<Result> judge(List<TLCState> run, String subject) {
+    StepChecker steps = new StepChecker(spec);
+    TLCState last = run.getLast();
+    List<TLCState> before = run.subList(0, run.size() - 1);
+    Finding finding;
+    try {
+      if (before.isEmpty()) {
+        steps.initial(last, (state, inside) -> {});
+      }
+      steps.invariants(last);
+      before = run;
+      steps.expand(last, /* invariants= */ false, TLCState::fingerPrint);
+      warnUntested("the engines differ on %s in the state %s".formatted(subject, text(last)));
+      return Optional.empty();
+    } catch (RuntimeException e) {
+      finding = Finding.of(e);
+    }
+    List<TLCState> whole = finding.after(before);
+    ActionNames names = new ActionNames(spec);
+    try {
+      Result violated =
+          steps.result(
+              finding,
+              before,
+              i -> names.of(spec.settled(whole.get(i - 1)), spec.settled(whole.get(i))::equals),
+              counts,
+              Printed.NOTHING);
+      warn(
+          "%s hid this run from the search, because it merges states that do not behave alike"
+              .formatted(reduction()));
+      return Optional.of(violated);
+    } catch (SpecException e) {
+      warn(
+          "%s hides the reachable state %s, in which the check fails (%s). %s"
+              .formatted(reduction(), text(last), e.getMessage(), advice()));
+      return Optional.empty();
+    }
+  }
+
+  private <S> void warn(StateSpace<S> space, Difference<S> difference) {
+    TLCState first = space.toTlc(difference.first());
+    TLCState second = space.toTlc(difference.second());
+    List<String> differing = new ArrayList<>(spec.variables());
+    differing.removeIf(variable -> value(first, variable).equals(value(second, variable)));
+    warn(
+        "%s does not preserve %s: it merges a state with %s and one with %s, but %s. %s"
+            .formatted(
+                reduction(),
+                difference.subject(),
+                text(first, differing),
+                text(second, differing),
+                difference.detail(),
+                advice()));
+  }
+
+  private void warnUntested(String reason) {
+    warn(
+        "it was not tested whether %s preserves the steps and the properties, because %s"
+            .formatted(reduction(), reason));
+    if (!tool.livenessIsTrue()) {
+      warn("temporal properties were checked up to the VIEW: it can hide what violates them");
+    }
+    new ReductionWarnings(spec).warn(/* isEveryStateChecked= */ false);
+  }
+
+  private void warn(String sentence) {
+    spec.diagnosis().warn(sentence);
+  }
+
+  private String reduction() {
+    if (hasView && hasSymmetry) {
+      return "SYMMETRY together with the VIEW";
+    }
+    return hasView ? "the VIEW" : "SYMMETRY";
+  }
+
+  private String advice() {
+    return "Check the model without " + (hasView && hasSymmetry ? "them" : reduction());
+  }
+
+  private String text(TLCState state) {
+    return text(state, spec.variables());
+  }
+
+  private static String text(TLCState state, List<String> variables) {
+    List<String> parts = variables.stream().map(name -> name + " = " + value(state, name)).toList();
+    String text = String.join(" /\\ ", parts);
+    return text.length() <= MAX_STATE_LENGTH ? text : text.substring(0, MAX_STATE_LENGTH) + "…";
+  }
+
+  private static String value(TLCState state, String variable) {
+    return state.lookup(variable).toString().replaceAll("\\s+", " ");
+  }
+}

@@ -1,0 +1,132 @@
+package dev.lockstep.tlc.engine.internal.reduction;
+
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
+import dev.lockstep.tlc.engine.internal.symmetry.SymmetryDetection;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Vect;
+import tlc2.value.IMVPerm;
+import tlc2.value.impl.Value;
+
+/**
+ * Warns of the faults of a SYMMETRY or a VIEW that the text of a spec shows. Unlike a sample, this
+ * also finds those that matter only in a few states.
+ */
+final class ReductionWarnings {
+
+  private final LoadedSpec spec;
+  private final FastTool tool;
+
+  ReductionWarnings(LoadedSpec spec) {
+    this.spec = spec;
+    this.tool = spec.tool();
+  }
+
+  /** Gives the warnings. Most are needless if every state was checked without the reduction. */
+  void warn(boolean isEveryStateChecked) {
+    if (Reductions.permutations(tool).length > 0) {
+      Map<String, TlaValue> values = new LinkedHashMap<>(spec.constants());
+      if (!isEveryStateChecked) {
+        values.putAll(SymmetryDetection.valuesInUse(tool, spec.values()));
+      }
+      warnOfAsymmetry(values);
+    }
+    if (tool.getViewSpec() != null && !isEveryStateChecked) {
+      warnOfHiddenVariables("invariant", tool.getModelConfig().getInvariants());
+      warnOfHiddenVariables("property", tool.getModelConfig().getProperties());
+    }
+  }
+
+  /** The formulas can tell apart the model values that a constant sets apart. */
+  private void warnOfAsymmetry(Map<String, TlaValue> constants) {
+    List<String> apart = new ArrayList<>();
+    constants.forEach(
+        (name, constant) -> {
+          Value value = spec.values().toTlc(constant);
+          for (IMVPerm permutation : Reductions.permutations(tool)) {
+            if (!spec.values().fromTlc(value.permute(permutation)).equals(constant)) {
+              apart.add(name);
+              return;
+            }
+          }
+        });
+    if (!apart.isEmpty()) {
+      spec.diagnosis()
+          .warn(
+              "SYMMETRY takes for alike what the value of %s sets apart: it can hide what violates an invariant"
+                  .formatted(String.join(" and of ", apart)));
+    }
+  }
+
+  private void warnOfHiddenVariables(String kind, Vect<?> names) {
+    Set<String> visible = new TreeSet<>();
+    addVariables((ExprNode) tool.getViewSpec(), visible);
+    for (int i = 0; i < names.size(); i++) {
+      String name = (String) names.elementAt(i);
+      OpDefNode definition = tool.getSpecProcessor().getRootModule().getOpDef(name);
+      Set<String> hidden = new TreeSet<>();
+      if (definition != null) {
+        addVariablesOutsideOfSubscripts(definition.getBody(), hidden);
+      }
+      hidden.removeAll(visible);
+      if (!hidden.isEmpty()) {
+        spec.diagnosis()
+            .warn(
+                "the VIEW leaves out %s: %s %s was only checked in one of the states that look alike"
+                    .formatted(String.join(", ", hidden), kind, name));
+      }
+    }
+  }
+
+  /** The usual subscript of {@code [A]_vars} lists the history variables, too. */
+  private static void addVariablesOutsideOfSubscripts(LevelNode formula, Set<String> variables) {
+    if (!(formula instanceof OpApplNode use) || use.getLevel() < LevelConstants.ActionLevel) {
+      addVariables(formula, variables);
+      return;
+    }
+    switch (BuiltInOPs.getOpCode(use.getOperator().getName())) {
+      case ToolGlobals.OPCODE_sa, ToolGlobals.OPCODE_aa ->
+          addVariables(use.getArgs()[0], variables);
+      case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf ->
+          addVariables(use.getArgs()[1], variables);
+      default -> {
+        Stream.<LevelNode[]>of(use.getArgs(), use.getBdedQuantBounds())
+            .flatMap(Stream::of)
+            .forEach(part -> addVariablesOutsideOfSubscripts(part, variables));
+        if (use.getOperator() instanceof OpDefNode called && called.getBody() != null) {
+          if (called.getInRecursive()) {
+            addVariables(use, variables);
+          } else {
+            addVariablesOutsideOfSubscripts(called.getBody(), variables);
+          }
+        }
+      }
+    }
+  }
+
+  /** Adds the variables on which the value of an expression may depend. */
+  private static void addVariables(LevelNode expression, Set<String> variables) {
+    for (SymbolNode name : expression.getAllParams()) {
+      if (name.getKind() == ASTConstants.VariableDeclKind) {
+        variables.add(name.getName().toString());
+      }
+    }
+  }
+}

@@ -1,0 +1,290 @@
+package dev.lockstep.tlc.engine.internal.reduction;
+
+import dev.lockstep.tlc.engine.internal.reduction.StateComparison.Evaluation;
+import dev.lockstep.tlc.engine.internal.reduction.StateComparison.Fault;
+import dev.lockstep.tlc.engine.internal.reduction.StateComparison.Target;
+import dev.lockstep.tlc.engine.internal.reduction.StateSpace.Step;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the states for a {@link StateComparison}. It searches the model without its reduction,
+ * first breadth first, which covers a small model, and then along walks with a fixed seed. Its
+ * budget counts steps, so it does the same on every machine.
+ */
+final class Sampler<S> {
+
+  /** The work that may go into covering a small model, in steps of Lockstep's engine. */
+  private static final long MAX_COMPLETE_WORK = 200_000;
+
+  /** The least work for a model that is not covered. */
+  private static final long MIN_SAMPLE_WORK = MAX_COMPLETE_WORK / 8;
+
+  /** A large model gets one step for so many steps of its search. */
+  private static final int SEARCH_STEPS_PER_STEP = 400;
+
+  /** A guess of how many states a view merges; a history variable makes them infinitely many. */
+  private static final int STATES_PER_VIEW = 20;
+
+  /** The tables are emptied after so much work, which bounds their memory. */
+  private static final long MAX_ROUND_WORK = 50_000;
+
+  /** A run from an initial state to a state in or after which something is wrong. */
+  record Suspect<S>(List<S> run, Fault fault) {}
+
+  /** A reachable state. The parent of an initial state is null. */
+  private record Node<S>(S state, long group, @Nullable Node<S> parent) {}
+
+  private final StateSpace<S> space;
+  private final StateComparison<S> comparison;
+  private final boolean hasView;
+  private final Random random = new Random(0);
+  private final List<Node<S>> roots = new ArrayList<>();
+
+  /** The identities of the states that were generated. */
+  private final Set<Long> generated = new HashSet<>();
+
+  /** The first state that was generated of each class. */
+  private final Map<Long, Node<S>> firsts = new LinkedHashMap<>();
+
+  private @Nullable Suspect<S> suspect;
+  private boolean isComplete;
+
+  Sampler(StateSpace<S> space, StateComparison<S> comparison, boolean hasView) {
+    this.space = space;
+    this.comparison = comparison;
+    this.hasView = hasView;
+  }
+
+  Optional<Suspect<S>> suspect() {
+    return Optional.ofNullable(suspect);
+  }
+
+  /** Returns whether every reachable state was evaluated. */
+  boolean isComplete() {
+    return isComplete && !comparison.hasSkippedStates();
+  }
+
+  /** Takes the sample, for a search that has generated so many states. */
+  void run(long searchSteps) {
+    long least = MIN_SAMPLE_WORK / space.stepCost();
+    long most = MAX_COMPLETE_WORK / space.stepCost();
+    boolean hasAllRoots = addInitialStates((int) Math.max(2, Math.min(most, 2 + searchSteps)));
+    Deque<Node<S>> queue = new ArrayDeque<>(restart());
+    searchBreadthFirst(queue, comparison.work() + least / 4);
+    double searchWork = searchSteps * comparison.workPerStep();
+    // Under a large group, a class has far fewer states than there are permutations.
+    double completeWork = searchWork * Math.min(space.permutations(), 24);
+    long sample = Math.max(least, searchSteps / SEARCH_STEPS_PER_STEP);
+    if (completeWork <= most) {
+      double estimate = hasView ? completeWork * STATES_PER_VIEW : most;
+      searchBreadthFirst(queue, comparison.work() + Math.clamp((long) estimate, least, most));
+    } else if (searchWork * 3 <= most) {
+      // That lets the walks reach each class, and compare it with one other state.
+      sample = Math.max(sample, (long) (searchWork * 3));
+    }
+    isComplete = queue.isEmpty() && hasAllRoots;
+    if (isComplete) {
+      compareUnreachedImages(comparison.work() + most);
+      return;
+    }
+    compareSearchSample(comparison.work() + sample / 3);
+    long end = comparison.work() + sample;
+    while (suspect == null && comparison.work() < end && !roots.isEmpty()) {
+      walk(Math.min(end, comparison.work() + MAX_ROUND_WORK));
+    }
+  }
+
+  /** Returns whether the limit has room for all initial states. */
+  private boolean addInitialStates(int limit) {
+    List<Step<S>> initial = space.initialStates(limit);
+    Set<Long> identities = new HashSet<>();
+    for (Step<S> step : initial) {
+      comparison.throwIfCancelled();
+      S state = step.target();
+      if (step.violated() != null && suspect == null) {
+        suspect =
+            new Suspect<>(List.of(state), new Fault(step.violated(), "it is false in the first"));
+      }
+      if (identities.add(space.identity(state)) && step.isInModel()) {
+        roots.add(new Node<>(state, comparison.group(state), null));
+      }
+    }
+    if (initial.size() == limit) {
+      return false;
+    }
+    Set<Long> visible = new HashSet<>();
+    initial.forEach(step -> visible.add(visible(step.target())));
+    long tests = Math.max(1, MIN_SAMPLE_WORK / Math.max(1, roots.size()));
+    for (int permutation : somePermutations(tests)) {
+      for (Node<S> root : roots) {
+        S image = space.permuted(root.state(), permutation);
+        if (!visible.contains(visible(image))) {
+          comparison.report(
+              new Difference<>(
+                  "the initial states", "only the first is initial", root.state(), image));
+          return true;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** Returns what the view shows of a state, or all of it if there is no view. */
+  private long visible(S state) {
+    return hasView ? space.view(state) : space.identity(state);
+  }
+
+  /** Returns all permutations but the identity, or so many random ones if they are more. */
+  private int[] somePermutations(long limit) {
+    int count = space.permutations();
+    return count - 1 <= limit
+        ? IntStream.range(1, count).toArray()
+        : random.ints(limit, 1, count).toArray();
+  }
+
+  private void searchBreadthFirst(Deque<Node<S>> queue, long end) {
+    while (!queue.isEmpty() && suspect == null && comparison.work() < end) {
+      queue.addAll(expand(queue.removeFirst()));
+    }
+  }
+
+  private List<Node<S>> restart() {
+    generated.clear();
+    firsts.clear();
+    comparison.forget();
+    for (Node<S> root : roots) {
+      generated.add(space.identity(root.state()));
+      firsts.putIfAbsent(root.group(), root);
+    }
+    return roots;
+  }
+
+  private List<Target<S>> evaluate(Node<S> node) {
+    Evaluation<S> evaluation = comparison.evaluate(node.state());
+    if (evaluation.fault() != null && suspect == null) {
+      List<S> run = new ArrayList<>();
+      for (Node<S> on = node; on != null; on = on.parent()) {
+        run.add(on.state());
+      }
+      suspect = new Suspect<>(run.reversed(), evaluation.fault());
+    }
+    return evaluation.targets();
+  }
+
+  /** Evaluates a state, and returns its successors that were not generated before. */
+  private List<Node<S>> expand(Node<S> node) {
+    List<Node<S>> fresh = new ArrayList<>();
+    for (Target<S> target : evaluate(node)) {
+      if (generated.add(space.identity(target.state()))) {
+        Node<S> next = new Node<>(target.state(), target.group(), node);
+        firsts.putIfAbsent(next.group(), next);
+        fresh.add(next);
+      }
+    }
+    return fresh;
+  }
+
+  /** If the symmetry is right, each image was reached, and this evaluates nothing. */
+  private void compareUnreachedImages(long end) {
+    int[] permutations = somePermutations((end - comparison.work()) / Math.max(1, firsts.size()));
+    for (Node<S> first : firsts.values()) {
+      for (int permutation : permutations) {
+        if (suspect != null || comparison.work() >= end) {
+          return;
+        }
+        S image = space.permuted(first.state(), permutation);
+        if (generated.add(space.identity(image))) {
+          comparison.compareWithImage(first.state(), image);
+        }
+      }
+    }
+  }
+
+  /** Walks favour the states that are easy to reach, whereas the search's sample is uniform. */
+  private void compareSearchSample(long end) {
+    for (S state : space.searchSample()) {
+      if (space.permutations() == 1 || suspect != null || comparison.work() >= end) {
+        return;
+      }
+      comparison.evaluate(state);
+      for (int permutation : somePermutations(5)) {
+        comparison.compareWithImage(state, space.permuted(state, permutation));
+      }
+    }
+  }
+
+  /**
+   * Walks to classes that are new, each time from a random one that an earlier walk has passed by.
+   * Under a view, some walks go on when no class is new, since a hidden variable may matter only
+   * after many steps.
+   */
+  private void walk(long end) {
+    List<Node<S>> passed = new ArrayList<>(restart());
+    long maxIdleWork = (end - comparison.work()) / 4;
+    long idleWork = 0;
+    while (suspect == null && comparison.work() < end && !passed.isEmpty()) {
+      Node<S> node = removeAny(passed);
+      boolean isIdle = false;
+      while (node != null && suspect == null && comparison.work() < end) {
+        long before = comparison.work();
+        List<Node<S>> fresh = visit(node);
+        idleWork += isIdle ? comparison.work() - before : 0;
+        List<Node<S>> novel = new ArrayList<>(fresh.stream().filter(this::isFirst).toList());
+        isIdle = novel.isEmpty();
+        if (!isIdle) {
+          node = removeAny(novel);
+          if (hasView && !novel.isEmpty()) {
+            // Two steps in either order lead to one view with two histories.
+            visit(removeAny(novel)).stream().filter(this::isFirst).forEach(passed::add);
+          }
+          passed.addAll(novel);
+        } else {
+          boolean goesOn = hasView && (passed.isEmpty() || idleWork < maxIdleWork);
+          node = goesOn && !fresh.isEmpty() ? removeAny(fresh) : null;
+        }
+      }
+    }
+  }
+
+  /** Expands a state, and compares it and one of its successors with others of their classes. */
+  private List<Node<S>> visit(Node<S> node) {
+    List<Node<S>> fresh = expand(node);
+    if (suspect != null) {
+      return fresh;
+    }
+    for (int permutation : somePermutations(1)) {
+      comparison.compareWithImage(node.state(), space.permuted(node.state(), permutation));
+    }
+    if (hasView) {
+      List<Node<S>> merged = new ArrayList<>(fresh.stream().filter(n -> !isFirst(n)).toList());
+      if (!merged.isEmpty()) {
+        Node<S> second = removeAny(merged);
+        evaluate(firsts.getOrDefault(second.group(), second));
+        evaluate(second);
+      }
+    }
+    return fresh;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // A node is made once for each state.
+  private boolean isFirst(Node<S> node) {
+    return firsts.get(node.group()) == node;
+  }
+
+  private Node<S> removeAny(List<Node<S>> nodes) {
+    Collections.swap(nodes, random.nextInt(nodes.size()), nodes.size() - 1);
+    return nodes.removeLast();
+  }
+}

@@ -1,0 +1,238 @@
+package dev.lockstep.tlc.engine.internal.reduction;
+
+import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
+import dev.lockstep.tlc.engine.internal.reduction.StateSpace.Step;
+import dev.lockstep.tlc.internal.EngineErrors;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates single states, and compares those that the reduction merges. A reduction is sound if it
+ * is a bisimulation: merged states satisfy the same properties, and their steps lead to the same
+ * classes of states. So a history variable may differ, and so may a choice among names that play
+ * the same role.
+ */
+final class StateComparison<S> {
+
+  /** A state of this size takes about twice as long as a small one. */
+  private static final int SIZE_PER_UNIT_OF_WORK = 200;
+
+  /** A successor within the constraints, with the class of states that it belongs to. */
+  record Target<S>(S state, long group) {}
+
+  /**
+   * The outcome of evaluating a state.
+   *
+   * @param fault what is wrong in the state or in a step from it; then there are no targets
+   */
+  record Evaluation<S>(List<Target<S>> targets, @Nullable Fault fault) {}
+
+  /** A property that is false or has no value, described as in a {@link Difference}. */
+  record Fault(String subject, String detail) {}
+
+  /** A state with the labels of its steps, by the class that each leads to. */
+  private record Behaviour<S>(S state, Map<Long, BitSet> steps) {}
+
+  private final StateSpace<S> space;
+  private final boolean hasView;
+  private final boolean checksDeadlock;
+  private final BooleanSupplier cancelled;
+  private final Map<Long, Behaviour<S>> behaviours = new HashMap<>();
+  private @Nullable Difference<S> difference;
+  private long work;
+  private long steps;
+  private boolean hasSkippedStates;
+
+  StateComparison(
+      StateSpace<S> space, boolean hasView, boolean checksDeadlock, BooleanSupplier cancelled) {
+    this.space = space;
+    this.hasView = hasView;
+    this.checksDeadlock = checksDeadlock;
+    this.cancelled = cancelled;
+  }
+
+  /** Returns the work so far, in steps between small states. */
+  long work() {
+    return work;
+  }
+
+  /** Returns the mean work of a step so far, which grows with the size of the states. */
+  double workPerStep() {
+    return steps == 0 ? 1 : (double) work / steps;
+  }
+
+  private void charge(long amount) {
+    work += amount;
+    throwIfCancelled();
+  }
+
+  void throwIfCancelled() {
+    if (cancelled.getAsBoolean()) {
+      throw new CancellationException();
+    }
+  }
+
+  /** Returns the first difference that was found. */
+  Optional<Difference<S>> difference() {
+    return Optional.ofNullable(difference);
+  }
+
+  void report(Difference<S> found) {
+    if (difference == null) {
+      difference = found;
+    }
+  }
+
+  /** Returns whether a state was too large to be evaluated. */
+  boolean hasSkippedStates() {
+    return hasSkippedStates;
+  }
+
+  /** Frees the states that were evaluated so far; later ones are not compared with them. */
+  void forget() {
+    behaviours.clear();
+  }
+
+  /**
+   * Returns the class of a state. The search applies a view to the least permutation of the whole
+   * state, which depends on hidden variables. That splits classes without harm, so the split must
+   * not count as a difference.
+   */
+  long group(S state) {
+    if (!hasView || space.permutations() == 1) {
+      return space.fingerprint(state);
+    }
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < space.permutations(); i++) {
+      least = Math.min(least, space.view(space.permuted(state, i)));
+    }
+    return least;
+  }
+
+  /** Evaluates a state within the constraints, and compares it with earlier ones of its class. */
+  Evaluation<S> evaluate(S state) {
+    charge(1);
+    try {
+      return evaluateOrThrow(state);
+    } catch (CancellationException | EngineErrors.Disagreement e) {
+      throw e;
+    } catch (StackOverflowError e) {
+      return skipped();
+    } catch (RuntimeException e) {
+      throwIfCancelled();
+      String reason = EvaluationFailure.sentence(String.valueOf(e.getMessage()));
+      // A history variable may grow without bounds, and that is no fault of the view.
+      return hasView && reason.contains("verflow")
+          ? skipped()
+          : faulty("the steps", "an expression fails only in the first (" + reason + ")");
+    }
+  }
+
+  private Evaluation<S> skipped() {
+    hasSkippedStates = true;
+    return new Evaluation<>(List.of(), null);
+  }
+
+  private Evaluation<S> faulty(String subject, String detail) {
+    return new Evaluation<>(List.of(), new Fault(subject, detail));
+  }
+
+  private Evaluation<S> evaluateOrThrow(S state) {
+    String invariant = space.violatedInvariant(state);
+    if (invariant != null) {
+      return faulty(invariant, "it is false only in the first");
+    }
+    List<Step<S>> found = space.steps(state);
+    steps += found.size() + 1;
+    charge(found.size() + (found.size() + 1) * space.size(state) / SIZE_PER_UNIT_OF_WORK);
+    if (found.isEmpty() && checksDeadlock) {
+      return faulty("deadlock", "only the second has a step");
+    }
+    long own = group(state);
+    List<Target<S>> targets = new ArrayList<>();
+    Map<Long, BitSet> labels = new HashMap<>();
+    labels.put(own, space.stutteringLabels(state));
+    for (Step<S> step : found) {
+      String violated = step.violated();
+      if (violated == null && !step.isInModel()) {
+        violated = space.violatedInvariant(step.target());
+      }
+      if (violated != null) {
+        return faulty(violated, "only a step from the first violates it");
+      }
+      if (step.isInModel()) {
+        Target<S> target = new Target<>(step.target(), group(step.target()));
+        BitSet earlier = labels.putIfAbsent(target.group(), step.labels());
+        if (earlier != null && !earlier.equals(step.labels())) {
+          reportMergedSteps(state, targets, target);
+        }
+        targets.add(target);
+      }
+    }
+    Behaviour<S> behaviour = new Behaviour<>(state, labels);
+    compare(own, behaviour);
+    if (hasView && space.permutations() > 1) {
+      compare(space.fingerprint(state), behaviour);
+    }
+    return new Evaluation<>(Collections.unmodifiableList(targets), null);
+  }
+
+  /** TLC keeps one edge between two classes, so it would lose one of the two steps. */
+  private void reportMergedSteps(S from, List<Target<S>> earlier, Target<S> target) {
+    S other =
+        earlier.stream()
+            .filter(one -> one.group() == target.group())
+            .map(Target::state)
+            .findFirst()
+            .orElse(from);
+    report(
+        new Difference<>(
+            "the temporal formulas",
+            "an action in these formulas tells the steps to the two apart",
+            target.state(),
+            other));
+  }
+
+  private void compare(long key, Behaviour<S> found) {
+    Behaviour<S> known = behaviours.putIfAbsent(key, found);
+    if (known == null || known.steps().equals(found.steps())) {
+      return;
+    }
+    if (known.steps().keySet().equals(found.steps().keySet())) {
+      report(
+          new Difference<>(
+              "the temporal formulas",
+              "a predicate or an action in these formulas tells them apart",
+              found.state(),
+              known.state()));
+      return;
+    }
+    boolean hasMore = !known.steps().keySet().containsAll(found.steps().keySet());
+    report(
+        new Difference<>(
+            "the steps",
+            "the first has a step within the constraints that the second lacks",
+            (hasMore ? found : known).state(),
+            (hasMore ? known : found).state()));
+  }
+
+  /** Compares an evaluated state with its image under a permutation, which may be unreachable. */
+  void compareWithImage(S state, S image) {
+    if (!space.satisfiesConstraints(image)) {
+      report(new Difference<>("the constraints", "only the second satisfies them", image, state));
+      return;
+    }
+    Fault fault = evaluate(image).fault();
+    if (fault != null) {
+      report(new Difference<>(fault.subject(), fault.detail(), image, state));
+    }
+  }
+}

@@ -1,0 +1,216 @@
+package dev.lockstep.tlc.engine.internal.reduction;
+
+import dev.lockstep.tlc.engine.internal.checking.LiveExpressions;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.OpDeclNode;
+import tlc2.tool.Action;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+import tlc2.tool.liveness.LiveExprNode;
+import tlc2.util.Context;
+import tlc2.util.FP64;
+import tlc2.value.IMVPerm;
+import tlc2.value.IValue;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.TupleValue;
+
+/** The states of a model, as TLC's evaluator computes them. */
+final class TlcStateSpace implements StateSpace<TLCState> {
+
+  /** Ends TLC's enumeration of the initial states. */
+  private static final class Enough extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Enough() {
+      super(null, null, false, false);
+    }
+  }
+
+  private final LoadedSpec spec;
+  private final FastTool tool;
+  private final IMVPerm[] permutations;
+  private final List<LiveExprNode> temporalPredicates;
+
+  TlcStateSpace(LoadedSpec spec) {
+    this.spec = spec;
+    this.tool = spec.tool();
+    this.permutations = Reductions.permutations(tool);
+    this.temporalPredicates = tool.livenessIsTrue() ? List.of() : LiveExpressions.predicates(tool);
+  }
+
+  @Override
+  public List<Step<TLCState>> initialStates(int limit) {
+    List<TLCState> states = new ArrayList<>();
+    try {
+      tool.getInitStates(
+          state -> {
+            states.add(state);
+            if (states.size() == limit) {
+              throw new Enough();
+            }
+            return state;
+          });
+    } catch (Enough e) {
+      // The other initial states are left out of the sample.
+    }
+    List<Step<TLCState>> steps = new ArrayList<>();
+    for (TLCState state : states) {
+      spec.settled(state);
+      String violated =
+          firstFalse(tool.getImpliedInits(), tool.getImpliedInitNames(), state, TLCState.Empty);
+      steps.add(new Step<>(state, tool.isInModel(state), violated, new BitSet()));
+    }
+    return steps;
+  }
+
+  @Override
+  public List<Step<TLCState>> steps(TLCState from) {
+    List<Step<TLCState>> steps = new ArrayList<>();
+    for (Action action : tool.getActions()) {
+      StateVec found = tool.getNextStates(action, from);
+      for (int i = 0; i < found.size(); i++) {
+        TLCState to = found.elementAt(i);
+        spec.settled(to, from);
+        boolean isInModel = tool.isInModel(to) && tool.isInActions(from, to);
+        String violated = firstFalse(tool.getImpliedActions(), tool.getImpliedActNames(), from, to);
+        steps.add(new Step<>(to, isInModel, violated, isInModel ? labels(from, to) : new BitSet()));
+      }
+    }
+    return steps;
+  }
+
+  @Override
+  public BitSet stutteringLabels(TLCState state) {
+    return labels(state, state);
+  }
+
+  private BitSet labels(TLCState from, TLCState to) {
+    BitSet labels = new BitSet();
+    for (int i = 0; i < temporalPredicates.size(); i++) {
+      try {
+        labels.set(i, temporalPredicates.get(i).eval(tool, from, to));
+      } catch (RuntimeException e) {
+        // The search evaluates the action of WF only where it is enabled; elsewhere it may fail.
+        labels.clear(i);
+      }
+    }
+    return labels;
+  }
+
+  @Override
+  public @Nullable String violatedInvariant(TLCState state) {
+    return firstFalse(tool.getInvariants(), tool.getInvNames(), state, TLCState.Empty);
+  }
+
+  private @Nullable String firstFalse(
+      Action[] properties, String[] names, TLCState state, TLCState next) {
+    for (int i = 0; i < properties.length; i++) {
+      if (!tool.isValid(properties[i], state, next)) {
+        return names[i];
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public boolean satisfiesConstraints(TLCState state) {
+    return tool.isInModel(state);
+  }
+
+  @Override
+  public long identity(TLCState state) {
+    long hash = FP64.New();
+    for (OpDeclNode variable : state.getVars()) {
+      IValue value = state.lookup(variable.getName());
+      try {
+        hash = value.fingerPrint(hash);
+      } catch (RuntimeException e) {
+        // A variable outside of the view may hold an infinite set.
+        hash = FP64.Extend(hash, value.toString());
+      }
+    }
+    return hash;
+  }
+
+  @Override
+  public long fingerprint(TLCState state) {
+    return state.fingerPrint();
+  }
+
+  @Override
+  public long view(TLCState state) {
+    return tool.eval(tool.getViewSpec(), Context.Empty, state).fingerPrint(FP64.New());
+  }
+
+  @Override
+  public int permutations() {
+    return permutations.length + 1;
+  }
+
+  @Override
+  public TLCState permuted(TLCState state, int permutation) {
+    if (permutation == 0) {
+      return state;
+    }
+    TLCState image = TLCState.Empty.createEmpty();
+    for (OpDeclNode variable : state.getVars()) {
+      IValue value = state.lookup(variable.getName()).permute(permutations[permutation - 1]);
+      value.deepNormalize();
+      image.bind(variable.getName(), value);
+    }
+    return image;
+  }
+
+  @Override
+  public long size(TLCState state) {
+    long size = 0;
+    for (OpDeclNode variable : state.getVars()) {
+      size += size(state.lookup(variable.getName()));
+    }
+    return size;
+  }
+
+  private static long size(IValue value) {
+    IValue[] parts =
+        switch (value) {
+          case TupleValue tuple -> tuple.elems;
+          case RecordValue record -> record.values;
+          case FcnRcdValue function -> function.values;
+          case SetEnumValue set -> set.elems.toArray();
+          default -> new IValue[0];
+        };
+    long size = 1;
+    for (IValue part : parts) {
+      size += size(part);
+    }
+    return size;
+  }
+
+  @Override
+  public int stepCost() {
+    return 4 + permutations() / 6 + temporalPredicates.size();
+  }
+
+  @Override
+  public List<TLCState> searchSample() {
+    return List.of();
+  }
+
+  @Override
+  public TLCState toTlc(TLCState state) {
+    return state;
+  }
+
+  @Override
+  public List<TLCState> confirmed(List<TLCState> run) {
+    return run;
+  }
+}

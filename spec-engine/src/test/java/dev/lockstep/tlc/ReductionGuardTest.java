@@ -1,0 +1,173 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A SYMMETRY or a VIEW that merges states which behave differently does not go unnoticed. */
+class ReductionGuardTest {
+
+  private static final String MODULE =
+      """
+      ---- MODULE Club ----
+      EXTENDS Naturals, Sequences, TLC
+      CONSTANT Node
+      VARIABLES past, in, n
+      vars == <<past, in, n>>
+      All == Permutations(Node)
+      Visible == <<in, n>>
+      Boss == CHOOSE x \\in Node : TRUE
+      Last == CHOOSE x \\in Node \\ {Boss, CHOOSE y \\in Node \\ {Boss} : TRUE} : TRUE
+
+      Init == past = <<>> /\\ in = {} /\\ n = 0
+      BossFirst == past = <<>> /\\ in = {Boss} /\\ n = 0
+      Enter(x) == in = {} /\\ in' = {x}
+      Leave == in # {} /\\ in' = {}
+      Move == (Leave \\/ \\E x \\in Node : Enter(x)) /\\ UNCHANGED <<past, n>>
+      Favour == Move \\/ (in = {Last} /\\ n' = 1 /\\ UNCHANGED <<past, in>>)
+      Trap == Move /\\ in # {Last}
+      Asserting == Move /\\ Assert(in # {Last}, "the last one")
+      Dividing == Move /\\ 1 \\div (IF in = {Last} THEN 0 ELSE 1) = 1
+      Count == UNCHANGED past /\\ n < 25000 /\\ n' = n + 1 /\\ \\E x \\in Node : in' = {x}
+      Deep == Count \\/ (n = 24000 /\\ in = {Last} /\\ n' = 0 /\\ UNCHANGED <<past, in>>)
+      Log == (Leave \\/ \\E x \\in Node : Enter(x)) /\\ past' = Append(past, in') /\\ UNCHANGED n
+      Late == Log \\/ (Len(past) = 60 /\\ n' = 1 /\\ UNCHANGED <<past, in>>)
+      Recall == (Leave \\/ \\E x \\in Node : Enter(x)) /\\ past' = <<in>> /\\ UNCHANGED n
+      Tag == in' = in /\\ n' = 1 - n /\\ past' \\in {<<1>>, <<2>>}
+      Fair == Init /\\ [][Recall]_vars /\\ WF_vars(Recall)
+      Tagged == Init /\\ [][Tag]_vars /\\ WF_vars(Tag /\\ past' = <<2>>)
+
+      OnlyBoss == in \\subseteq {Boss}
+      NotLast == in # {Last}
+      Zero == n = 0
+      StaysZero == [][n' = n]_vars
+      Single == in = {} \\/ in = {CHOOSE x \\in in : TRUE}
+      Short == Len(past) < 4
+      AlwaysShort == []Short
+      GrowsLittle == [][Len(past') < 4]_vars
+      NeverHuge == [][Len(past') < 1000000]_vars
+      Recent == Len(past) < 2
+      Empties == []<>(in = {})
+      Returns == []<>(n = 0)
+      Shallow == TLCGet("level") < 5
+      ====
+      """;
+
+  private static final String MOVE = "INIT Init NEXT Move SYMMETRY All ";
+  private static final String LOG = "INIT Init NEXT Log VIEW Visible ";
+
+  @TempDir private Path directory;
+
+  /** Gives every other case to one engine at the quick level, and else each case to both. */
+  private static Stream<Arguments> onEngines(String... pairs) {
+    boolean isBoth = !System.getProperty("lockstep.level", "quick").equals("quick");
+    Stream.Builder<Arguments> cases = Stream.builder();
+    for (int i = 0; i < pairs.length; i += 2) {
+      for (Engine engine : new Engine[] {Engine.AUTO, Engine.TLC}) {
+        if (isBoth || (i % 4 == 0 && (engine == Engine.TLC) == (i % 8 == 4))) {
+          cases.add(Arguments.of(pairs[i], pairs[i + 1], engine));
+        }
+      }
+    }
+    return cases.build();
+  }
+
+  static Stream<Arguments> hiddenViolations() {
+    return onEngines(
+        MOVE + "INVARIANT OnlyBoss",
+        "OnlyBoss",
+        "INIT Init NEXT Favour SYMMETRY All INVARIANT Zero",
+        "Zero",
+        "INIT Init NEXT Trap SYMMETRY All",
+        "deadlock",
+        "INIT Init NEXT Asserting SYMMETRY All",
+        "Assert",
+        LOG + "PROPERTY GrowsLittle",
+        "GrowsLittle",
+        LOG + "PROPERTY AlwaysShort",
+        "AlwaysShort",
+        "INIT Init NEXT Late VIEW Visible PROPERTY StaysZero",
+        "StaysZero");
+  }
+
+  @ParameterizedTest
+  @MethodSource("hiddenViolations")
+  void a_violation_that_the_reduction_hides_is_found(String config, String property, Engine engine)
+      throws Exception {
+    Result result = check(config, engine);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.VIOLATED);
+    assertThat(result.property().orElseThrow()).isEqualToIgnoringCase(property);
+    assertThat(result.trace()).hasSizeGreaterThan(1);
+    assertThat(result.warnings()).singleElement().asString().contains("hid this run");
+  }
+
+  static Stream<Arguments> differences() {
+    return onEngines(
+        "INIT BossFirst NEXT Move SYMMETRY All",
+        "SYMMETRY does not preserve the initial states",
+        "INIT Init NEXT Favour SYMMETRY All",
+        "SYMMETRY does not preserve the steps",
+        MOVE + "CONSTRAINT NotLast",
+        "SYMMETRY does not preserve the constraints",
+        "INIT Init NEXT Dividing SYMMETRY All",
+        "SYMMETRY hides the reachable state",
+        LOG + "CONSTRAINT Short",
+        "the VIEW does not preserve the steps",
+        LOG + "PROPERTY NeverHuge",
+        "the VIEW leaves out past: property NeverHuge",
+        "INIT Init NEXT Deep SYMMETRY All CHECK_DEADLOCK FALSE",
+        "the value of Last sets apart",
+        "SPECIFICATION Tagged VIEW Visible PROPERTY Returns",
+        "not preserve the temporal formulas",
+        MOVE + "CONSTRAINT Shallow",
+        "it was not tested whether SYMMETRY preserves");
+  }
+
+  @ParameterizedTest
+  @MethodSource("differences")
+  void any_other_difference_is_a_warning(String config, String warning, Engine engine)
+      throws Exception {
+    Result result = check(config, engine);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.warnings()).anyMatch(said -> said.contains(warning));
+  }
+
+  static Stream<Arguments> soundReductions() {
+    return onEngines(
+        MOVE + "INVARIANT Single",
+        "a choice among one element",
+        LOG + "SYMMETRY All PROPERTY StaysZero",
+        "a history that decides which image is the least",
+        LOG + "INVARIANT Single PROPERTY StaysZero",
+        "an endless history",
+        "INIT Init NEXT Recall VIEW Visible INVARIANT Recent",
+        "a finite history with its type",
+        "SPECIFICATION Fair VIEW Visible PROPERTY Empties",
+        "a history under fairness");
+  }
+
+  @ParameterizedTest
+  @MethodSource("soundReductions")
+  void a_sound_reduction_gets_no_warning(String config, String description, Engine engine)
+      throws Exception {
+    Result result = check(config, engine);
+
+    assertThat(result.verdict()).as(description).isEqualTo(Verdict.HOLDS);
+    assertThat(result.warnings()).as(description).isEmpty();
+  }
+
+  private Result check(String config, Engine engine) throws Exception {
+    SpecSource source =
+        TestSpecs.source(directory, "Club", MODULE, config + " CONSTANTS Node = {a, b, c}");
+    return ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine).result();
+  }
+}
