@@ -2,6 +2,7 @@ package dev.lockstep.durable.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,23 @@ final class Blanks {
       }
     }
     return text.toString();
+  }
+
+  /** Returns a text whose note has one more pair of words. */
+  static String withPair(String text, String key, String value) {
+    return added(
+        removed(text), Objects.requireNonNullElse(note(text), "") + key + ' ' + value + ' ');
+  }
+
+  /** Returns the second word of the pair with that key in the note of a text; null if none. */
+  static @Nullable String valueOf(String text, String key) {
+    String[] words = Objects.requireNonNullElse(note(text), "").split(" ", -1);
+    for (int i = 0; i + 1 < words.length; i += 2) {
+      if (words[i].equals(key)) {
+        return words[i + 1];
+      }
+    }
+    return null;
   }
 
   /** Returns the note of a text; null if it has none. */

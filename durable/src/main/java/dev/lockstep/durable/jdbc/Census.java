@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -98,6 +99,29 @@ final class Census {
         .filter(entry -> Integer.signum(entry.getValue()) == sign)
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  /** Returns the collections, arrays and maps in a value that have more than one element. */
+  List<Object> containers(@Nullable Object value) {
+    List<Object> found = new ArrayList<>();
+    observer.observe(
+        value,
+        new Observer.Listener() {
+          @Override
+          public void written(Object part, List<String> path, boolean isDeclared) {}
+
+          @Override
+          public void ended(@Nullable Object container, int size) {
+            if (size > 1
+                && container != null
+                && (container instanceof Collection
+                    || container instanceof Map
+                    || container.getClass().isArray())) {
+              found.add(container);
+            }
+          }
+        });
+    return found;
   }
 
   /** Returns the texts of the kinds in a value. */

@@ -17,7 +17,9 @@ import java.io.StringWriter;
 import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +32,11 @@ final class Json {
   private final ObjectMapper untyped;
 
   private final Census census;
+  private final Set<Object> warned = ConcurrentHashMap.newKeySet();
 
   Json(ObjectMapper mapper) {
-    this.mapper = mapper.copy().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    this.mapper =
+        RecordedOrder.addedTo(mapper.copy()).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     allowLongTexts(this.mapper);
     this.untyped = SubtypeNames.addedTo(this.mapper.copy());
     this.census = new Census(this.mapper);
@@ -82,7 +86,9 @@ final class Json {
         }
       }
     }
-    return note.isEmpty() ? text : Blanks.added(text, note.toString());
+    String noted = note.isEmpty() ? text : Blanks.added(text, note.toString());
+    // The reader may declare a set for a list.
+    return containers(text, value).isEmpty() ? noted : RecordedOrder.noted(noted);
   }
 
   /** Reads a value; returns null if that fails. */
@@ -103,8 +109,44 @@ final class Json {
    */
   String write(String what, @Nullable Object value, Type type) {
     String text = text(what, value, type);
-    refuse(what, census.change(value, read(what, text, type)), text, type);
-    return text;
+    Object back = read(what, text, type);
+    refuse(what, census.change(value, back), text, type);
+    return setsAndMaps(text, back).isEmpty() ? text : RecordedOrder.noted(text);
+  }
+
+  private List<Object> containers(String text, @Nullable Object value) {
+    return text.indexOf(',') < 0 ? List.of() : census.containers(value);
+  }
+
+  /** Returns the sets and maps with several elements in a value that was read from a text. */
+  List<Object> setsAndMaps(String text, @Nullable Object value) {
+    return containers(text, value).stream()
+        .filter(one -> one instanceof Set || one instanceof Map)
+        .toList();
+  }
+
+  /** Returns whether a value is written as a text has it, in the same order. */
+  boolean isWrittenAs(String text, @Nullable Object value, Type type) {
+    try {
+      return text("", value, type).equals(Blanks.removed(text));
+    } catch (ValueException unwritable) {
+      return false;
+    }
+  }
+
+  /** Returns a short word for a value that is the same in each process. */
+  String digest(Object value) {
+    try {
+      String text = text("", value, Object.class);
+      return Integer.toHexString(CanonicalJson.of(text, setsIn(value, Object.class)).hashCode());
+    } catch (IOException | ValueException unwritable) {
+      return "0";
+    }
+  }
+
+  /** Returns whether this is the first warning about a subject. */
+  boolean isFirstWarning(Object subject) {
+    return warned.add(subject);
   }
 
   /**
@@ -238,7 +280,8 @@ final class Json {
     try {
       return type == Void.class || type == void.class
           ? null
-          : mapper.readValue(text, mapper.constructType(type));
+          : RecordedOrder.readerOf(text, mapper.readerFor(mapper.constructType(type)))
+              .readValue(text);
     } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
       throw new ValueException(
           "%s: %s cannot be read as %s: %s. Give the type that wrote it, or give the builder an"

@@ -21,6 +21,17 @@ public final class MismatchException extends DurableException {
     this.step = step;
   }
 
+  /** Describes a step that was recorded for another element of a set or a map. */
+  MismatchException(String execution, int step, StepName name) {
+    super(
+        ("execution \"%s\", step %d (%s): the step was done for another element of a set or a map"
+                + " than this replay has come to; the execution is halted. %s. Then call"
+                + " proceed(\"%s\"), or fork or cancel the execution")
+            .formatted(execution, step, name, OrderGuard.ADVICE, execution));
+    this.execution = execution;
+    this.step = step;
+  }
+
   MismatchException(String execution, int step, ValueException unreadable) {
     super(
         ("%s. The execution is halted, and left to workers that can read it: deploy one, then call"

@@ -48,6 +48,9 @@ final class Observer {
      * @param isDeclared whether it is inside an object whose class has no type parameters
      */
     void written(Object part, List<String> path, boolean isDeclared);
+
+    /** Hears of the object that an array or an object of JSON was written for, at its end. */
+    default void ended(@Nullable Object container, int size) {}
   }
 
   /** Which of their classes stands for a value is up to these libraries, and means nothing. */
@@ -134,6 +137,18 @@ final class Observer {
     Output(JsonGenerator out, Listener listener) {
       super(out, /* delegateCopyMethods= */ false);
       this.listener = listener;
+    }
+
+    @Override
+    public void writeEndArray() throws IOException {
+      listener.ended(getOutputContext().getCurrentValue(), getOutputContext().getEntryCount());
+      super.writeEndArray();
+    }
+
+    @Override
+    public void writeEndObject() throws IOException {
+      listener.ended(getOutputContext().getCurrentValue(), getOutputContext().getEntryCount());
+      super.writeEndObject();
     }
 
     void tell(Object part, boolean isKey) {

@@ -29,6 +29,7 @@ final class Replay implements Context {
   private final ReplayThread thread;
   private final ReplayJournal journal;
   private final ReplayActions actions;
+  private final OrderGuard orders;
 
   /** The numbers of the calls that the program has begun, by their names. */
   private final Map<String, Integer> calls = new HashMap<>();
@@ -53,7 +54,8 @@ final class Replay implements Context {
     this.json = worker.settings().values;
     this.thread = new ReplayThread(worker, row);
     this.journal = new ReplayJournal(worker, row, answer, thread, this::check);
-    this.actions = new ReplayActions(worker, this, journal);
+    this.orders = new OrderGuard(worker.settings(), row.program());
+    this.actions = new ReplayActions(worker, this, journal, orders);
   }
 
   @Override
@@ -84,6 +86,7 @@ final class Replay implements Context {
   private void rewind() {
     journal.rewind();
     calls.clear();
+    orders.clear();
     thrown = null;
     unread = null;
     isRewinding = false;
@@ -175,6 +178,8 @@ final class Replay implements Context {
     int i = journal.next();
     if (!journal.isThere(i, step)) {
       actions.run(i, step, retry, type, action);
+    } else {
+      checkElement(i, step, action);
     }
     return value(i, () -> outcome(i, step, type, type));
   }
@@ -194,8 +199,19 @@ final class Replay implements Context {
     int i = journal.next();
     if (!journal.isThere(i, step)) {
       actions.transact(i, step, type, action);
+    } else {
+      checkElement(i, step, action);
     }
     return value(i, () -> outcome(i, step, type, type));
+  }
+
+  /** Halts a replay that goes through a set or a map in another order than the first run did. */
+  private void checkElement(int i, StepName step, Object action) {
+    Promise promise = journal.promise(i);
+    if (promise.state() == PromiseState.RESOLVED
+        && orders.isForAnotherElement(promise.value().name(), action)) {
+      throw journal.halted(new MismatchException(row.id(), i, step));
+    }
   }
 
   @Override
@@ -340,6 +356,7 @@ final class Replay implements Context {
       String where = "execution \"%s\", %s".formatted(row.id(), what);
       T value = json.read(where, text, type);
       json.checkRead(where, text, written, type, value);
+      orders.read(where, text, value, type);
       return value;
     } catch (VirtualMachineError e) {
       throw journal.brokenOff(e);

@@ -20,14 +20,16 @@ final class ReplayActions {
   private final Replay replay;
   private final ReplayThread thread;
   private final ReplayJournal journal;
+  private final OrderGuard orders;
 
-  ReplayActions(Worker worker, Replay replay, ReplayJournal journal) {
+  ReplayActions(Worker worker, Replay replay, ReplayJournal journal, OrderGuard orders) {
     this.worker = worker;
     this.row = replay.row();
     this.json = worker.settings().values;
     this.replay = replay;
     this.thread = replay.thread();
     this.journal = journal;
+    this.orders = orders;
   }
 
   void run(int i, StepName step, Retry retry, Type type, Callable<?> action) {
@@ -96,7 +98,7 @@ final class ReplayActions {
       }
       if (failure == null && !thread.isLost()) {
         // What was done is recorded, also while this process closes.
-        return written(where, value, type);
+        return written(where, value, type, action);
       }
       // What a process throws that closes, or a thread left behind, is not what came of the step.
       replay.check();
@@ -107,9 +109,10 @@ final class ReplayActions {
   }
 
   /** Returns what is recorded of an action that has returned. Another attempt would not help. */
-  private Result written(String where, @Nullable Object value, Type type) {
+  private Result written(String where, @Nullable Object value, Type type, Object action) {
     try {
-      return new Result(PromiseState.RESOLVED, json.write(where, value, type));
+      return new Result(
+          PromiseState.RESOLVED, orders.noted(json.write(where, value, type), action));
     } catch (ValueException refused) {
       return Result.failed(json, refused);
     } catch (RuntimeException | Error e) {
@@ -168,7 +171,8 @@ final class ReplayActions {
       String value = "null";
       isDone = transaction.isHeldBy(row) && transaction.get().execution().steps().size() < i;
       if (isDone) {
-        value = json.write(where(i, name), done(transaction.connection()), type);
+        value =
+            orders.noted(json.write(where(i, name), done(transaction.connection()), type), action);
       }
       Asked asked = journal.execute(i, name, new Result(PromiseState.RESOLVED, value));
       journal.note(null, asked.action());

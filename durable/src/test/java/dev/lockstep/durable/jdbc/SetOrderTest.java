@@ -1,0 +1,242 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.Fixture.LONG;
+import static dev.lockstep.durable.jdbc.Fixture.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.jsontype.impl.LaissezFaireSubTypeValidator;
+import dev.lockstep.durable.TaskState;
+import java.time.Month;
+import java.util.AbstractSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A program sees sets and maps in the recorded order, or is told that it does not. */
+class SetOrderTest {
+
+  record Due(Month month) {}
+
+  record Year(Set<Month> months) {}
+
+  static class Bean {
+    public Set<Month> months = new HashSet<>();
+  }
+
+  @SuppressWarnings({"ArrayRecordComponent", "NonApiType"}) // These declarations are the subject.
+  record Everywhere(
+      Set<Month> set,
+      HashSet<String> hashSet,
+      AbstractSet<Due> abstractSet,
+      Collection<Month> collection,
+      HashMap<Month, Set<Month>> hashMap,
+      List<Set<Month>> list,
+      Year[] array,
+      AtomicReference<Set<Month>> reference,
+      Bean bean) {}
+
+  record Mixed(Set<String> words, HashMap<String, Integer> counts, Set<Due> dues) {}
+
+  record Copied(Set<String> words) {
+    Copied {
+      words = Set.copyOf(words);
+    }
+  }
+
+  /** Stands for {@code Set.copyOf}, whose order a test cannot change within one process. */
+  record Shuffled(Set<Month> months) {
+    static final AtomicReference<List<Month>> ORDER = new AtomicReference<>(List.of());
+
+    Shuffled {
+      List<Month> order = Objects.requireNonNull(ORDER.get());
+      months =
+          new AbstractSet<>() {
+            @Override
+            public Iterator<Month> iterator() {
+              return order.iterator();
+            }
+
+            @Override
+            public int size() {
+              return order.size();
+            }
+          };
+    }
+  }
+
+  private static final List<Month> MONTHS = List.of(Month.values()).reversed();
+  private static final List<String> WORDS =
+      IntStream.range(0, 24).mapToObj(i -> "word " + (i * 7 % 24)).toList();
+  private static final TypeReference<Set<Month>> SET = new TypeReference<>() {};
+
+  private static Set<Month> months() {
+    return new LinkedHashSet<>(MONTHS);
+  }
+
+  @Test
+  void sets_and_maps_come_back_in_the_recorded_order_at_any_depth() {
+    ObjectMapper typing =
+        new ObjectMapper()
+            .activateDefaultTyping(
+                LaissezFaireSubTypeValidator.instance,
+                ObjectMapper.DefaultTyping.NON_CONCRETE_AND_ARRAYS,
+                JsonTypeInfo.As.PROPERTY);
+    List<Due> dues = MONTHS.stream().map(Due::new).toList();
+    HashMap<Month, Set<Month>> map = new LinkedHashMap<>();
+    MONTHS.forEach(month -> map.put(month, months()));
+    Bean bean = new Bean();
+    bean.months = EnumSet.allOf(Month.class);
+    for (ObjectMapper mapper : List.of(new ObjectMapper(), typing)) {
+      Json json = new Json(mapper);
+      Everywhere value =
+          new Everywhere(
+              months(),
+              new LinkedHashSet<>(WORDS),
+              new LinkedHashSet<>(dues),
+              months(),
+              map,
+              new ArrayList<>(List.of(months())),
+              new Year[] {new Year(months())},
+              new AtomicReference<>(months()),
+              bean);
+      for (String text :
+          List.of(json.write("it", value, Everywhere.class), json.write("it", value))) {
+        Everywhere back = Objects.requireNonNull(json.read("it", text, Everywhere.class));
+
+        assertThat(
+                List.of(
+                    back.set(),
+                    back.collection(),
+                    back.hashMap().keySet(),
+                    Objects.requireNonNull(back.hashMap().get(Month.MAY)),
+                    back.list().getFirst(),
+                    back.array()[0].months(),
+                    Objects.requireNonNull(back.reference().get())))
+            .allSatisfy(months -> assertThat(months).containsExactlyElementsOf(MONTHS));
+        assertThat(back.hashSet()).containsExactlyElementsOf(WORDS);
+        assertThat(back.abstractSet()).containsExactlyElementsOf(dues);
+        assertThat(back.bean().months).containsExactly(Month.values());
+      }
+    }
+  }
+
+  @Test
+  void a_value_of_an_earlier_release_keeps_the_order_that_its_program_has_seen() throws Exception {
+    HashMap<String, Integer> counts = new LinkedHashMap<>();
+    WORDS.forEach(word -> counts.put(word, 1));
+    List<Due> dues = MONTHS.stream().map(Due::new).toList();
+    ObjectMapper earlier = new ObjectMapper();
+    String text =
+        earlier.writeValueAsString(
+            new Mixed(new LinkedHashSet<>(WORDS), counts, new LinkedHashSet<>(dues)));
+    Mixed seen = earlier.readValue(text, Mixed.class);
+
+    Mixed back = Objects.requireNonNull(new Json(earlier).read("it", text, Mixed.class));
+
+    assertThat(List.copyOf(back.words())).isEqualTo(List.copyOf(seen.words())).isNotEqualTo(WORDS);
+    assertThat(back.counts().keySet()).containsExactlyElementsOf(seen.counts().keySet());
+    assertThat(back.dues()).containsExactlyElementsOf(dues);
+  }
+
+  @Test
+  void inputs_results_answers_and_children_keep_their_order() throws Exception {
+    List<List<Month>> seen = new CopyOnWriteArrayList<>();
+    try (Fixture fixture = new Fixture(Database.H2)) {
+      Durable durable =
+          fixture.start(
+              fixture
+                  .builder()
+                  .program("echo", SET, SET, (context, input) -> input)
+                  .program(
+                      "p",
+                      SET,
+                      SET,
+                      (context, input) -> {
+                        seen.add(List.copyOf(input));
+                        seen.add(List.copyOf(context.run("step", SET, SetOrderTest::months)));
+                        seen.add(List.copyOf(context.call("answer", LONG, SET).await()));
+                        return context.startChild("child", "echo", input, LONG, SET).await();
+                      }));
+      Handle<Set<Month>> handle = durable.run("e", "p", months(), LONG);
+      durable.resolve("e", "answer", MONTHS);
+
+      assertThat(handle.get(PATIENCE)).containsExactlyElementsOf(MONTHS);
+      assertThat(seen).containsOnly(MONTHS);
+      assertThat(fixture.problems).isEmpty();
+    }
+  }
+
+  @Test
+  void a_lost_order_halts_only_a_replay_that_comes_to_another_element() throws Exception {
+    List<Month> sent = new CopyOnWriteArrayList<>();
+    Shuffled.ORDER.set(MONTHS);
+    try (Fixture fixture = new Fixture(Database.H2)) {
+      Durable durable =
+          fixture.start(
+              fixture
+                  .builder()
+                  .program(
+                      "p",
+                      Shuffled.class,
+                      String.class,
+                      (context, input) -> {
+                        boolean sorts = context.id().equals("sorted");
+                        for (Month month :
+                            sorts ? EnumSet.copyOf(input.months()) : input.months()) {
+                          context.run("send", Boolean.class, () -> sent.add(month));
+                          if (month == Month.JULY) {
+                            context.call("go on", LONG, String.class).await();
+                          }
+                        }
+                        return "sent";
+                      }));
+      Handle<String> loop = durable.run("loop", "p", new Shuffled(Set.of()), LONG);
+      Handle<String> sorted = durable.run("sorted", "p", new Shuffled(Set.of()), LONG);
+      for (Handle<String> handle : List.of(loop, sorted)) {
+        Fixture.until(() -> handle.status().taskState() == TaskState.SUSPENDED);
+      }
+      assertThat(fixture.problems).isEmpty();
+      List<Month> other = new ArrayList<>(MONTHS);
+      Collections.swap(other, 0, 11);
+      Shuffled.ORDER.set(other);
+      sent.clear();
+
+      durable.resolve("loop", "go on", "yes");
+      Fixture.until(() -> loop.status().taskState() == TaskState.HALTED);
+      assertThat(loop.status().problem()).contains("step 1", "another element", "LinkedHashSet");
+      assertThat(sent).isEmpty();
+      durable.resolve("sorted", "go on", "yes");
+      assertThat(sorted.get(PATIENCE)).isEqualTo("sent");
+      assertThat(fixture.problems.peek()).hasMessageContaining("not keep the recorded order");
+    }
+  }
+
+  @Test
+  void the_copies_of_the_jdk_are_known_to_lose_the_order() {
+    try (Fixture fixture = new Fixture(Database.H2)) {
+      DurableBuilder settings = fixture.builder();
+      String text = "{\"words\":[\"" + String.join("\",\"", WORDS) + "\"]}";
+      Object value = settings.values.read("it", text, Copied.class);
+
+      new OrderGuard(settings, "p").read("it", text, value, Copied.class);
+
+      assertThat(fixture.problems).singleElement().isInstanceOf(ValueException.class);
+    }
+  }
+}
