@@ -114,6 +114,9 @@
     <tests.left.out.tlc>| newer-tlc</tests.left.out.tlc>
     <tests.only/>
 
+    <!-- Tests that cost too much for every build. The profiles ci, long and one-protocol run them, and so does -Dtest=NAME. -->
+    <tests.left.out.ci>| ci</tests.left.out.ci>
+
     <!-- Compiler and programs run on the JDK that is found; the profile one-jdk changes that. -->
     <jdk.of.maven>Never</jdk.of.maven>
     <compiler.forks>true</compiler.forks>
@@ -124,7 +127,7 @@
 
     <!-- A test that hangs shows all threads and is interrupted; JVMs whose tests do not end are killed after these seconds. -->
     <tests.timeout>10 m</tests.timeout>
-    <surefire.timeout>1200</surefire.timeout>
+    <surefire.timeout>3600</surefire.timeout>
 
     <!-- A build checks Javadoc comments with the compiler; the profile long also makes the pages. -->
     <javadoc.phase>none</javadoc.phase>
@@ -141,9 +144,9 @@
     <!--
       Of the tests' JVM. TLC keeps fingerprints outside of the heap with sun.misc.Unsafe: JDK 24 and newer warn of that
       unless told so, JDK 21 does not know the option. Each copy of TLC's classes is compiled anew, so that the optimizing
-      compiler costs most tests more than it saves.
+      compiler costs most tests more than it saves. Without it the JVM keeps only 48 MB of compiled code, unless told otherwise.
     -->
-    <argLine>-Xms768m -Xmx3g -XX:MetaspaceSize=256m -XX:+UseSerialGC ${tests.jit} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off --sun-misc-unsafe-memory-access=allow</argLine>
+    <argLine>-Xms768m -Xmx3g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -XX:+UseSerialGC ${tests.jit} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off --sun-misc-unsafe-memory-access=allow</argLine>
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <!-- For JVMs that work for minutes: the optimizing compiler, as the launcher restrains it (docs/decisions/0009-launcher.md). -->
     <jit.restrained>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-DoEscapeAnalysis -XX:TypeProfileLevel=0 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0 -XX:Tier4BackEdgeThreshold=2000000000 -XX:CompileCommand=quiet -XX:CompileCommand=MaxNodeLimit,tla2sany.*::*,300</jit.restrained>
@@ -156,7 +159,8 @@
     <lint.phase>none</lint.phase>
     <lint.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Spec</lint.errorprone>
 
-    <!-- Formatting is checked; `mvn -q -N verify -Dformat` applies it (docs/decisions/0004-formatting.md). -->
+    <!-- The profiles ci and long check the format of Java; `mvn -q -N verify -Dformat` applies it (docs/decisions/0004-formatting.md). -->
+    <format.java.skip>true</format.java.skip>
     <format.java.mode>--dry-run</format.java.mode>
   </properties>
 
@@ -531,7 +535,7 @@
             <argLine>${argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <groups>${tests.only}</groups>
-            <excludedGroups>${tests.left.out}${tests.left.out.tlc}</excludedGroups>
+            <excludedGroups>${tests.left.out}${tests.left.out.tlc}${tests.left.out.ci}</excludedGroups>
             <systemPropertyVariables>
               <!-- No logging binding in tests, and no warning about that. -->
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
@@ -768,6 +772,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${format.java.skip}</skip>
               <target>
                 <delete file="${project.build.directory}/java-format.txt"/>
                 <pathconvert property="format.java.files" pathsep="${line.separator}">
@@ -792,6 +797,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${format.java.skip}</skip>
               <target>
                 <loadfile property="format.java.report" srcFile="${project.build.directory}/java-format.txt" quiet="true"/>
                 <fail if="format.java.report">These Java files are not formatted:
@@ -814,6 +820,7 @@ Run `mvn -q -N verify -Dformat`.</fail>
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${format.java.skip}</skip>
               <executable>${java.command}</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -856,6 +863,7 @@ Run `mvn -q -N verify -Dformat`.</fail>
               </includes>
               <excludes>
                 <exclude>**/target/**</exclude>
+                <exclude>.ci/node_modules/**</exclude>
               </excludes>
               <trimTrailingWhitespace/>
               <endWithNewline/>
@@ -1190,7 +1198,22 @@ Run `mvn -q -N verify -Dformat`.</fail>
         <lint.option>${lint.errorprone}</lint.option>
         <lint.phase>initialize</lint.phase>
         <lockstep.level>ci</lockstep.level>
-        <surefire.timeout>3600</surefire.timeout>
+        <tests.left.out.ci/>
+        <format.java.skip>false</format.java.skip>
+        <tests.timeout>30 m</tests.timeout>
+        <surefire.timeout>10800</surefire.timeout>
+      </properties>
+    </profile>
+    <!-- A test that is asked for by name runs even if it has the tag "ci". -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.left.out.ci/>
       </properties>
     </profile>
     <!-- Only the tests with the tag "protocol", which then get only this protocol, and the unit tests of the cores. -->
@@ -1203,6 +1226,7 @@ Run `mvn -q -N verify -Dformat`.</fail>
       </activation>
       <properties>
         <tests.only>protocol</tests.only>
+        <tests.left.out.ci/>
         <tests.left.out>external | browser</tests.left.out>
         <lockstep.level>long</lockstep.level>
         <lockstep.events>3000</lockstep.events>
@@ -1220,6 +1244,8 @@ Run `mvn -q -N verify -Dformat`.</fail>
         <lint.option>${lint.errorprone}</lint.option>
         <lint.phase>initialize</lint.phase>
         <tests.left.out>external | browser</tests.left.out>
+        <tests.left.out.ci/>
+        <format.java.skip>false</format.java.skip>
         <javadoc.phase>verify</javadoc.phase>
         <lockstep.level>long</lockstep.level>
         <lockstep.events>3000</lockstep.events>
@@ -1244,6 +1270,7 @@ Run `mvn -q -N verify -Dformat`.</fail>
       </activation>
       <properties>
         <format.java.mode>--replace</format.java.mode>
+        <format.java.skip>false</format.java.skip>
       </properties>
       <build>
         <plugins>

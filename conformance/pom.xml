@@ -16,7 +16,7 @@
 
   <properties>
     <module.name>dev.lockstep.conformance</module.name>
-    <tests.jvms>2</tests.jvms>
+    <!-- One JVM, for a second one would compile the same code again. The long tests use all cores by themselves. -->
     <tests.jit>${jit.restrained}</tests.jit>
   </properties>
 
@@ -50,6 +50,7 @@
       <!-- TLC works for hours here, and needs a fifth less time if the optimizing compiler is not restrained. -->
       <id>long</id>
       <properties>
+        <tests.jvms>2</tests.jvms>
         <tests.jit>-XX:+TieredCompilation</tests.jit>
       </properties>
     </profile>

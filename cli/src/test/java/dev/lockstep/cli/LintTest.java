@@ -52,7 +52,7 @@ class LintTest {
   void a_new_file_that_is_not_formatted_is_found() throws Exception {
     Files.writeString(clone.resolve(SOURCES + "Wrong.java"), WRONG.replace("  ", " "));
 
-    assertThat(OtherProcess.run(folder, clone, OtherProcess.maven("-N", "verify"), 1))
+    assertThat(OtherProcess.run(folder, clone, OtherProcess.maven("-N", "verify", "-Pci"), 1))
         .contains("These Java files are not formatted", "Wrong.java");
   }
 }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ class ProcessTest {
   @TempDir Path folder;
 
   @Test
+  @Tag("ci")
   void who_ends_a_comparison_gets_the_verdict_so_far_and_can_go_on() throws Exception {
     String checkpoint = folder.resolve("full.json").toString();
     Process comparing =
@@ -82,6 +84,7 @@ class ProcessTest {
 
   @Test
   @Timeout(180)
+  @Tag("ci")
   void a_budget_ends_the_wait_for_a_silent_pipe_and_a_violation_stays() throws Exception {
     Path wrong =
         Files.writeString(
@@ -110,6 +113,7 @@ class ProcessTest {
 
   @Test
   @Timeout(180)
+  @Tag("ci")
   void a_budget_ends_a_validation_whose_spec_never_loads() throws Exception {
     Path spec =
         spec(
@@ -167,6 +171,7 @@ class ProcessTest {
 
   @Test
   @Timeout(180)
+  @Tag("ci")
   void a_check_that_is_ended_while_tlc_looks_for_the_counterexample_is_violated() throws Exception {
     // TLC comes to the second choice only when it lists all steps, to print the first.
     Path spec =
@@ -189,6 +194,7 @@ class ProcessTest {
 
   @Test
   @Timeout(180)
+  @Tag("ci")
   void a_simulation_that_is_ended_while_it_shrinks_shows_its_violation() throws Exception {
     Process simulating =
         start(
@@ -210,6 +216,7 @@ class ProcessTest {
 
   @Test
   @Timeout(180)
+  @Tag("ci")
   void a_budget_ends_a_pattern_that_backtracks() throws Exception {
     // It reads no letter meanwhile. Otherwise a fast machine reaches the limit of steps first.
     Path mapping =
@@ -238,6 +245,7 @@ class ProcessTest {
 
   @Test
   @Timeout(180)
+  @Tag("ci")
   void a_command_that_never_answers_does_not_outlive_drive() throws Exception {
     Process driving =
         start("drive", "--format=json", "--spec=" + spec("Next == x' = x\n"), "--", "sleep", "170");

@@ -22,8 +22,11 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A {@link Spec} gives the same answers with Lockstep's evaluator as with TLC's. */
+@Execution(ExecutionMode.CONCURRENT)
 final class EvaluatorsTest {
 
   private static final long SEED = 1;

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,7 @@ class ResumedComparisonTest {
   }
 
   @Test
+  @Tag("ci")
   void it_can_be_interrupted_again_and_again_and_finds_the_same_divergence() throws Exception {
     Cluster<Message> wrong = mutant("restart-without-log");
     ComparisonReport whole = compare(wrong, ComparisonOptions.DEFAULT);
@@ -187,6 +189,7 @@ class ResumedComparisonTest {
   }
 
   @Test
+  @Tag("ci")
   void a_symmetric_model_is_gone_on_with_as_well() throws Exception {
     try (LoadedModel<Message> large =
         LoadedModel.load(files, PROTOCOL.model("large"), new TwoPhaseCommitBinding())) {

@@ -12,6 +12,7 @@ import dev.lockstep.testing.ProtocolTest;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class WalkTest {
 
   @ParameterizedTest
   @CsvSource({"never-asks, the code does not take it", "restart-without-log, in the code and"})
+  @Tag("ci")
   void wrong_code_is_found(String mutant, String words) throws Exception {
     Catalog catalog = Catalog.load();
     try (SpecFiles files = catalog.extract(catalog.protocol("two-phase-commit"))) {

@@ -13,6 +13,7 @@ import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.testing.ProtocolTest;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.waiting.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class MutantsDrivenTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Waiting.LIMIT;
 
   /** Parts of the models called {@code small}. */
   private static final String THREE_PROCESSES = "CONSTANT Process = {p1, p2, p3}";
@@ -45,6 +46,7 @@ class MutantsDrivenTest {
 
   /** One participant is enough for all but the mutants that treat several differently. */
   @ProtocolTest(of = "two-phase-commit")
+  @Tag("ci")
   void the_code_of_two_phase_commit_holds_and_every_mutant_is_found(String protocol)
       throws Exception {
     List<String> missed = missed(protocol, TWO, ONE);

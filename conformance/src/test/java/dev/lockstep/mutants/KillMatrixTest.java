@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -41,6 +42,7 @@ class KillMatrixTest {
   }
 
   @ProtocolTest(from = Level.LONG)
+  @Tag("ci")
   void every_mutant_is_killed_and_the_control_survives(String name) throws Exception {
     killed(MutantSet.of(name).orElseThrow());
   }
@@ -74,6 +76,7 @@ class KillMatrixTest {
   }
 
   @Test
+  @Tag("ci")
   void broken_promises_fall_to_the_invariants_and_mere_differences_do_not() throws Exception {
     SequencedMap<String, String> expected = new LinkedHashMap<>();
     expected.put("commit-on-some-votes", "CommitOnlyIfAllVotedYes");

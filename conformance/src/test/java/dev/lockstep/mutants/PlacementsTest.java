@@ -22,6 +22,7 @@ import dev.lockstep.testing.ProtocolTest.Having;
 import dev.lockstep.tlc.SpecException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -35,6 +36,7 @@ class PlacementsTest {
 
   /** In every model, or else in the smallest one in which the fault has an effect. */
   @ProtocolTest(having = Having.SHARED_FAULTS, from = Level.LONG)
+  @Tag("ci")
   void a_fault_in_spec_and_code_is_not_seen_by_the_comparison(String protocol) throws Exception {
     KillLayer comparison = Level.current() == Level.LONG ? new ComparisonLayer() : new InOneModel();
     KillMatrix matrix = both(MutantSet.of(protocol).orElseThrow(), List.of(comparison));
@@ -69,6 +71,7 @@ class PlacementsTest {
   }
 
   @Test
+  @Tag("ci")
   void a_fault_in_spec_and_code_is_seen_by_properties() throws Exception {
     KillMatrix matrix =
         both(MutantSet.of("failure-classes").orElseThrow(), List.of(new TlcLayer()));

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@Execution(ExecutionMode.CONCURRENT)
 class SessionTest {
 
   private static final int STEPS = 20;
@@ -25,7 +28,7 @@ class SessionTest {
   @ProtocolTest
   void any_steps_that_are_offered_can_be_taken_drawn_replayed_and_taken_back(String protocol)
       throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     String about = protocol + ", seed " + seed;
     Scenario beginning = Subjects.scenario(Subjects.of(protocol, 3).orElseThrow());

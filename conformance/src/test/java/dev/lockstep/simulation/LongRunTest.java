@@ -32,6 +32,7 @@ class LongRunTest {
   }
 
   @Test
+  @Tag("ci")
   void a_run_goes_on_for_as_many_steps_as_asked_and_is_a_behaviour_of_the_spec() throws Exception {
     Subject<?> subject = subject("raft-snapshot");
     Recording<?> recording =
@@ -78,6 +79,7 @@ class LongRunTest {
   }
 
   @Test
+  @Tag("ci")
   void a_cluster_that_is_dead_after_a_while_is_found() {
     isFoundDead(3);
   }

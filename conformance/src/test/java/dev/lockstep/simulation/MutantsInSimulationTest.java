@@ -16,6 +16,7 @@ import dev.lockstep.mutants.KillLayer;
 import dev.lockstep.mutants.KillMatrix;
 import dev.lockstep.testing.ProtocolTest;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MutantsInSimulationTest {
@@ -43,6 +44,7 @@ class MutantsInSimulationTest {
   }
 
   @ProtocolTest(of = "two-phase-commit")
+  @Tag("ci")
   void validated_logs_find_every_mutant_that_does_what_the_spec_does_not(String protocol)
       throws Exception {
     KillMatrix matrix = matrix(protocol, TraceLayer.ofModels(SEED, 300, Long.MAX_VALUE));

@@ -37,6 +37,7 @@ class SentMessagesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"paxos", "two-phase-commit"})
+  @Tag("ci")
   void the_right_core_holds(String protocol) throws Exception {
     check(protocol, Verdict.HOLDS, "");
   }

@@ -7,7 +7,6 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.causality.MergedRuns;
 import dev.lockstep.causality.Order;
 import dev.lockstep.search.SearchOptions;
-import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.Verdict;
@@ -35,25 +34,31 @@ class SimulatedLogsTest {
   /** After so many events no further run begins. */
   private static final long EVENTS = Long.getLong("lockstep.events", 1_000);
 
-  @TempDir Path folder;
-
-  @ProtocolTest(from = Level.QUICK)
-  void every_simulated_log_is_a_behaviour_of_the_plain_spec(String protocol) throws Exception {
+  /** The three checks share one loaded spec, because loading costs as much as checking. */
+  @ProtocolTest
+  void simulated_logs_are_behaviours_of_the_plain_spec(String protocol, @TempDir Path folder)
+      throws Exception {
     Subject<?> subject = Subjects.of(protocol, 3).orElseThrow();
+    Simulation<?> simulation = new Simulation<>(subject, Faults.DEFAULT);
+    int runs = runs(simulation, 300);
+    Catalog catalog = Catalog.load();
+
+    try (SpecFiles files = catalog.extract(catalog.protocol(protocol));
+        Spec spec = Spec.load(files.spec(Subjects.constants(subject)))) {
+      checkOneLogPerRun(spec, simulation, runs, Files.createDirectory(folder.resolve("runs")));
+      checkOtherOrdersOfTheClocks(spec, simulation, Math.min(runs, 60));
+      checkOneLogPerNode(
+          spec, simulation, Math.min(runs, 30), Files.createDirectory(folder.resolve("nodes")));
+    }
+  }
+
+  private static void checkOneLogPerRun(Spec spec, Simulation<?> simulation, int runs, Path folder)
+      throws Exception {
     Summary<?> summary =
-        new Campaign<>(
-                new Simulation<>(subject, Faults.DEFAULT),
-                SEED,
-                0,
-                runs(subject, 300),
-                2,
-                Optional.of(folder))
-            .run(done -> {});
+        new Campaign<>(simulation, SEED, 0, runs, 2, Optional.of(folder)).run(done -> {});
     long events = 0;
 
-    try (SpecFiles files = files(protocol);
-        Spec spec = load(files, subject);
-        var logs = Files.list(folder)) {
+    try (var logs = Files.list(folder)) {
       Validator validator = new Validator(spec, SearchOptions.DEFAULT);
       for (Path log : logs.sorted().toList()) {
         try (TraceReader reader = TraceReader.open(log)) {
@@ -70,71 +75,57 @@ class SimulatedLogsTest {
     assertThat(events).isEqualTo(summary.steps());
   }
 
-  @ProtocolTest
-  void every_order_of_the_events_that_follows_the_clocks_is_a_behaviour_of_the_spec(String protocol)
+  /** Every order of the events that follows the clocks is a behaviour of the spec. */
+  private static void checkOtherOrdersOfTheClocks(Spec spec, Simulation<?> simulation, int runs)
       throws Exception {
-    Subject<?> subject = Subjects.of(protocol, 3).orElseThrow();
-
-    try (SpecFiles files = files(protocol);
-        Spec spec = load(files, subject)) {
-      Validator validator = new Validator(spec, SearchOptions.DEFAULT);
-      int runs = runs(subject, 60);
-      for (int run = 0; run < runs; run++) {
-        Recording<?> recording = new Simulation<>(subject, Faults.DEFAULT).record(SEED, run);
-        for (Comparator<TraceEvent> ties : List.of(byNode(), byNode().reversed())) {
-          Validation validation = validate(validator, sorted(recording, ties));
-          assertThat(validation.verdict())
-              .as("run %d of seed %d: %s", run, SEED, validation.stopped())
-              .isEqualTo(Verdict.HOLDS);
-        }
+    Validator validator = new Validator(spec, SearchOptions.DEFAULT);
+    for (int run = 0; run < runs; run++) {
+      Recording<?> recording = simulation.record(SEED, run);
+      for (Comparator<TraceEvent> ties : List.of(byNode(), byNode().reversed())) {
+        Validation validation = validate(validator, sorted(recording, ties));
+        assertThat(validation.verdict())
+            .as("run %d of seed %d: %s", run, SEED, validation.stopped())
+            .isEqualTo(Verdict.HOLDS);
       }
     }
   }
 
-  @ProtocolTest
-  void the_logs_of_the_nodes_of_a_run_are_one_run_in_the_order_of_their_clocks(String protocol)
+  /** The logs of the nodes of a run are one run in the order of their clocks. */
+  private static void checkOneLogPerNode(Spec spec, Simulation<?> simulation, int runs, Path folder)
       throws Exception {
-    Subject<?> subject = Subjects.of(protocol, 3).orElseThrow();
-    int runs = runs(subject, 30);
-    Campaign<?> campaign =
-        new Campaign<>(
-            new Simulation<>(subject, Faults.DEFAULT), SEED, 0, runs, 2, Optional.of(folder), true);
+    Campaign<?> campaign = new Campaign<>(simulation, SEED, 0, runs, 2, Optional.of(folder), true);
     Summary<?> summary = campaign.run(done -> {});
     long events = 0;
 
-    try (SpecFiles files = files(protocol);
-        Spec spec = load(files, subject)) {
-      Validator validator = new Validator(spec, SearchOptions.DEFAULT);
-      for (int run = 0; run < runs; run++) {
-        List<TraceSource> logs = new ArrayList<>();
-        try (var found =
-            Files.newDirectoryStream(
-                folder, String.valueOf(campaign.file(folder, run).getFileName()))) {
-          for (Path log : found) {
-            logs.add(TraceReader.open(log));
-          }
+    Validator validator = new Validator(spec, SearchOptions.DEFAULT);
+    for (int run = 0; run < runs; run++) {
+      List<TraceSource> logs = new ArrayList<>();
+      try (var found =
+          Files.newDirectoryStream(
+              folder, String.valueOf(campaign.file(folder, run).getFileName()))) {
+        for (Path log : found) {
+          logs.add(TraceReader.open(log));
         }
-        MergedRuns merged = new MergedRuns(logs, Order.AUTO, false);
-        TraceHeader header = merged.nextRun().orElseThrow();
-        Validation validation = validator.validate(merged.logs(), header, merged::schedule);
-        for (TraceSource log : logs) {
-          log.close();
-        }
-        assertThat(validation.verdict())
-            .as("run %d: %s", run, validation.stopped())
-            .isEqualTo(Verdict.HOLDS);
-        // The log of a single node is in order already.
-        assertThat(merged.order()).isEqualTo(logs.size() == 1 ? Order.LOGS : Order.LAMPORT);
-        events += validation.matched();
       }
+      MergedRuns merged = new MergedRuns(logs, Order.AUTO, false);
+      TraceHeader header = merged.nextRun().orElseThrow();
+      Validation validation = validator.validate(merged.logs(), header, merged::schedule);
+      for (TraceSource log : logs) {
+        log.close();
+      }
+      assertThat(validation.verdict())
+          .as("run %d: %s", run, validation.stopped())
+          .isEqualTo(Verdict.HOLDS);
+      // The log of a single node is in order already.
+      assertThat(merged.order()).isEqualTo(logs.size() == 1 ? Order.LOGS : Order.LAMPORT);
+      events += validation.matched();
     }
 
     assertThat(events).isEqualTo(summary.steps());
   }
 
   /** Returns how many runs have enough events together, but no more than {@code most}. */
-  private static int runs(Subject<?> subject, int most) {
-    Simulation<?> simulation = new Simulation<>(subject, Faults.DEFAULT);
+  private static int runs(Simulation<?> simulation, int most) {
     int runs = 0;
     for (long events = 0; events < EVENTS && runs < most; runs++) {
       events += simulation.run(SEED, runs).steps();
@@ -157,14 +148,5 @@ class SimulatedLogsTest {
   private static Validation validate(Validator validator, Recording<?> recording) throws Exception {
     RecordedSource source = new RecordedSource(recording);
     return validator.validate(source, source.nextRun().orElseThrow());
-  }
-
-  private static SpecFiles files(String protocol) {
-    Catalog catalog = Catalog.load();
-    return catalog.extract(catalog.protocol(protocol));
-  }
-
-  private static Spec load(SpecFiles files, Subject<?> subject) throws Exception {
-    return Spec.load(files.spec(Subjects.constants(subject)));
   }
 }

@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,7 @@ class LatitudeTest {
     "quorum-register, small, {}, 60, 578",
     "two-phase-commit, small, {}, 12960, 96481"
   })
+  @Tag("ci")
   void a_model_stays_safe_with_the_latitude(
       String name,
       String modelName,

@@ -28,12 +28,12 @@ class PinnedModelsTest {
   /** The models that our engine leaves to TLC, each as its protocol and its name. */
   private static final Set<String> LEFT_TO_TLC = Set.of();
 
-  @ProtocolTest(having = Having.SPEC, from = Level.QUICK)
+  @ProtocolTest(having = Having.SPEC)
   void our_engine_finds_every_model_as_pinned(String name) throws Exception {
     check(name, Level.current(), Engine.AUTO);
   }
 
-  @ProtocolTest(having = Having.SPEC, from = Level.QUICK)
+  @ProtocolTest(having = Having.SPEC)
   void tlc_finds_every_model_as_pinned(String name) throws Exception {
     check(name, Level.current() == Level.LONG ? Level.LONG : Level.QUICK, Engine.TLC);
   }

@@ -24,12 +24,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The mutants of a spec have the violations and errors that the pinned models lack. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class SpecMutantsOnBothEnginesTest {
 
   /** A mutant can have infinitely many states, of growing size. */

@@ -2,22 +2,19 @@ package dev.lockstep.history;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Runs a check of random histories: a given number of them, or, with {@code
  * -Dlockstep.histories.seconds=N}, as many as there are in that time, and then says how many. The
- * seed of the first is {@code -Dlockstep.histories.seed=N}, or else 1, and random in a run by time;
- * the others count up from it.
+ * seed of the first is {@code -Dlockstep.histories.seed=N}, or else the seed of the build; the
+ * others count up from it.
  */
 public final class Cases {
 
   private static final long SECONDS = Long.getLong("lockstep.histories.seconds", 0);
-  private static final long SEED =
-      Long.getLong(
-          "lockstep.histories.seed", SECONDS > 0 ? new Random().nextInt(1_000_000_000) : 1);
+  private static final long SEED = Long.getLong("lockstep.histories.seed", Long.getLong("seed", 1));
 
   private Cases() {}
 

@@ -15,6 +15,7 @@ import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.waiting.Waiting;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ class PythonExampleTest {
   private static final String TWO = "{rm1, rm2}";
 
   private static final Duration START = Duration.ofMinutes(2);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Waiting.LIMIT;
 
   static Stream<List<String>> interpreters() {
     List<List<String>> interpreters = new ArrayList<>();
@@ -90,6 +91,7 @@ class PythonExampleTest {
   }
 
   @Test
+  @Tag("ci")
   void a_vote_that_is_changed_is_found_by_what_the_spec_forbids() throws Exception {
     findsTheChangedVote(quickest(), "{rm1}");
   }

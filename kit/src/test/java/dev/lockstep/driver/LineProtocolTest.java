@@ -7,18 +7,20 @@ import dev.lockstep.driver.Finding.Kind;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.Scenario;
+import dev.lockstep.waiting.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that speak the line protocol, well and badly; each is a few lines of shell. */
 class LineProtocolTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Waiting.LIMIT;
 
   @TempDir Path directory;
 
@@ -71,6 +73,7 @@ class LineProtocolTest {
   }
 
   @Test
+  @Tag("ci")
   void each_path_can_have_a_process_of_its_own() throws Exception {
     CommandLine command =
         CommandLine.of(List.of("sh", "-c", lamp(HELLO, TURN_OFF))).within(PATIENCE, PATIENCE);
@@ -238,6 +241,7 @@ class LineProtocolTest {
   }
 
   @Test
+  @Tag("ci")
   void a_command_that_does_not_quit_is_ended() throws Exception {
     Path pid = directory.resolve("pid");
     String script = "echo $$ > " + pid + "\n" + lamp(HELLO, TURN_OFF).replace("exit 0", ":");

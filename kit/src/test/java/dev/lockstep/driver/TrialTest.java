@@ -9,6 +9,7 @@ import dev.lockstep.driver.Finding.Kind;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.Scenario;
+import dev.lockstep.waiting.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TrialTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Waiting.LIMIT;
 
   @TempDir Path directory;
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.parts.CausalBuffer.Stamped;
 import dev.lockstep.parts.MultiVersionStore.Level;
+import dev.lockstep.waiting.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,9 +165,7 @@ class ArraysInValuesTest {
         first.lock(isChanged ? page : page.clone(), EXCLUSIVE);
         page[0] = (byte) (isChanged ? 2 : 1);
         new Thread(waiting).start();
-        while (!second.isWaiting() && !waiting.isDone()) {
-          Thread.sleep(1);
-        }
+        Waiting.until(() -> second.isWaiting() || waiting.isDone());
         assertThat(first.tryLock(page, EXCLUSIVE, Duration.ZERO)).isTrue();
       }
       assertThat(waiting.get()).isTrue();

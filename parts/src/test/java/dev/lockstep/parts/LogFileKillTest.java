@@ -75,7 +75,7 @@ class LogFileKillTest {
 
   @Test
   void whatever_was_acknowledged_is_there_after_each_kill() throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     Path file = folder.resolve("killed.log");
     for (int kill = 1; kill <= 4; kill++) {

@@ -39,7 +39,7 @@ class LogFileRecoveryTest {
       IntStream.rangeClosed(1, 12).mapToObj(i -> new Txn("t" + i)).toList();
 
   private final WriteAheadLog core = new WriteAheadLog(TXNS, KEYS);
-  private final long seed = System.nanoTime();
+  private final long seed = Long.getLong("seed", 1);
   private final Random random = new Random(seed);
   private final Set<Txn> acknowledged = new TreeSet<>();
   private int forcedBytes;

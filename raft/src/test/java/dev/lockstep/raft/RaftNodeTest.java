@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ final class RaftNodeTest {
   }
 
   @Test
+  @Tag("ci")
   void with_tls_only_a_nodes_own_certificate_makes_it_a_member() throws Exception {
     Authority authority = new Authority(folder);
     RaftNode a = start(builder("a").members(members("a")).tls(authority.node("test", "a")));

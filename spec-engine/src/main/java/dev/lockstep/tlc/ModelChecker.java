@@ -36,6 +36,9 @@ public final class ModelChecker {
   /** How long a run that was asked to end may still take before nobody waits for it any more. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
+  /** Short, because the user waits for the error, and a world that is dropped only costs time. */
+  private static final Duration GRACE_AFTER_ERROR = Duration.ofMillis(100);
+
   /** However small the budget, a spec that loads as fast as most gets to its first states. */
   private static final Duration LOADING_GRACE = Duration.ofSeconds(3);
 
@@ -490,11 +493,20 @@ public final class ModelChecker {
       }
       Run run = loaded.get();
       Attempt attempt = new Attempt(run, options, start, needsTlc);
-      Result result = attempt.complete(attempt.await());
+      Result result;
+      try {
+        result = attempt.complete(attempt.await());
+      } catch (SpecException e) {
+        // An error in the spec ends a run as a violation does, and many mutants have one.
+        if (!(e.getCause() instanceof Error) && attempt.leavesNoThread(GRACE_AFTER_ERROR)) {
+          reusable.accept(world);
+        }
+        throw e;
+      }
       EngineResult found = attempt.attributed(run.with(result));
       Activity.note(activity -> activity.keep(found));
       if ((result.verdict() != Verdict.INCONCLUSIVE || run.cameToItsEnd())
-          && attempt.leavesNoThread()) {
+          && attempt.leavesNoThread(GRACE)) {
         reusable.accept(world);
       }
       return found;
@@ -641,11 +653,11 @@ public final class ModelChecker {
     }
 
     /** Waits for the threads of a run that is over; returns whether all of them have ended. */
-    boolean leavesNoThread() throws InterruptedException {
+    boolean leavesNoThread(Duration grace) throws InterruptedException {
       if (wasLeft) {
         return false;
       }
-      long end = System.nanoTime() + GRACE.toNanos();
+      long end = System.nanoTime() + grace.toNanos();
       Thread[] alive = new Thread[threads.activeCount() + 16];
       for (int i = 0, found = threads.enumerate(alive); i < found; i++) {
         alive[i].join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())));

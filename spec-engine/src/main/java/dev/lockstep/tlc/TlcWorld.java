@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * classes are loaded and compiled, which costs more than most checks.
  *
  * <p>Who takes a world has it alone. It is given back only after a run that came to its end by
- * itself, or a spec that was refused; any other is left to the garbage collector.
+ * itself, also with an error in the spec, or a spec that was refused; any other is left to the
+ * garbage collector.
  */
 final class TlcWorld {
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,6 +19,7 @@ class ReadmeTest {
 
   @ParameterizedTest
   @MethodSource("protocols")
+  @Tag("ci")
   void the_results_of_a_protocol_are_those_that_are_pinned(Protocol protocol) throws Exception {
     Path folder = Path.of("..", "specs", protocol.chapter(), protocol.name());
     Path file = folder.resolve(ResultsPage.FILE);

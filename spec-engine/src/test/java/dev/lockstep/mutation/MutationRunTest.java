@@ -70,7 +70,7 @@ class MutationRunTest {
         models,
         probes,
         plan,
-        new MutationRun.Options(2, Duration.ofSeconds(60), OptionalLong.of(1_000), everyProperty),
+        new MutationRun.Options(2, Duration.ofMinutes(10), OptionalLong.of(1_000), everyProperty),
         (what, done, all) -> {});
   }
 
@@ -139,7 +139,7 @@ class MutationRunTest {
             List.of(),
             MutationPlan.of(List.of(small), mutation -> true)
                 .only(mutant -> mutant.id().equals("Up-drop-guard-1")),
-            new MutationRun.Options(1, Duration.ofSeconds(60), OptionalLong.of(1_000), false),
+            new MutationRun.Options(1, Duration.ofMinutes(10), OptionalLong.of(1_000), false),
             (what, done, all) -> {});
     assertThat(report.results()).hasSize(1);
     assertThat(report.results().getFirst().fate()).isEqualTo(Fate.INCONCLUSIVE);

@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ class CheckpointTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"INVARIANT Tagged PROPERTY Returns", "PROPERTY Stays", "PROPERTY Trivial"})
+  @Tag("ci")
   void a_check_that_is_recovered_ends_as_one_that_was_never_broken(String config) throws Exception {
     SpecSource source = SearchFixture.grid(directory, SIZE, "SPECIFICATION Fair " + config);
     Result unbroken = ModelChecker.check(source, Options.deterministic());

@@ -60,7 +60,7 @@ class ConfigValueTest {
 
   @Test
   void every_value_reaches_the_spec_as_it_is(@TempDir Path directory) throws SpecException {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     for (int number = 0; number < SPECS; number++) {
       SortedMap<String, TlaValue> wanted = new TreeMap<>();

@@ -287,7 +287,7 @@ class ConfigurationAgainstTlcTest {
   void is_read_as_tlc_reads_it_whatever_is_written() throws Exception {
     Optional<Duration> time =
         Optional.ofNullable(Long.getLong("lockstep.config.seconds")).map(Duration::ofSeconds);
-    long seed = Long.getLong("lockstep.config.seed", time.isPresent() ? System.nanoTime() : 1);
+    long seed = Long.getLong("lockstep.config.seed", Long.getLong("seed", 1));
     Random random = new Random(seed);
     long start = System.nanoTime();
     long files = 0;

@@ -28,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ class DistributedTest {
   }
 
   @Test
+  @Tag("ci")
   void states_that_a_worker_took_with_it_are_looked_at_and_counted_once() throws Exception {
     SpecSource source =
         SearchFixture.grid(
@@ -98,6 +100,7 @@ class DistributedTest {
   }
 
   @Test
+  @Tag("ci")
   void a_worker_fits_the_modules_of_lockstep_to_the_spec_as_the_check_does() throws Exception {
     String text =
         """
@@ -119,6 +122,7 @@ class DistributedTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{}", "Nat"})
+  @Tag("ci")
   void a_state_that_cannot_be_sent_ends_the_check_with_the_reason(String first) throws Exception {
     Files.writeString(
         directory.resolve("Hidden.tla"),

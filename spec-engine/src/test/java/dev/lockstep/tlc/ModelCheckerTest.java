@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -281,6 +282,7 @@ class ModelCheckerTest {
   }
 
   @Test
+  @Tag("ci")
   void when_the_time_runs_out_the_result_is_inconclusive() throws Exception {
     Result result =
         check(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -190,6 +191,7 @@ final class TemporalPropertiesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"LOCKSTEP", "TLC"})
+  @Tag("ci")
   void fall_if_and_only_if_a_run_breaks_their_definition(Engine engine) throws Exception {
     for (int i = 0; i < TRIES; i++) {
       Random random = new Random(SEED + i);

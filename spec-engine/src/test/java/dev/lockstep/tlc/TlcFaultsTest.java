@@ -11,6 +11,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -73,6 +74,7 @@ class TlcFaultsTest extends SmallModels {
 
   @Test
   @Patch("KeySearch")
+  @Tag("ci")
   void each_key_of_a_large_function_is_found() throws Exception {
     areTrue(
         """
@@ -979,6 +981,7 @@ class TlcFaultsTest extends SmallModels {
 
   @Test
   @Patch("EndlessEvaluation")
+  @Tag("ci")
   void a_budget_ends_the_evaluation_of_a_constant() throws Exception {
     String model = "All == \\A a, b, c \\in 0 .. 99999 : a + b + c >= 0\nASSUME All";
     Options options = Options.deterministic().withBudget(Duration.ofSeconds(1));

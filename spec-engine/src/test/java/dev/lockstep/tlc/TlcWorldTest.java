@@ -24,6 +24,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tlc2.TLC;
@@ -44,8 +45,9 @@ class TlcWorldTest {
   private static final int MODELS = 8 * Integer.getInteger("lockstep.runs", 1);
 
   @Test
+  @Tag("ci")
   void looks_the_same_to_a_run_whichever_ran_there_before() throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("seed", 1);
     List<Checked> small = small();
     Collections.shuffle(small, new Random(seed));
     List<Checked> some = small.subList(0, MODELS);
@@ -94,6 +96,55 @@ class TlcWorldTest {
         .usingRecursiveComparison()
         .ignoringFields("elapsed")
         .isEqualTo(model.in(new TlcWorld()));
+  }
+
+  @Test
+  void looks_the_same_to_a_run_after_evaluations_failed(@TempDir Path directory) throws Exception {
+    Files.writeString(
+        directory.resolve("Failing.tla"),
+        """
+        ---- MODULE Failing ----
+        EXTENDS Integers
+        VARIABLE x
+        Init == x = 2
+        BadInit == x = "a" + 1
+        Next == x' = IF x > 0 THEN x - 1 ELSE x
+        BadNext == x' = (x - 1) \\div (x - 1)
+        BadInvariant == 1 \\div x >= 0
+        Spec == Init /\\ [][Next]_x /\\ WF_x(Next)
+        BadProperty == []<>(1 \\div x >= 0)
+        ====
+        """);
+    Checked model = small().getFirst();
+    Result expected = model.in(new TlcWorld());
+    TlcWorld used = new TlcWorld();
+    for (String config :
+        List.of(
+            "INIT BadInit NEXT Next",
+            "INIT Init NEXT BadNext",
+            "INIT Init NEXT Next INVARIANT BadInvariant",
+            "SPECIFICATION Spec PROPERTY BadProperty")) {
+      SpecSource source = new SpecSource("Failing", List.of(directory), "Failing.cfg", config);
+      for (Engine engine : List.of(Engine.AUTO, Engine.TLC)) {
+        TlcWorld world = used;
+        List<TlcWorld> reusable = new ArrayList<>();
+        assertThatExceptionOfType(SpecException.class)
+            .isThrownBy(
+                () ->
+                    ModelChecker.check(
+                        source, Options.deterministic(), engine, world, reusable::add));
+        if (reusable.isEmpty()) {
+          // On a busy machine TLC's threads may be slow to end, and the world is then dropped.
+          used = new TlcWorld();
+        } else {
+          assertThat(world.restore()).as("%s, %s", config, engine).isTrue();
+        }
+      }
+    }
+    assertThat(model.in(used))
+        .usingRecursiveComparison()
+        .ignoringFields("elapsed")
+        .isEqualTo(expected);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -28,6 +29,7 @@ class UnfinishedCheckTest extends SmallModels {
       """;
 
   @Test
+  @Tag("ci")
   void an_action_has_the_name_that_tlc_gives_it_if_another_one_never_ends() throws Exception {
     Result result =
         check(COUNTER + "Step == x' = x + 1\nNext == Step \\/ (Endless(x) /\\ x' = 0)", STEPS);
@@ -38,6 +40,7 @@ class UnfinishedCheckTest extends SmallModels {
   }
 
   @Test
+  @Tag("ci")
   void the_variables_are_shown_if_the_alias_never_ends() throws Exception {
     Result result =
         check(COUNTER + "Next == x' = x + 1\nShown == [e |-> Endless(x)]", STEPS + "ALIAS Shown");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.RandomExpressions.Expression;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>{@code -Dlockstep.values.tries=1000} makes a long run of it.
  */
+@Tag("ci")
 final class ValuesAgainstDefinitionsTest extends SmallModels {
 
   private static final int TRIES = Integer.getInteger("lockstep.values.tries", 8);

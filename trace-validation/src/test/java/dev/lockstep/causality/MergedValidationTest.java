@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs of several nodes against a spec, and against a search that tries every order. */
@@ -187,6 +188,7 @@ class MergedValidationTest {
   }
 
   @Test
+  @Tag("ci")
   void a_long_run_is_accepted_by_one_witness_and_what_stops_another_is_found() throws Exception {
     try (Spec spec = Chatter.load()) {
       List<List<TraceEvent>> logs = Chatter.logs(spec, new Random(1), 900, 4, true);

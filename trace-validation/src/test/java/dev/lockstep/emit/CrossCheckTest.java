@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class CrossCheckTest {
   private static final int LOGS = 60;
 
   @Property(tries = 1, edgeCases = EdgeCasesMode.NONE)
+  @Tag("ci")
   void both_engines_agree_on_drawn_logs_of_drawn_specs(@ForAll long seed) throws Exception {
     Path directory = Files.createTempDirectory("lockstep-cross-check");
     int held = 0;
@@ -180,6 +182,7 @@ class CrossCheckTest {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("ci")
   void the_command_of_the_readme_finds_the_behaviour(@TempDir Path directory) throws Exception {
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol("two-phase-commit");

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,6 +51,7 @@ class CorruptionTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("ci")
   void each_corrupted_run_fares_as_it_does_when_it_is_validated_by_itself(Walk.Detail detail)
       throws Exception {
     for (Spec spec :

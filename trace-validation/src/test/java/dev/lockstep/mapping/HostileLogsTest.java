@@ -246,6 +246,7 @@ class HostileLogsTest {
 
   @TestFactory
   @Timeout(600)
+  @Tag("ci")
   Stream<DynamicTest> hostile_values_do_no_harm() {
     return hostileValues(3);
   }

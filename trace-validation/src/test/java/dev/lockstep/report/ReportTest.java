@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -166,6 +167,7 @@ final class ReportTest {
   }
 
   @Test
+  @Tag("ci")
   void ten_thousand_events_are_a_few_megabytes() throws Exception {
     List<String> log = Relay.run(10_000, 1).lines();
 
@@ -177,6 +179,7 @@ final class ReportTest {
   }
 
   @Test
+  @Tag("ci")
   void of_a_long_run_the_last_steps_are_drawn_and_the_rest_is_counted() throws Exception {
     List<String> log = Relay.run(Report.MAX_STEPS + 500, 2).lines();
 

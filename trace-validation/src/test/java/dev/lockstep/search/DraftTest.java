@@ -147,6 +147,7 @@ class DraftTest {
   }
 
   @Example
+  @Tag("ci")
   void drafts_that_succeed_at_every_event_but_the_last_get_only_their_share() throws Exception {
     try (Spec spec =
         LockServer.load(

@@ -3,6 +3,7 @@ package dev.lockstep.symmetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.Interchangeable;
+import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,9 +36,11 @@ class InterchangeableTest {
         ====
         """
             .formatted(definitions, action));
-    return SymmetricSpec.load(
-            new SpecSource("M", List.of(directory), "M.cfg", "SPECIFICATION Spec\n" + config))
-        .interchangeable();
+    try (Spec spec =
+        SymmetricSpec.load(
+            new SpecSource("M", List.of(directory), "M.cfg", "SPECIFICATION Spec\n" + config))) {
+      return spec.interchangeable();
+    }
   }
 
   private void assertAllAlike(Interchangeable found) {

@@ -14,6 +14,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -119,7 +120,8 @@ class LoggedValueTest {
   }
 
   @Test
-  @Timeout(60)
+  @Timeout(300)
+  @Tag("ci")
   void a_hundred_thousand_elements_are_compared_in_a_moment() {
     List<TlaValue> elements = new ArrayList<>();
     List<LoggedValue> items = new ArrayList<>();

@@ -18,6 +18,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the writer writes, the reader reads, and the published schema allows. */
@@ -60,6 +61,7 @@ class TraceRoundTripTest {
   }
 
   @Property(tries = 150, edgeCases = EdgeCasesMode.NONE)
+  @Tag("ci")
   void what_is_written_is_valid_against_the_schema(
       @ForAll("headers") TraceHeader header, @ForAll("runs") List<TraceEvent> events)
       throws Exception {

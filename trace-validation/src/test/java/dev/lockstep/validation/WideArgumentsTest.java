@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,7 @@ class WideArgumentsTest {
   }
 
   @Test
+  @Tag("ci")
   void the_budget_ends_one_step_that_has_no_end_and_the_spec_stays_usable() throws Exception {
     try (Spec spec = load(MOVES)) {
       Validation open = validate(spec, Duration.ofMillis(100), "Move", "null,null,null");
@@ -169,6 +171,7 @@ class WideArgumentsTest {
   }
 
   @Test
+  @Tag("ci")
   void a_violation_stands_if_there_is_no_time_to_say_what_is_allowed() throws Exception {
     String endless = "(\\A a, b \\in Offset : a + 0 >= 0) /\\ end' = 0";
     try (Spec spec = load("Move(1, 2, 0) \\/ (" + endless + ")")) {

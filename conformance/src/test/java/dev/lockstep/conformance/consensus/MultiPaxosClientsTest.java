@@ -8,9 +8,11 @@ import dev.lockstep.simulation.Simulation;
 import dev.lockstep.simulation.Subject;
 import dev.lockstep.simulation.Subjects;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** That the histories of the right code hold is evidence only if those of wrong code do not. */
+@Tag("ci")
 class MultiPaxosClientsTest {
 
   private static final long SEED = 1;

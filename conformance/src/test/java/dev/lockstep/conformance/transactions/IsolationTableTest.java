@@ -20,8 +20,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The page of chapter 5 says what the histories of simulated runs show. */
+@Execution(ExecutionMode.CONCURRENT)
 class IsolationTableTest {
 
   private static final long SEED = 1;

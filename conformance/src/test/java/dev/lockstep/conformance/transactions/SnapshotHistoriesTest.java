@@ -16,8 +16,11 @@ import dev.lockstep.testing.ProtocolTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What the checker of histories, which knows no spec, says about simulated runs. */
+@Execution(ExecutionMode.CONCURRENT)
 class SnapshotHistoriesTest {
 
   private static final long SEED = 1;

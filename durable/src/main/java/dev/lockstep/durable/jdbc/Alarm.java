@@ -29,6 +29,16 @@ final class Alarm {
     }
   }
 
+  /** Returns whether a thread waits, and nobody has named a time since it last looked. */
+  boolean isAwaited() {
+    lock.lock();
+    try {
+      return lock.hasWaiters(isSet);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Waits until it rings, or a time has passed, and forgets the times that were named. */
   void await(Duration atMost) throws InterruptedException {
     long end = System.nanoTime() + Math.min(atMost.toNanos(), NEVER);

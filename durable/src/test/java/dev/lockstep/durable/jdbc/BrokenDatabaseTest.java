@@ -23,6 +23,7 @@ import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Connections that break, before a commit or after it. */
 @ParameterizedClass
 @MethodSource("dev.lockstep.durable.jdbc.Database#present")
+@Tag("ci")
 class BrokenDatabaseTest {
 
   private final Fixture fixture;
@@ -118,8 +120,8 @@ class BrokenDatabaseTest {
       String id = "flaky-" + i;
       Fixture.until(() -> isStarted(durable, id));
       Fixture.until(() -> isStarted(plain, "plain-" + id));
-      Fixture.until(() -> hasEnded(durable, id), Fixture.MUCH_PATIENCE);
-      Fixture.until(() -> hasEnded(durable, "plain-" + id), Fixture.MUCH_PATIENCE);
+      Fixture.until(() -> hasEnded(durable, id));
+      Fixture.until(() -> hasEnded(durable, "plain-" + id));
     }
     on.set(0);
     for (int i = 0; i < 3; i++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.durable.PromiseState;
+import dev.lockstep.waiting.Waiting;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.h2.tools.Server;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Processes that are killed with SIGKILL, wherever they are. The database is PostgreSQL, or a file
  * of H2 that this process serves.
  */
+@Tag("ci")
 class CrashTest {
 
   private static final int KILLS = Integer.getInteger("lockstep.runs", 1) > 1 ? 6 : 3;
@@ -107,11 +110,10 @@ class CrashTest {
           output.readLine();
           lines++;
         } else {
-          assertThat(worker.isAlive()).as("the worker is alive").isTrue();
-          TimeUnit.MILLISECONDS.sleep(1);
+          assertThat(worker.waitFor(1, TimeUnit.MILLISECONDS)).as("the worker has ended").isFalse();
         }
       }
-      TimeUnit.MILLISECONDS.sleep(delayMillis);
+      Waiting.injectDelay(Duration.ofMillis(delayMillis));
       return lines > steps;
     } finally {
       worker.destroyForcibly().waitFor();

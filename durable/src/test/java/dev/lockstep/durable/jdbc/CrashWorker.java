@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc;
 
+import dev.lockstep.waiting.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ final class CrashWorker {
                               StandardOpenOption.CREATE,
                               StandardOpenOption.APPEND);
                           System.out.println("step");
-                          Thread.sleep(5);
+                          Waiting.injectDelay(Duration.ofMillis(5));
                           return number;
                         }));
                 if (i % 4 == 0) {
@@ -62,7 +63,7 @@ final class CrashWorker {
             Integer.class,
             () -> {
               // So that most kills find something under way.
-              Thread.sleep(100 + input * 37L % 200);
+              Waiting.injectDelay(Duration.ofMillis(100 + input * 37L % 200));
               return input + 2;
             });
     context.transact(

@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -110,7 +111,8 @@ class DurableTest {
     Handle<String> handle = durable.run("o", "p", "done", LONG);
     Fixture.until(() -> runs.get() == 1);
     for (int i = 0; i < 5; i++) {
-      Thread.sleep(2);
+      Instant before = Instant.now();
+      Fixture.until(() -> Instant.now().isAfter(before.plusMillis(2)));
       durable.run("o", "p", "done", LONG);
     }
     goOn.countDown();
@@ -354,7 +356,8 @@ class DurableTest {
                       String.class,
                       () -> {
                         begun.countDown();
-                        Thread.sleep(PATIENCE.toMillis());
+                        // Only an interrupt ends this.
+                        new CountDownLatch(1).await();
                         return "interrupted";
                       });
                 })

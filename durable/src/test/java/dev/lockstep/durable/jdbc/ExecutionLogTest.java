@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -228,6 +229,7 @@ class ExecutionLogTest {
   }
 
   @Test
+  @Tag("ci")
   void a_log_that_leaves_out_or_changes_what_happened_is_no_run() throws Exception {
     Durable durable = fixture.start(fixture.runningStep("a", input -> "b"));
     assertThat(durable.<String>run("e", "p", "", LONG).get(Fixture.PATIENCE)).isEqualTo("b");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lockstep.waiting.Waiting;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -26,10 +27,10 @@ import org.h2.jdbcx.JdbcConnectionPool;
 final class Fixture implements AutoCloseable {
 
   static final Duration LONG = Duration.ofDays(7);
-  static final Duration PATIENCE = Duration.ofSeconds(20);
+  static final Duration PATIENCE = Waiting.LIMIT;
 
   /** For tests whose short leases end again and again if the machine is busy. */
-  static final Duration MUCH_PATIENCE = Duration.ofMinutes(2);
+  static final Duration MUCH_PATIENCE = PATIENCE.multipliedBy(2);
 
   final String url;
   final DataSource pool;
@@ -165,15 +166,12 @@ final class Fixture implements AutoCloseable {
 
   /** Waits until something is so. */
   static void until(BooleanSupplier condition) throws InterruptedException {
-    until(condition, PATIENCE);
+    Waiting.until(condition::getAsBoolean);
   }
 
-  static void until(BooleanSupplier condition, Duration atMost) throws InterruptedException {
-    long end = System.nanoTime() + atMost.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("in time").isLessThan(end);
-      Thread.sleep(5);
-    }
+  /** Waits until a process has looked for all the work that it was told of. */
+  static void untilIdle(Durable durable) throws InterruptedException {
+    until(durable.store().work()::isAwaited);
   }
 
   @Override

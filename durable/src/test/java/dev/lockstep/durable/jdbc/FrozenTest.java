@@ -17,11 +17,13 @@ import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wherever a process stands still, PostgreSQL takes its locks away after a while. */
+@Tag("ci")
 class FrozenTest {
 
   private final Fixture fixture = new Fixture(Database.POSTGRESQL);

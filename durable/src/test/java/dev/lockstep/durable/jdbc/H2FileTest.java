@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.lockstep.waiting.Waiting;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,9 +24,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class H2FileTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("ci")
   void what_a_caller_was_told_is_there_after_a_kill(boolean reopens) throws Exception {
     long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
@@ -148,9 +150,11 @@ class H2FileTest {
             begun.release();
             for (int more = 20; more > 0; more -= goesOn.get() ? 0 : 1) {
               statement.execute("INSERT INTO line VALUES (1)");
-              // It keeps an interrupt, and the file small.
-              LockSupport.parkNanos(5_000_000);
+              // This keeps the file small.
+              Waiting.injectDelay(Duration.ofMillis(5));
             }
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
           } finally {
             interrupted.add(Thread.interrupted());
           }
@@ -193,6 +197,7 @@ class H2FileTest {
   }
 
   @Test
+  @Tag("ci")
   void a_file_does_not_keep_a_chunk_for_each_commit() throws Exception {
     JdbcConnectionPool pool = JdbcConnectionPool.create(url("async:"), "", "");
     DurableProgram<Integer, Integer> program =

@@ -12,11 +12,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Executions with many children, answers or sleeps, whose journals are not read each time. */
+@Tag("ci")
 class LongJournalTest {
 
   private static final int FEW = Integer.getInteger("lockstep.runs", 1) > 1 ? 100 : 15;
@@ -80,7 +82,7 @@ class LongJournalTest {
   private static void awaitState(Fixture fixture, String id, TaskState state)
       throws InterruptedException {
     String sql = "SELECT task_state FROM durable_execution WHERE id = '" + id + "'";
-    Fixture.until(() -> fixture.text(sql).equals(state.name()), MUCH_PATIENCE);
+    Fixture.until(() -> fixture.text(sql).equals(state.name()));
   }
 
   @ParameterizedTest

@@ -68,7 +68,7 @@ class ManyTest {
     }
     for (int i = 0; i < EXECUTIONS; i++) {
       String id = "many-" + i;
-      Fixture.until(() -> called.contains(id), MUCH_PATIENCE);
+      Fixture.until(() -> called.contains(id));
       assertThat(processes.getFirst().resolve(id, "ask", 100).isNew()).isTrue();
     }
     for (int i = 0; i < EXECUTIONS; i++) {

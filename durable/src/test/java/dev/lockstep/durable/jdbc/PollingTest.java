@@ -38,6 +38,7 @@ class PollingTest {
   private final Database database;
   private final Fixture fixture;
   private final AtomicInteger statements = new AtomicInteger();
+  private final AtomicInteger attemptsToListen = new AtomicInteger();
 
   PollingTest(Database database) {
     this.database = database;
@@ -58,6 +59,9 @@ class PollingTest {
     return source(
         () -> {
           permits.acquire();
+          if (Thread.currentThread().getName().endsWith(" listens")) {
+            attemptsToListen.incrementAndGet();
+          }
           return telling(fixture.pool.getConnection(), "close", permits::release);
         });
   }
@@ -156,8 +160,8 @@ class PollingTest {
     Durable durable = fixture.start(builder);
     Durable unused = fixture.start(waiting().concurrency(0));
     Fixture.until(() -> !fixture.problems.isEmpty());
-    // Several attempts more.
-    Thread.sleep(HEARING.multipliedBy(4));
+    int attemptsBefore = attemptsToListen.get();
+    Fixture.until(() -> attemptsToListen.get() >= attemptsBefore + 3);
     assertThat(durable.isListening()).isFalse();
     assertThat(durable.<String>run("e", "p", "done", LONG).get(PATIENCE)).isEqualTo("done");
     connections.release(5);
@@ -209,7 +213,7 @@ class PollingTest {
     Handle<String> first = worker.run("first", "p", "first", LONG);
     Handle<String> second = client.run("second", "p", "second", LONG);
     // Let it come to rest, and then look once more.
-    Thread.sleep(300);
+    Fixture.untilIdle(worker);
     looks.drainPermits();
     worker.store().work().ringIn(0);
     isLooking.await();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariConfig;
+import dev.lockstep.waiting.Waiting;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -104,7 +105,7 @@ class PoolsTest {
     Durable durable = fixture.start(everything(fixture.on(pool)).polling(LONG));
     assertRuns(durable, "e");
     // The pool tests a connection that was not used for half a second.
-    Thread.sleep(600);
+    Waiting.injectDelay(Duration.ofMillis(600));
 
     assertThat(durable.status("e").hasEnded()).isTrue();
   }

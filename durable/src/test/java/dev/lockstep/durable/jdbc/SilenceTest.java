@@ -19,6 +19,7 @@ import java.util.function.IntFunction;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connections on which nothing comes any more, not even their end. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class SilenceTest {
 
   private final Fixture fixture = new Fixture(Database.POSTGRESQL);

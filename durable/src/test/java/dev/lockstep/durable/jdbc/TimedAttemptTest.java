@@ -21,6 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -231,6 +232,7 @@ class TimedAttemptTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("ci")
   void a_cancel_frees_the_place(Moment moment) throws IOException, InterruptedException {
     Durable durable = startedUntil(moment);
 
@@ -244,6 +246,7 @@ class TimedAttemptTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("ci")
   void so_does_the_loss_of_the_execution_by_another_process(Moment moment)
       throws IOException, InterruptedException {
     Durable durable = startedUntil(moment);
@@ -258,6 +261,7 @@ class TimedAttemptTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("ci")
   void a_process_that_closes_gives_the_execution_back(Moment moment)
       throws IOException, InterruptedException {
     Durable durable = startedUntil(moment);
@@ -272,6 +276,7 @@ class TimedAttemptTest {
   }
 
   @Test
+  @Tag("ci")
   void such_an_action_keeps_its_place_in_a_queue() throws InterruptedException {
     Durable durable = fixture.start(trying(this::ignoreInterrupts).queue("bank", 1, "p"));
     assertThat(durable.<String>run("e", "p", "", LONG).get(MUCH_PATIENCE)).isEqualTo(TIMEOUT);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.TaskState;
+import dev.lockstep.waiting.Waiting;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.h2.tools.Server;
@@ -44,6 +44,7 @@ class TortureTest {
   Path directory;
 
   @Test
+  @Tag("ci")
   void some_executions_lose_nothing() throws Exception {
     torture(60, 4, 1);
   }
@@ -89,10 +90,9 @@ class TortureTest {
             holdALock(pool, random.nextInt(from, i + 1));
           }
         }
-        while (heldBy(durable, name) == 0 && isAnyOpen(durable)) {
-          TimeUnit.MILLISECONDS.sleep(20);
-        }
-        TimeUnit.MILLISECONDS.sleep(random.nextInt(100));
+        String holder = name;
+        Waiting.until(() -> heldBy(durable, holder) > 0 || !isAnyOpen(durable));
+        Waiting.injectDelay(Duration.ofMillis(random.nextInt(100)));
         processes.get(victim).destroyForcibly().waitFor();
         interrupted += heldBy(durable, name) > 0 ? 1 : 0;
         if (h2 == null && kill % (kills / restarts) == 0) {
@@ -183,7 +183,7 @@ class TortureTest {
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
       statement.execute("SELECT id FROM durable_execution WHERE id = 't" + i + "' FOR UPDATE");
-      TimeUnit.MILLISECONDS.sleep(100);
+      Waiting.injectDelay(Duration.ofMillis(100));
       connection.rollback();
       connection.setAutoCommit(true);
     } catch (SQLException e) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import dev.lockstep.waiting.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,8 +163,10 @@ class TransactTest {
       Handle<String> handle =
           transact(
               connection -> {
+                String session = Fixture.text(connection, "SELECT pg_backend_pid()");
                 execute(connection, "SET LOCAL idle_in_transaction_session_timeout = 5");
-                Thread.sleep(20);
+                String count = "SELECT COUNT(*) FROM pg_stat_activity WHERE pid = " + session;
+                Fixture.until(() -> fixture.text(count).equals("0"));
                 return "late";
               });
 
@@ -285,13 +289,20 @@ class TransactTest {
     Duration lease = Duration.ofMillis(600);
     // Only the step takes time by this clock, so that a busy machine ends no lease.
     Fixture.HandClock clock = fixture.new HandClock();
+    AtomicInteger looksOfOther = new AtomicInteger();
+    DataSource ofOther =
+        Fixture.source(
+            () -> {
+              looksOfOther.incrementAndGet();
+              return fixture.pool.getConnection();
+            });
     DurableProgram<String, String> program =
         (context, input) -> {
           context.transact(
               "long",
               String.class,
               connection -> {
-                Thread.sleep(lease.plusMillis(50));
+                Waiting.injectDelay(lease.plusMillis(50));
                 clock.move(lease.plusMillis(50));
                 return "";
               });
@@ -299,14 +310,14 @@ class TransactTest {
               "next",
               String.class,
               () -> {
-                // The other process looks several times meanwhile.
-                Thread.sleep(100);
+                int before = looksOfOther.get();
+                Fixture.until(() -> looksOfOther.get() >= before + 5);
                 return "" + attempts.incrementAndGet();
               });
         };
     Durable first = fixture.start(clock.of(fixture.running(program).lease(lease)));
     Handle<String> handle = first.run("e", "p", "", LONG);
-    Durable unused = fixture.start(clock.of(fixture.running(program).lease(lease)));
+    Durable unused = fixture.start(clock.of(fixture.running(ofOther, program).lease(lease)));
 
     assertThat(handle.get(PATIENCE)).isEqualTo("1");
     assertThat(handle.status().attempts()).isEqualTo(1);

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import javax.sql.DataSource;
@@ -22,9 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("dev.lockstep.durable.jdbc.Database#present")
 class WakingTest {
-
-  /** Time for a process to look for work, and to find that it can do nothing. */
-  private static final Duration LOOK = Duration.ofMillis(150);
 
   private final Fixture fixture;
   private final CountDownLatch there = new CountDownLatch(1);
@@ -64,7 +63,7 @@ class WakingTest {
     Handle<String> handle = durable.run("e", "p", "", LONG);
     there.await();
     durable.resolve("e", "answer", "yes");
-    Thread.sleep(LOOK);
+    Fixture.untilIdle(durable);
     goOn.countDown();
 
     assertThat(handle.get(PATIENCE)).isEqualTo("yes");
@@ -111,7 +110,7 @@ class WakingTest {
     Thread again = Thread.ofPlatform().name("again").start(() -> durable.run("e", "p", "", LONG));
     there.await();
     Handle<String> next = durable.run("f", "p", "next", LONG);
-    Thread.sleep(LOOK);
+    Fixture.untilIdle(durable);
     goOn.countDown();
     again.join();
 
@@ -121,6 +120,7 @@ class WakingTest {
   @Test
   void a_step_that_waits_for_its_next_attempt_gives_its_place_back(@TempDir Path directory)
       throws IOException, InterruptedException {
+    Queue<Thread> running = new ConcurrentLinkedQueue<>();
     Durable durable =
         start(
             fixture
@@ -131,6 +131,7 @@ class WakingTest {
                             new Retry(2, LONG, LONG),
                             String.class,
                             () -> {
+                              running.add(Thread.currentThread());
                               there.countDown();
                               return "" + Integer.parseInt(input);
                             }))
@@ -138,7 +139,8 @@ class WakingTest {
                 .recording());
     durable.run("e", "p", "no number", LONG);
     there.await();
-    Thread.sleep(LOOK);
+    Fixture.until(
+        () -> !durable.runs("e") || running.element().getState() == Thread.State.TIMED_WAITING);
     assertThat(durable.cancel("e")).isTrue();
 
     assertThat(durable.<String>run("f", "p", "1", LONG).get(PATIENCE)).isEqualTo("1");

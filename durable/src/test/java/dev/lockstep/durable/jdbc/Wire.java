@@ -2,10 +2,12 @@ package dev.lockstep.durable.jdbc;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.lockstep.waiting.Waiting;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -104,7 +106,7 @@ final class Wire implements AutoCloseable {
           return;
         }
         if (bytesPerSecond > 0) {
-          Thread.sleep(n * 1000L / bytesPerSecond);
+          Waiting.injectDelay(Duration.ofMillis(n * 1000L / bytesPerSecond));
         }
         bytes.addAndGet(n);
         to.getOutputStream().write(some, 0, n);

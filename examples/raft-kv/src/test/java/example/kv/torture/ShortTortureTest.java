@@ -22,6 +22,7 @@ class ShortTortureTest {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
   @Test
+  @Tag("ci")
   void aShortRunLosesNothing(@TempDir Path folder) {
     assertThat(torture(Server.class, folder)).as("%s", output).isZero();
     assertThat(output.toString(UTF_8))

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -160,6 +161,7 @@ class AgainstDefinitionsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("ci")
   void partial_views_are_judged_as_the_definitions_say_and_tell_levels_apart(boolean lists) {
     Set<IsolationLevel> strongest = EnumSet.noneOf(IsolationLevel.class);
     Cases.run(
@@ -182,6 +184,7 @@ class AgainstDefinitionsTest {
   }
 
   @Test
+  @Tag("ci")
   void allowed_long_forks_are_judged_as_the_definition_says() {
     Cases.run(
         "long forks",
@@ -212,6 +215,7 @@ class AgainstDefinitionsTest {
   }
 
   @Test
+  @Tag("ci")
   void registers_that_are_read_before_they_are_written_are_judged_as_the_definitions_say() {
     Cases.run("registers, read before written", QUICK, seed -> agree(seed, false, true));
   }

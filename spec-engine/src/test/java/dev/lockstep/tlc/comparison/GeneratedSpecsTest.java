@@ -7,10 +7,12 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.comparison.Outcome.Answer;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both model checkers say the same of random specs. */
+@Tag("ci")
 class GeneratedSpecsTest {
 
   @Test

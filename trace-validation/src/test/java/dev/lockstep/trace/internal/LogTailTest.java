@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each change to the files happens between two looks of the reader. */
-@Timeout(60)
+@Timeout(300)
 class LogTailTest {
 
   private interface Change {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -40,6 +41,7 @@ class NewCommandTest {
   @TempDir Path clone;
 
   @Test
+  @Tag("ci")
   void a_new_protocol_holds_as_it_is() throws Exception {
     copy("specs/messaging");
     copy("impl/pom.xml");

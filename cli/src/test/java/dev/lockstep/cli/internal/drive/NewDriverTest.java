@@ -233,6 +233,7 @@ class NewDriverTest {
 
   @ParameterizedTest
   @MethodSource("languages")
+  @Tag("ci")
   void a_mistake_in_the_driver_is_told_from_a_failure_of_the_code(Language language)
       throws Exception {
     assertThat(write(language.toString()).exitCode()).isEqualTo(ExitCode.OK);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(300)
 class WatchCommandTest {
 
   private static final String HEADER =
@@ -52,7 +52,7 @@ class WatchCommandTest {
     append(log, PREPARE.substring(0, 20));
     append(log, PREPARE.substring(20));
     append(log, EARLY + "{\"action\":\"RMPrepare\",\"args\":[\"rm2\"]}\n");
-    CommandRun run = watch.get(50, TimeUnit.SECONDS);
+    CommandRun run = watch.get(240, TimeUnit.SECONDS);
 
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out())

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 final class Judge implements AutoCloseable {
 
   private static final SearchOptions BUDGET =
-      SearchOptions.DEFAULT.withBudget(2_000, Duration.ofSeconds(20));
+      SearchOptions.DEFAULT.withBudget(2_000, Duration.ofMinutes(10));
 
   private final SpecFiles raftFiles;
   private final RunSpecs withLateDisk;

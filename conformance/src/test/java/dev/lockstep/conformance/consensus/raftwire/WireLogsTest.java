@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -66,6 +67,7 @@ class WireLogsTest {
   }
 
   @Test
+  @Tag("ci")
   void the_terms_of_thousands_of_entries_are_known_after_hundreds_of_leaders() throws Exception {
     List<String> log = new ArrayList<>();
     StringBuilder entries = new StringBuilder();

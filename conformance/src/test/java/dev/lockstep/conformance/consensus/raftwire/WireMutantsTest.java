@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,6 +80,7 @@ class WireMutantsTest {
 
   @ParameterizedTest
   @MethodSource("unsafe")
+  @Tag("ci")
   void a_mutant_that_sends_something_unsafe_is_rejected(Row row) throws Exception {
     String verdict;
     if (row.script().isEmpty()) {

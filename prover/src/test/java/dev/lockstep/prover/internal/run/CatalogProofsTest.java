@@ -33,6 +33,7 @@ final class CatalogProofsTest {
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#all")
+  @Tag("ci")
   void what_is_pinned_is_what_the_theorems_state(String protocol) throws Exception {
     try (SpecFiles files = CatalogProofs.files(protocol)) {
       assertThat(CatalogProofs.CATALOG.proof(files.protocol()))

@@ -61,6 +61,7 @@ final class WrongSpecsTest {
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#exampleUnlessLong")
+  @Tag("ci")
   void no_twin_that_breaks_a_proved_property_is_proved(String protocol) throws Exception {
     Map<String, Ending> endings = new TreeMap<>();
     try (SpecFiles files = CatalogProofs.files(protocol)) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ class BundledSolverTest {
   }
 
   @Test
+  @Tag("ci")
   void the_backstop_gives_unknown_and_the_solver_goes_on() throws Exception {
     try (Solver solver =
         new BundledSolver(limit -> limit == LIMIT ? Duration.ofDays(1) : Duration.ZERO, 500)) {
@@ -102,6 +104,7 @@ class BundledSolverTest {
   }
 
   @Test
+  @Tag("ci")
   void lack_of_memory_gives_unknown_and_the_solver_goes_on() throws Exception {
     String large =
         "(declare-const x (_ BitVec 4096))(declare-const y (_ BitVec 4096))(assert (= (bvmul x y)"
@@ -113,6 +116,7 @@ class BundledSolverTest {
   }
 
   @Test
+  @Tag("ci")
   void an_interrupt_kills_the_process_and_so_does_closing() throws Exception {
     List<ProcessHandle> others = ProcessHandle.current().children().toList();
     try (Solver solver = Solver.bundled()) {

@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random expressions mean to the prover what they mean to TLC. Repeat a failure with {@code
  * -Dseed}.
  */
+@Tag("ci")
 final class ExpressionsAgreeWithTlcTest {
   private static final boolean LONG = "long".equals(System.getProperty("lockstep.level"));
   private static final Implications PROVER = new Implications(Solver.bundled());

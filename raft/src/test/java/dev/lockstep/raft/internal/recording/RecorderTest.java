@@ -183,6 +183,7 @@ class RecorderTest {
   }
 
   @Test
+  @Tag("ci")
   void a_run_with_a_file_that_is_missing_or_cut_is_inconclusive() throws Exception {
     RandomRun.record(folder, SEED, 300, 5);
     String whole = Files.readString(log());
@@ -208,6 +209,7 @@ class RecorderTest {
   }
 
   @Test
+  @Tag("ci")
   void a_run_that_goes_on_after_a_power_loss_took_a_step_is_inconclusive() throws Exception {
     List<NodeId> both = List.of(A, new NodeId("b"));
     try (RecordedNode a = new RecordedNode(folder, A, both);

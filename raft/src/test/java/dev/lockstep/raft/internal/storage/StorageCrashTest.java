@@ -22,6 +22,7 @@ class StorageCrashTest {
   }
 
   @Test
+  @Tag("ci")
   void a_fault_at_any_operation_leaves_the_acknowledged_groups_and_at_most_one_whole_other() {
     faultsAtEveryOperation(8);
   }

@@ -1,0 +1,41 @@
+package dev.lockstep.waiting;
+
+import java.time.Duration;
+
+/** The only place where tests sleep. It is compiled with the tests of each module. */
+public final class Waiting {
+
+  /** A guard against hangs. It is long enough for a very busy machine. */
+  public static final Duration LIMIT = Duration.ofMinutes(2);
+
+  private static final int MAX_PAUSE_MILLIS = 10;
+
+  private Waiting() {}
+
+  /** Something to wait for. */
+  @FunctionalInterface
+  public interface Condition<E extends Exception> {
+    /** Returns whether the wait is over. */
+    boolean holds() throws E;
+  }
+
+  /** Waits until a condition holds, and fails if that takes longer than {@link #LIMIT}. */
+  public static <E extends Exception> void until(Condition<E> condition)
+      throws E, InterruptedException {
+    long start = System.nanoTime();
+    for (int tries = 1; !condition.holds(); tries++) {
+      if (System.nanoTime() - start > LIMIT.toNanos()) {
+        throw new AssertionError("the condition did not hold within " + LIMIT.toSeconds() + " s");
+      }
+      Thread.sleep(Math.min(tries, MAX_PAUSE_MILLIS));
+    }
+  }
+
+  /**
+   * Lets real time pass where the delay is an input of the test: a slow step, a slow link, an idle
+   * connection, or the moment of a kill. To wait for another thread or process, use {@link #until}.
+   */
+  public static void injectDelay(Duration delay) throws InterruptedException {
+    Thread.sleep(delay);
+  }
+}
