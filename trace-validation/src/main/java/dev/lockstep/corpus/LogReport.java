@@ -4,19 +4,32 @@ import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A log with its runs, as far as it could be read.
  *
  * @param name the log, as the user named it
  * @param runs its runs
- * @param error why the rest could not be read
+ * @param error the first of its {@link #errors}
  */
 public record LogReport(String name, List<RunReport> runs, Optional<TraceException> error) {
 
   /** Copies the runs. */
   public LogReport {
     runs = List.copyOf(runs);
+  }
+
+  /**
+   * Returns the errors of runs in which the spec cannot be evaluated, and why the rest could not be
+   * read.
+   */
+  public List<TraceException> errors() {
+    return error.stream()
+        .flatMap(first -> Stream.concat(Stream.of(first), Stream.of(first.getSuppressed())))
+        .filter(TraceException.class::isInstance)
+        .map(TraceException.class::cast)
+        .toList();
   }
 
   /** Returns the worst verdict of its runs; nothing if the log is bad input. */

@@ -10,6 +10,7 @@ import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.evaluation.InspectableSpec;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
@@ -93,25 +94,32 @@ public final class LogValidator {
       throws SpecException, IOException {
     List<RunReport> runs = new ArrayList<>();
     SpecNames[] names = {SpecNames.NONE};
+    RunErrors errors = new RunErrors();
     try (TraceSource source = log.open()) {
       TraceSource mapped = mapping.apply(source, () -> names[0]);
       Optional<TraceHeader> header = mapped.nextRun();
-      while (header.isPresent()) {
+      for (int number = 1; header.isPresent(); number++) {
         Spec spec = prepare(header.get(), name, names);
-        Validation validation = validate(spec, mapped, header.get());
-        RunReport run =
-            new RunReport(
-                runs.size() + 1, header.get(), validation, specs.warnings(header.get(), spec));
-        boolean more = listener.goesOn(run);
-        runs.add(run.withoutPaths());
+        boolean more;
+        try {
+          Validation validation = validate(spec, mapped, header.get());
+          RunReport run =
+              new RunReport(number, header.get(), validation, specs.warnings(header.get(), spec));
+          more = listener.goesOn(run);
+          runs.add(run.withoutPaths());
+        } catch (SpecException e) {
+          errors.add(name, header.get(), e);
+          // The next run of a growing log may never begin.
+          more = options.lookAhead();
+        }
         Activity.enter(Activity.READING);
         header = more ? mapped.nextRun() : Optional.empty();
         Activity.note(Activity::restart);
       }
-      return new LogReport(name, runs, Optional.empty());
     } catch (TraceException e) {
-      return new LogReport(name, runs, Optional.of(e));
+      errors.add(e);
     }
+    return new LogReport(name, runs, errors.first());
   }
 
   /**
@@ -154,7 +162,7 @@ public final class LogValidator {
     List<RunReport> reports = new ArrayList<>();
     SpecNames[] names = {SpecNames.NONE};
     List<TraceSource> sources = new ArrayList<>();
-    Optional<TraceException> error = Optional.empty();
+    RunErrors errors = new RunErrors();
     try {
       for (Log log : logs.values()) {
         sources.add(log.open());
@@ -163,30 +171,35 @@ public final class LogValidator {
           sources.stream().map(source -> mapping.apply(source, () -> names[0])).toList();
       MergedRuns runs = new MergedRuns(mapped, order, byNode);
       Optional<TraceHeader> header = runs.nextRun();
-      while (header.isPresent()) {
+      for (int number = 1; header.isPresent(); number++) {
         Spec spec = prepare(header.get(), logs.firstEntry().getKey(), names);
-        MissingCauses causes = new MissingCauses(header.get(), sources);
-        Validation found = validator(spec).validate(runs.logs(), header.get(), runs::schedule);
-        Validation validation = causes.judge(found, runs.order());
-        List<String> warnings = new ArrayList<>(specs.warnings(header.get(), spec));
-        warnings.addAll(runs.warnings());
-        RunReport run =
-            new RunReport(
-                reports.size() + 1, header.get(), validation, warnings, Optional.of(runs.order()));
-        boolean more = listener.goesOn(run);
-        reports.add(run.withoutPaths());
+        boolean more;
+        try {
+          MissingCauses causes = new MissingCauses(header.get(), sources);
+          Validation found = validator(spec).validate(runs.logs(), header.get(), runs::schedule);
+          Validation validation = causes.judge(found, runs.order());
+          List<String> warnings = new ArrayList<>(specs.warnings(header.get(), spec));
+          warnings.addAll(runs.warnings());
+          RunReport run =
+              new RunReport(number, header.get(), validation, warnings, Optional.of(runs.order()));
+          more = listener.goesOn(run);
+          reports.add(run.withoutPaths());
+        } catch (SpecException e) {
+          errors.add(logs.firstEntry().getKey(), header.get(), e);
+          more = options.lookAhead();
+        }
         Activity.enter(Activity.READING);
         header = more ? runs.nextRun() : Optional.empty();
         Activity.note(Activity::restart);
       }
     } catch (TraceException e) {
-      error = Optional.of(e);
+      errors.add(e);
     } finally {
       for (TraceSource source : sources) {
         source.close();
       }
     }
-    return new LogReport(String.join(" + ", logs.keySet()), reports, error);
+    return new LogReport(String.join(" + ", logs.keySet()), reports, errors.first());
   }
 
   /**
@@ -218,6 +231,7 @@ public final class LogValidator {
     Activity.enter(Activity.LOADING);
     Spec spec = specs.spec(header, name);
     names[0] = specs.names(spec);
+    mapping.checkActionsAreUsed(spec);
     mapping.check(names[0]);
     checkHidden(spec);
     return spec;
@@ -230,11 +244,14 @@ public final class LogValidator {
             "hidden actions",
             0,
             0,
-            "the spec "
-                + spec.module()
-                + " has no action "
-                + action
-                + Nearest.hint(action, spec.actions().keySet()),
+            InspectableSpec.isUnusedAction(spec, action)
+                ? action
+                    + " is defined, but Next does not use it; add it to the next-state relation"
+                : "the spec "
+                    + spec.module()
+                    + " has no action "
+                    + action
+                    + Nearest.hint(action, spec.actions().keySet()),
             null);
       }
     }

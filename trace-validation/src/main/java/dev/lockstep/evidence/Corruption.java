@@ -1,6 +1,7 @@
 package dev.lockstep.evidence;
 
 import dev.lockstep.observation.Observations;
+import dev.lockstep.search.EventEvaluationException;
 import dev.lockstep.search.Line;
 import dev.lockstep.search.Node;
 import dev.lockstep.search.Outcome;
@@ -94,11 +95,18 @@ public final class Corruption {
     /** What comes together with the others one event later. */
     private Map<Set<SpecState>, List<Fault>> ahead = new LinkedHashMap<>();
 
-    Pass(TraceHeader header, List<TraceEvent> events) {
+    Pass(TraceHeader header, List<TraceEvent> events) throws TraceException, SpecException {
       this.events = events;
       this.faults = new ArrayDeque<>(new Faults(spec, events, plan.seed()).draw(plan.most()));
       this.report = new CorruptionReport.Builder(events);
-      this.base = observations.starts(header, initialStates);
+      this.base =
+          search
+              .upTo(0, new Line(new Events("", events)), observations.starts(header, initialStates))
+              .nodes()
+              .stream()
+              .filter(node -> node.broken().isEmpty())
+              .map(Node::state)
+              .toList();
     }
 
     CorruptionReport run() throws TraceException, SpecException {
@@ -165,7 +173,13 @@ public final class Corruption {
         throws TraceException, SpecException {
       Collection<SpecState> states = from;
       for (int index = 0; index < steps.size(); index++) {
-        Search.Advance advance = search.after(states, steps.get(index), at + index + 1);
+        Search.Advance advance;
+        try {
+          advance = search.after(states, steps.get(index), at + index + 1);
+        } catch (EventEvaluationException e) {
+          list.forEach(report::undecided);
+          return;
+        }
         if (advance.budget().isPresent() || advance.states().size() > WIDE) {
           List<TraceEvent> rest = new ArrayList<>(steps.subList(index, steps.size()));
           rest.addAll(events.subList(after, events.size()));
@@ -209,7 +223,13 @@ public final class Corruption {
         list.forEach(report::undecided);
         return;
       }
-      Outcome outcome = search.run(new Line(new Events("", rest)), from);
+      Outcome outcome;
+      try {
+        outcome = search.run(new Line(new Events("", rest)), from);
+      } catch (EventEvaluationException e) {
+        list.forEach(report::undecided);
+        return;
+      }
       if (outcome.budget().isPresent()) {
         list.forEach(report::undecided);
         return;

@@ -8,6 +8,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.validation.Reason;
 import java.util.List;
 
 /**
@@ -16,7 +17,7 @@ import java.util.List;
  */
 final class Prefix {
 
-  /** With more states, or with invariants, somebody else has to say. */
+  /** With more states, or for a broken invariant, somebody else has to say. */
   private static final int WIDE = 1000;
 
   private final Search search;
@@ -25,13 +26,14 @@ final class Prefix {
   private List<TraceEvent> events = List.of();
   private List<SpecState> states;
 
-  Prefix(Spec spec, SearchOptions options, TraceHeader header) throws SpecException {
+  Prefix(Spec spec, SearchOptions options, TraceHeader header, Reason reason) throws SpecException {
     List<SpecState> initial = spec.initialStates();
     Observations observations = Observations.of(spec, initial);
-    this.search = new Search(spec, observations, options);
+    this.search = new Search(spec, observations, options.withInvariants(false));
     this.starts = observations.starts(header, initial);
     this.states = starts;
-    this.usable = !options.checkInvariants() && !starts.isEmpty() && starts.size() <= WIDE;
+    this.usable =
+        !(reason instanceof Reason.InvariantBroken) && !starts.isEmpty() && starts.size() <= WIDE;
   }
 
   /**

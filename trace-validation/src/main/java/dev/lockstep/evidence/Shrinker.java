@@ -1,5 +1,6 @@
 package dev.lockstep.evidence;
 
+import dev.lockstep.search.EventEvaluationException;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -131,7 +132,7 @@ public final class Shrinker {
                       ? options.maxTime()
                       : budget.time()));
       this.target = (int) stop.number() - 1;
-      this.prefix = new Prefix(spec, options, header);
+      this.prefix = new Prefix(spec, options, header, wholeStop.reason());
       for (int number = 0; number < events.size(); number++) {
         best.add(new Item(number, events.get(number)));
       }
@@ -163,12 +164,19 @@ public final class Shrinker {
       tried++;
       List<TraceEvent> events = items.stream().map(Item::event).toList();
       boolean targetIsLast = !items.isEmpty() && items.getLast().number() == target;
-      if (targetIsLast
-          && candidateHeader.equals(header)
-          && prefix.rejectsElsewhere(events, Math.min(same, events.size() - 1))) {
+      Validation validation;
+      try {
+        if (targetIsLast
+            && candidateHeader.equals(header)
+            && prefix.rejectsElsewhere(events, Math.min(same, events.size() - 1))) {
+          return false;
+        }
+        validation = validator.validate(new Events(file, events), candidateHeader);
+      } catch (EventEvaluationException e) {
+        // A shorter run can lead to a state in which the spec has an error, which is another
+        // reason.
         return false;
       }
-      Validation validation = validator.validate(new Events(file, events), candidateHeader);
       Optional<Validation.Stop> found = validation.stopped();
       if (validation.verdict() != Verdict.VIOLATED
           || found.isEmpty()
@@ -179,7 +187,7 @@ public final class Shrinker {
       best = List.copyOf(items);
       if (!header.equals(candidateHeader)) {
         header = candidateHeader;
-        prefix = new Prefix(spec, options, header);
+        prefix = new Prefix(spec, options, header, wholeStop.reason());
       }
       stop = found.get();
       progress.accept(tried, best.size());

@@ -7,6 +7,8 @@ import dev.lockstep.search.WayListener;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.trace.Origin;
+import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.Validation;
 import java.util.ArrayList;
@@ -78,13 +80,27 @@ public final class Slicer {
     steps = joined(steps, last.start(), last.path());
     steps.addAll(found.steps());
     if (stop.reason() instanceof Reason.InvariantBroken) {
-      int broken = steps.stream().map(Node.Taken::state).toList().indexOf(found.state());
+      int broken = indexOf(stop, found.state(), steps);
       steps = steps.subList(0, broken < 0 ? 0 : broken + 1);
       if (steps.isEmpty()) {
         steps = joined(new ArrayList<>(), found.state(), List.of());
       }
     }
     return Optional.of(new WayBack(spec, steps).from(bare, found.all()));
+  }
+
+  /** Returns the violating step. A property of steps can fail in a state that occurred before. */
+  private static int indexOf(Validation.Stop stop, SpecState state, List<Node.Taken> steps) {
+    Origin next = Origin.NONE;
+    int found = -1;
+    for (int index = steps.size() - 1; index >= 0; index--) {
+      next = steps.get(index).event().map(TraceEvent::origin).orElse(next);
+      if (steps.get(index).state().equals(state)
+          && (stop.number() == 0 || (index > 0 && next.equals(stop.event().origin())))) {
+        found = index;
+      }
+    }
+    return found;
   }
 
   /** A piece that does not start where the way ends follows a gap, and begins a new way. */

@@ -2,6 +2,7 @@ package dev.lockstep.mapping;
 
 import dev.lockstep.search.Hidden;
 import dev.lockstep.tlc.PackedFile;
+import dev.lockstep.tlc.Spec;
 import dev.lockstep.trace.LineReader;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.SavedText;
@@ -177,6 +178,15 @@ public final class Mapping {
    */
   public void check(SpecNames spec) throws TraceException {
     parts.check.check(file, spec);
+  }
+
+  /**
+   * Checks that the next-state relation uses every defined action that this mapping maps to.
+   *
+   * @throws TraceException if it does not, with the place in the mapping file
+   */
+  public void checkActionsAreUsed(Spec spec) throws TraceException {
+    parts.check.checkUsed(file, spec);
   }
 
   /**

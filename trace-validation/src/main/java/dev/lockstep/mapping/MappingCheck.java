@@ -1,6 +1,8 @@
 package dev.lockstep.mapping;
 
 import dev.lockstep.catalog.Nearest;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.internal.evaluation.InspectableSpec;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,6 +38,23 @@ final class MappingCheck {
     actions.addAll(other.actions);
     variables.addAll(other.variables);
     values.addAll(other.values);
+  }
+
+  void checkUsed(String file, Spec spec) throws TraceException {
+    for (OfAction entry : actions) {
+      Word action = entry.action();
+      if (!spec.actions().containsKey(action.text())
+          && InspectableSpec.isUnusedAction(spec, action.text())) {
+        throw new TraceException(
+            file,
+            action.line(),
+            action.column(),
+            action.text()
+                + " is defined, but Next does not use it; add it to the next-state relation, or"
+                + " name a relation that has it in the configuration, or map its events to null",
+            null);
+      }
+    }
   }
 
   void check(String file, SpecNames spec) throws TraceException {

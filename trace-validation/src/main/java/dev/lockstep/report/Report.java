@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Validated logs as one HTML file: the verdicts of all runs, and for some of them, violated ones
@@ -198,7 +199,12 @@ public final class Report {
     json.writeStringField("name", log.name());
     if (log.error().isPresent()) {
       TraceException error = log.error().get();
-      json.writeStringField("error", error.problem());
+      json.writeStringField(
+          "error",
+          log.errors().stream()
+              .skip(1)
+              .map(later -> "; " + later.getMessage())
+              .collect(Collectors.joining("", error.problem(), "")));
       json.writeNumberField("line", error.line());
     }
     json.writeArrayFieldStart("runs");

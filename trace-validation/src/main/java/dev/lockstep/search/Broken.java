@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param invariant its name
  * @param state the state that breaks it
- * @param event the event that led there or that was next; absent if the state is initial
+ * @param event the event that led there, or a hidden step with the line of the next event; absent
+ *     if the state is initial
  * @param number the number of that event, counted from 1; 0 for an initial state
  */
 public record Broken(String invariant, SpecState state, Optional<TraceEvent> event, long number) {}

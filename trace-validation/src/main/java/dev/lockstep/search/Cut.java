@@ -32,6 +32,11 @@ public final class Cut {
     return taken[log];
   }
 
+  /** Returns the number of logs. */
+  int logs() {
+    return taken.length;
+  }
+
   /** Returns how many events were taken in all. */
   public long level() {
     return level;

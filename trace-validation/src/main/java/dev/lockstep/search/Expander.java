@@ -10,6 +10,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.value.TlaValue;
@@ -44,7 +45,30 @@ final class Expander {
   private final UnsupportedSteps unsupported;
   private final @Nullable OpenChoices openChoices;
 
+  private final PropertyChecks checks;
+  private final int extraTiedSteps;
+  private @Nullable Omissions omissions;
+  private boolean hasTiedSteps;
+  private boolean wasCutOff;
+  private int toleratedErrors;
+  private boolean hasSkippedErrors;
+
   Expander(Spec spec, Observations observations, SearchOptions options, Meter meter) {
+    this(spec, observations, options, meter, new PropertyChecks(spec, options), 0);
+  }
+
+  /**
+   * Creates an expander that allows {@code extraTiedSteps} more tied steps than each event does.
+   */
+  Expander(
+      Spec spec,
+      Observations observations,
+      SearchOptions options,
+      Meter meter,
+      PropertyChecks checks,
+      int extraTiedSteps) {
+    this.checks = checks;
+    this.extraTiedSteps = extraTiedSteps;
     this.spec = spec;
     this.observations = observations;
     this.options = options;
@@ -78,11 +102,43 @@ final class Expander {
     return unsupported;
   }
 
+  /** Reports each step that agrees with an event to {@code counter}. */
+  void countOmissionsWith(Omissions counter) {
+    omissions = counter;
+  }
+
+  /** Skips the steps that cannot be evaluated, up to {@code max} times, instead of throwing. */
+  void tolerateErrors(int max) {
+    toleratedErrors = max;
+  }
+
+  boolean hasSkippedErrors() {
+    return hasSkippedErrors;
+  }
+
+  private void skipOrThrow(SpecException error, TraceEvent event) throws SpecException {
+    if (toleratedErrors == 0) {
+      throw EventEvaluationException.at(event, spec, error);
+    }
+    toleratedErrors--;
+    hasSkippedErrors = true;
+  }
+
+  /** Returns whether an event with hidden steps of its own was expanded. */
+  boolean hasTiedSteps() {
+    return hasTiedSteps;
+  }
+
+  /** Returns whether a bound has ended a series of hidden steps that still led to new states. */
+  boolean wasCutOff() {
+    return wasCutOff;
+  }
+
   /** Returns the nodes of the initial states. */
   List<Node> initial(Collection<SpecState> states) throws SpecException {
     List<Node> nodes = new ArrayList<>();
     for (SpecState state : states) {
-      String invariant = brokenInvariant(state);
+      String invariant = checks.violatedAtStart(state);
       nodes.add(
           Node.initial(
               state, invariant == null ? null : new Broken(invariant, state, Optional.empty(), 0)));
@@ -134,10 +190,14 @@ final class Expander {
       ActionFilter actions,
       Sink sink)
       throws SpecException, OutOfBudgetException {
-    if (before.admits()) {
-      for (Node from : withTied(node, event, number)) {
-        take(from, event, number, before, actions, sink);
+    try {
+      if (before.admits()) {
+        for (Node from : withTied(node, event, number)) {
+          take(from, event, number, before, actions, sink);
+        }
       }
+    } catch (SpecException e) {
+      skipOrThrow(e, event);
     }
     meter.step(event, number);
   }
@@ -145,20 +205,23 @@ final class Expander {
   /** Returns {@code node} and those that the steps tied to {@code event} lead to from it. */
   private List<Node> withTied(Node node, TraceEvent event, long number)
       throws SpecException, OutOfBudgetException {
-    if (event.tied().isNone()) {
+    if (event.tied().calls().isEmpty()) {
       return List.of(node);
     }
+    hasTiedSteps = true;
+    long max = (long) event.tied().max() + extraTiedSteps;
     Reached reached = new Reached();
     reached.add(node);
     List<Node> all = new ArrayList<>(List.of(node));
     int from = 0;
-    for (int steps = 0; steps < event.tied().max() && from < all.size(); steps++) {
+    for (int steps = 0; steps < max && from < all.size(); steps++) {
       List<Node> last = List.copyOf(all.subList(from, all.size()));
       from = all.size();
       for (LoggedCall call : event.tied().calls()) {
         all.addAll(hidden(last, new EventFilter(call), event, number, reached));
       }
     }
+    wasCutOff |= from < all.size();
     return all;
   }
 
@@ -288,6 +351,7 @@ final class Expander {
       last = hidden(last, event, number, reached);
       nodes.addAll(last.subList(0, Math.min(last.size(), limit - nodes.size())));
     }
+    wasCutOff |= !last.isEmpty();
   }
 
   /**
@@ -305,53 +369,82 @@ final class Expander {
       throws SpecException, OutOfBudgetException {
     List<Node> found = new ArrayList<>();
     for (Node node : nodes) {
-      List<SpecStep> steps = spec.successors(node.searched(), actions);
-      if (latitude != null) {
-        steps = latitude.withWeakerGuard(node.searched(), actions, steps);
-      }
-      unsupported.note(node.searched(), actions, event, !steps.isEmpty());
-      for (SpecStep step : steps) {
-        meter.step(event, number);
-        if (!reached.isSettled(step.target())) {
-          Node next = after(node, step.action(), null, step.target(), number);
-          if (reached.add(next)) {
-            found.add(next);
-          }
-        }
+      try {
+        addHiddenSteps(node, actions, event, number, reached, found);
+      } catch (SpecException e) {
+        // The event's own arguments are not the cause.
+        skipOrThrow(e, TraceEvent.ANY.from(event.origin()));
       }
       meter.keep(reached.size(), event, number);
     }
     return found;
   }
 
-  private Node after(
+  private void addHiddenSteps(
       Node node,
-      @Nullable ActionCall call,
-      @Nullable TraceEvent event,
-      SpecState target,
-      long number)
-      throws SpecException {
-    if (openChoices != null) {
-      openChoices.note(node.searched(), call, target, event, number);
+      ActionFilter actions,
+      TraceEvent event,
+      long number,
+      Reached reached,
+      List<Node> found)
+      throws SpecException, OutOfBudgetException {
+    List<SpecStep> steps = spec.successors(node.searched(), actions);
+    if (latitude != null) {
+      steps = latitude.withWeakerGuard(node.searched(), actions, steps);
     }
-    Broken broken = node.brokenOrNull();
-    if (broken == null) {
-      String invariant = brokenInvariant(target);
-      if (invariant != null) {
-        broken = new Broken(invariant, node.named(target), Optional.ofNullable(event), number);
-      }
-    }
-    return options.keepPaths() ? node.by(call, event, target, broken) : node.to(target, broken);
-  }
-
-  private @Nullable String brokenInvariant(SpecState state) throws SpecException {
-    if (options.checkInvariants()) {
-      for (String invariant : spec.invariants()) {
-        if (!spec.holds(invariant, state)) {
-          return invariant;
+    unsupported.note(node.searched(), actions, event, !steps.isEmpty());
+    for (SpecStep step : steps) {
+      meter.step(event, number);
+      if (!reached.isSettled(step.target())) {
+        Node next = after(node, step.action(), event, /* isHidden= */ true, step.target(), number);
+        if (reached.add(next)) {
+          found.add(next);
         }
       }
     }
-    return null;
+  }
+
+  private Node after(
+      Node node, @Nullable ActionCall call, TraceEvent event, SpecState target, long number)
+      throws SpecException {
+    if (omissions != null) {
+      omissions.note(event, number, node.searched(), target);
+    }
+    return after(node, call, event, /* isHidden= */ false, target, number);
+  }
+
+  /** Returns the node after a step of {@code event}, or after a hidden step before it. */
+  private Node after(
+      Node node,
+      @Nullable ActionCall call,
+      TraceEvent event,
+      boolean isHidden,
+      SpecState target,
+      long number)
+      throws SpecException {
+    TraceEvent logged = isHidden ? null : event;
+    if (openChoices != null) {
+      openChoices.note(node.searched(), call, target, logged, number);
+    }
+    Broken broken = node.brokenOrNull();
+    if (broken == null && call != null) {
+      String name = checks.violatedBy(node.searched(), target, event);
+      if (name != null) {
+        broken =
+            new Broken(
+                name,
+                node.named(target),
+                Optional.of(isHidden ? hiddenStep(call, event) : event),
+                number);
+      }
+    }
+    return options.keepPaths() ? node.by(call, logged, target, broken) : node.to(target, broken);
+  }
+
+  /** Returns an event that names a hidden step and has the line of the next logged event. */
+  private static TraceEvent hiddenStep(ActionCall call, TraceEvent next) {
+    return TraceEvent.ANY
+        .from(next.origin())
+        .with(LoggedCall.of(call.name(), call.arguments().stream().map(LoggedValue::of).toList()));
   }
 }

@@ -29,6 +29,18 @@ final class Level {
     return frontiers.isEmpty();
   }
 
+  /** Returns whether some node was reached without violating an invariant or a property. */
+  boolean hasSoundNode() {
+    for (Frontier frontier : frontiers.values()) {
+      for (Node node : frontier.nodes()) {
+        if (node.isSound()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   long size() {
     long size = 0;
     for (Frontier frontier : frontiers.values()) {

@@ -67,6 +67,10 @@ final class Meter {
     return System.nanoTime() - start <= maxTime.toNanos();
   }
 
+  Duration timeLeft() {
+    return maxTime.minusNanos(System.nanoTime() - start);
+  }
+
   void checkTime(TraceEvent event, long number) throws OutOfBudgetException {
     if (!hasTime()) {
       throw timeIsUp(place(event, number));

@@ -64,6 +64,15 @@ public record Outcome(
     return reached.stream().flatMap(group -> group.nodes().stream()).toList();
   }
 
+  /** Returns whether no behaviour both agrees with the log and keeps the invariants. */
+  boolean hasFailed() {
+    return switch (ending) {
+      case BLOCKED -> true;
+      case EXHAUSTED -> false;
+      case ACCEPTED, STOPPED -> nodes().stream().noneMatch(Node::isSound);
+    };
+  }
+
   /** Returns this outcome with the reason why it shows no violation. */
   Outcome inconclusive(String reason) {
     return new Outcome(

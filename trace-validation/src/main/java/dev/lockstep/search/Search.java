@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,10 +61,23 @@ public final class Search {
   private final Spec spec;
   private final Observations observations;
   private final SearchOptions options;
+  private final PropertyChecks checks;
+  private final int extraTiedSteps;
   private @Nullable Symmetry symmetry;
 
   /** Creates a search. */
   public Search(Spec spec, Observations observations, SearchOptions options) {
+    this(spec, observations, options, new PropertyChecks(spec, options), 0);
+  }
+
+  private Search(
+      Spec spec,
+      Observations observations,
+      SearchOptions options,
+      PropertyChecks checks,
+      int extraTiedSteps) {
+    this.checks = checks;
+    this.extraTiedSteps = extraTiedSteps;
     this.spec = spec;
     this.observations = observations;
     this.options = options;
@@ -78,19 +93,117 @@ public final class Search {
     return known;
   }
 
-  /** Searches the whole run. */
+  private Expander expander(SearchOptions chosen, Meter meter) {
+    return new Expander(spec, observations, chosen, meter, checks, extraTiedSteps);
+  }
+
+  /**
+   * The result of {@link #decide}.
+   *
+   * @param outcome what the search found
+   * @param doubt if present, the run fails only because of a bound on hidden steps, which it names
+   * @param warnings the omissions of a run that is accepted, or the bounds that limit a failure
+   */
+  public record Decision(Outcome outcome, Optional<String> doubt, List<String> warnings) {
+
+    /** Copies the warnings. */
+    public Decision {
+      warnings = List.copyOf(warnings);
+    }
+  }
+
+  /** Searches the whole run. If it fails, tries whether more hidden steps would explain it. */
+  public Decision decide(Schedule schedule, Collection<SpecState> initialStates)
+      throws TraceException, SpecException {
+    Attempt attempt = new Attempt(schedule, /* givesVerdict= */ true);
+    Omissions omissions = new Omissions(spec);
+    attempt.expander.countOmissionsWith(omissions);
+    Outcome outcome = run(attempt, initialStates);
+    if (!outcome.hasFailed()) {
+      return new Decision(
+          outcome,
+          Optional.empty(),
+          outcome.ending() == Outcome.Ending.EXHAUSTED
+              ? List.of()
+              : omissions.warnings(schedule.start().logs() > 1));
+    }
+    if (outcome.budget().isPresent() || !attempt.hasHiddenSteps()) {
+      return new Decision(outcome, Optional.empty(), List.of());
+    }
+    long event = attempt.failingEvent(outcome);
+    LargerBounds.Result larger = attempt.tryLargerBounds(outcome, event);
+    HiddenBounds bounds =
+        new HiddenBounds(options.hidden(), attempt.expander.hasTiedSteps(), extraTiedSteps);
+    if (larger.extra().isEmpty()) {
+      return new Decision(
+          outcome,
+          Optional.empty(),
+          larger.isExhaustive() ? List.of() : List.of(bounds.mayDecide()));
+    }
+    int extra = larger.extra().getAsInt();
+    String doubt = bounds.decides(event, extra);
+    if (options.lookAhead()
+        && attempt.checkpoints.oldest().number() == 0
+        && attempt.meter.hasTime()) {
+      Optional<Decision> later =
+          widened(extra, attempt.meter.timeLeft()).violation(schedule, initialStates, doubt);
+      if (later.isPresent()) {
+        return later.get();
+      }
+    }
+    return new Decision(outcome, Optional.of(doubt), List.of());
+  }
+
+  /** Returns the violation that this search finds where one with smaller bounds was in doubt. */
+  private Optional<Decision> violation(
+      Schedule schedule, Collection<SpecState> initialStates, String doubt) throws TraceException {
+    try {
+      Decision found = decide(schedule, initialStates);
+      if (found.doubt().isPresent()) {
+        return Optional.of(found);
+      }
+      return found.outcome().hasFailed()
+          ? Optional.of(
+              new Decision(
+                  found.outcome(),
+                  Optional.empty(),
+                  Stream.concat(Stream.of(doubt), found.warnings().stream()).toList()))
+          : Optional.empty();
+    } catch (SpecException e) {
+      // The error is beyond the user's bound, so the doubt remains.
+      return Optional.empty();
+    }
+  }
+
+  /** Returns a search with more hidden steps. Listeners have seen the run already. */
+  private Search widened(int extra, Duration time) {
+    Hidden hidden = options.hidden();
+    return new Search(
+        spec,
+        observations,
+        new SearchOptions(
+            options.maxStates(),
+            time,
+            options.checkInvariants(),
+            new Hidden(hidden.actions(), HiddenBounds.plus(hidden.max(), extra)),
+            options.lookAhead(),
+            options.keepPaths(),
+            Optional.empty(),
+            matched -> {}),
+        checks,
+        HiddenBounds.plus(extraTiedSteps, extra));
+  }
+
+  /** Searches the whole run, within the bounds on hidden steps. */
   public Outcome run(Schedule schedule, Collection<SpecState> initialStates)
       throws TraceException, SpecException {
-    Attempt attempt = new Attempt(schedule);
-    Outcome outcome = attempt.run(initialStates, Long.MAX_VALUE);
-    boolean hasFailed =
-        switch (outcome.ending()) {
-          case BLOCKED -> true;
-          case EXHAUSTED -> false;
-          case ACCEPTED, STOPPED ->
-              outcome.nodes().stream().allMatch(node -> node.broken().isPresent());
-        };
-    return hasFailed
+    return run(new Attempt(schedule, /* givesVerdict= */ false), initialStates);
+  }
+
+  private Outcome run(Attempt attempt, Collection<SpecState> initialStates)
+      throws TraceException, SpecException {
+    Outcome outcome = attempt.runToEnd(initialStates);
+    return outcome.hasFailed()
         ? attempt
             .expander
             .unsupported()
@@ -103,7 +216,7 @@ public final class Search {
   /** Searches the first {@code events} events of the run. */
   public Outcome upTo(long events, Schedule schedule, Collection<SpecState> initialStates)
       throws TraceException, SpecException {
-    Outcome outcome = new Attempt(schedule).run(initialStates, events);
+    Outcome outcome = new Attempt(schedule, /* givesVerdict= */ false).run(initialStates, events);
     outcome.budget().ifPresent(Search::noteExhausted);
     return outcome;
   }
@@ -131,7 +244,7 @@ public final class Search {
   /** Returns an expander that only time stops. */
   private Expander unlimited() {
     SearchOptions unlimited = options.withBudget(Long.MAX_VALUE, options.maxTime());
-    return new Expander(spec, observations, unlimited, new Meter(unlimited));
+    return expander(unlimited, new Meter(unlimited));
   }
 
   /** Returns the nodes that {@code event} leads to from {@code nodes}, without hidden steps. */
@@ -154,7 +267,7 @@ public final class Search {
       List<Node> nodes, TraceEvent event, long number, long limit) throws SpecException {
     SearchOptions limited =
         options.withBudget(Math.min(limit, options.maxStates()), options.maxTime());
-    Expander expander = new Expander(spec, observations, limited, new Meter(limited));
+    Expander expander = expander(limited, new Meter(limited));
     Frontier frontier = new Frontier();
     try {
       expander.expand(expander.withHidden(nodes, event, number), event, number, frontier::add);
@@ -187,7 +300,7 @@ public final class Search {
       throws SpecException {
     List<Node> nodes = states.stream().map(state -> Node.initial(state, null)).toList();
     Meter meter = new Meter(options);
-    Expander expander = new Expander(spec, observations, options, meter);
+    Expander expander = expander(options, meter);
     Frontier found = new Frontier();
     Optional<String> budget = Optional.empty();
     try {
@@ -210,7 +323,7 @@ public final class Search {
   private final class Attempt {
     private final Schedule schedule;
     private final Meter meter = new Meter(options);
-    private final Expander expander = new Expander(spec, observations, options, meter);
+    private final Expander expander = expander(options, meter);
     private final Sweep sweep;
     private final Optional<CommonWay> commonWay = options.ways().map(CommonWay::new);
     private Level level = new Level(0);
@@ -232,9 +345,93 @@ public final class Search {
     /** How many of the steps that were compared went into drafts. */
     private long drafted;
 
-    Attempt(Schedule schedule) {
+    /** Whether it is for {@link #decide}, which may try recent events again with larger bounds. */
+    private final boolean givesVerdict;
+
+    private final Checkpoints checkpoints;
+
+    /** The first level at which every behaviour has violated an invariant or a property. */
+    private @Nullable Level violated;
+
+    Attempt(Schedule schedule, boolean givesVerdict) {
       this.schedule = schedule;
       this.sweep = new Sweep(schedule, expander, meter);
+      this.givesVerdict = givesVerdict;
+      this.checkpoints = new Checkpoints(schedule, level);
+    }
+
+    boolean hasHiddenSteps() {
+      return !options.hidden().actions().isEmpty() || expander.hasTiedSteps();
+    }
+
+    /** Searches the whole run. An error or a lack of budget does not undo an earlier violation. */
+    Outcome runToEnd(Collection<SpecState> initialStates) throws TraceException, SpecException {
+      try {
+        Outcome outcome = run(initialStates, Long.MAX_VALUE);
+        if (violated == null || outcome.ending() != Outcome.Ending.EXHAUSTED) {
+          return outcome;
+        }
+      } catch (TraceException | SpecException e) {
+        if (violated == null) {
+          throw e;
+        }
+      }
+      return outcome(Outcome.Ending.STOPPED, level, List.of());
+    }
+
+    /** Returns the number of the first event after which no behaviour is left that holds. */
+    long failingEvent(Outcome failed) {
+      return violated != null
+          ? violated.number()
+          : failed.matched() + (failed.ending() == Outcome.Ending.BLOCKED ? 1 : 0);
+    }
+
+    /** Tries more hidden steps just before the failing event, and then before earlier ones too. */
+    LargerBounds.Result tryLargerBounds(Outcome failed, long event) throws TraceException {
+      Level last = new Level(failed.matched());
+      failed
+          .reached()
+          .forEach(reached -> reached.nodes().forEach(node -> last.add(reached.cut(), node)));
+      LargerBounds.Result near = tryLargerBounds(last, event);
+      if (near.extra().isPresent()) {
+        return near;
+      }
+      LargerBounds.Result far =
+          last.number() == 0 ? near : tryLargerBounds(checkpoints.oldest(), event);
+      return new LargerBounds.Result(
+          far.extra(), far.isExhaustive() && checkpoints.coversAllHiddenSteps());
+    }
+
+    private LargerBounds.Result tryLargerBounds(Level from, long event) throws TraceException {
+      return TimeLimit.<LargerBounds.Result, TraceException, TraceException>within(
+              meter.timeLeft(),
+              () ->
+                  LargerBounds.search(
+                      schedule,
+                      from,
+                      event,
+                      (extra, part) -> {
+                        Search wider = widened(extra, options.maxTime());
+                        return wider.expander(wider.options, part);
+                      },
+                      meter.part(options.maxStates())))
+          .orElse(new LargerBounds.Result(OptionalInt.empty(), false));
+    }
+
+    /**
+     * Returns whether to stop because every behaviour has violated an invariant or a property. A
+     * finished log is followed further, since an impossible event is the better explanation, but
+     * not so far that the violation could no longer be tried with more hidden steps.
+     */
+    private boolean stopsAtViolation() {
+      if (violated == null && !level.isEmpty() && !level.hasSoundNode()) {
+        violated = level;
+      }
+      return violated != null
+          && givesVerdict
+          && (!options.lookAhead()
+              || (hasHiddenSteps()
+                  && level.number() - violated.number() >= Checkpoints.DISTANCE / 2));
     }
 
     Outcome run(Collection<SpecState> initialStates, long stopAt)
@@ -299,7 +496,7 @@ public final class Search {
         for (Node node : expander.initial(initialStates)) {
           level.add(schedule.start(), node);
         }
-        while (level.number() < stopAt) {
+        while (level.number() < stopAt && !stopsAtViolation()) {
           swept += level.size() > SEVERAL ? level.size() : 0;
           if (dives && (level.size() > many || swept > slow)) {
             many = Math.max(many, level.size() * GROWTH);
@@ -320,7 +517,7 @@ public final class Search {
           level = next;
           if (!dives || level.size() == 1 || CommonWay.isDue(level)) {
             anchor = level;
-            schedule.forget(level.least());
+            checkpoints.advanceTo(level, givesVerdict && hasHiddenSteps());
           }
           commonWay.ifPresent(way -> way.handOn(next));
           options.progress().accept(level.number());
@@ -414,7 +611,7 @@ public final class Search {
         return Optional.empty();
       }
       Meter part = meter.part(DRAFT_SHARE * (meter.examined() - drafted) - drafted);
-      Expander naming = new Expander(spec, observations, options.withPaths(), part);
+      Expander naming = expander(options.withPaths(), part);
       Entries entries = new Entries(schedule, naming, spec.variables(), anchor);
       try {
         return new Draft(entries, options.maxStates()).run(expander);

@@ -9,7 +9,8 @@ import java.util.function.LongConsumer;
  *
  * @param maxStates the most states that it keeps at a time
  * @param maxTime the most time for one run
- * @param checkInvariants whether ways that break an invariant of the configuration are told apart
+ * @param checkInvariants whether the invariants and safety properties of the configuration are
+ *     checked; if not, a warning names them
  * @param hidden the actions that the log does not show
  * @param lookAhead whether it may read on before it has decided about an event; not for a log that
  *     is still being written

@@ -17,6 +17,9 @@ public final class Advice {
   /** Returns what to do where a run stops for {@code reason}. */
   public static String of(Reason reason) {
     return switch (reason) {
+      case Reason.UnknownAction unknown when unknown.isUnused() ->
+          "add the action to the next-state relation, or name a relation that has it in the"
+              + " configuration, or map its events to null with --mapping.";
       case Reason.UnknownAction ignored ->
           "log the spec's name of the action, or translate it with --mapping.";
       case Reason.UnknownArgument unknown when QUOTED.matcher(unknown.call()).find() ->
@@ -56,7 +59,8 @@ public final class Advice {
               + " or the clocks order the events in a way that they did not happen.";
       case Reason.InvariantBroken ignored ->
           "the run follows the spec into a state that breaks the invariant: `lockstep check` finds"
-              + " the shortest way there.";
+              + " the shortest way there. If it only states the bounds of a model, remove it from"
+              + " the configuration, or use --no-invariants.";
     };
   }
 }

@@ -21,7 +21,8 @@ public sealed interface Reason {
    * The spec has no action of that name.
    *
    * @param name the name in the log
-   * @param nearest the action that was probably meant
+   * @param nearest the action that was probably meant; the name itself if the spec defines it, but
+   *     its next-state relation does not use it
    * @param known all actions of the spec
    */
   record UnknownAction(String name, Optional<String> nearest, List<String> known)
@@ -38,7 +39,14 @@ public sealed interface Reason {
 
     @Override
     public String sentence() {
-      return "the spec has no action " + name;
+      return isUnused()
+          ? name + " is defined, but Next does not use it"
+          : "the spec has no action " + name;
+    }
+
+    /** Returns whether the spec defines the action, but its next-state relation does not use it. */
+    public boolean isUnused() {
+      return nearest.equals(Optional.of(name));
     }
   }
 
@@ -144,12 +152,22 @@ public sealed interface Reason {
   }
 
   /**
-   * Every state that the event may have led to breaks an invariant.
+   * Every behaviour that agrees with the log breaks an invariant or a safety property.
    *
-   * @param call the action as logged
-   * @param invariant the invariant
+   * @param call the action as logged, after the words "the step" if a property is broken
+   * @param invariant the name of the invariant or property in the configuration
    */
   record InvariantBroken(String call, String invariant) implements Reason {
+
+    private static final String INITIAL_STATE = "the initial state";
+    private static final String STEP = "the step ";
+
+    /** Returns the reason for a step, or for the initial state if there is no step. */
+    static InvariantBroken of(Optional<String> step, String name, boolean isProperty) {
+      return new InvariantBroken(
+          step.map(call -> isProperty ? STEP + call : call).orElse(INITIAL_STATE), name);
+    }
+
     @Override
     public String kind() {
       return "invariant-broken";
@@ -157,11 +175,15 @@ public sealed interface Reason {
 
     @Override
     public String sentence() {
-      return "after "
-          + call
-          + " the invariant "
-          + invariant
-          + " is broken, in every behaviour that agrees with the whole log";
+      String what =
+          call.equals(INITIAL_STATE)
+              ? call + " breaks " + invariant
+              : "after "
+                  + call
+                  + (call.startsWith(STEP) ? " the property " : " the invariant ")
+                  + invariant
+                  + " is broken";
+      return what + ", in every behaviour that agrees with the whole log";
     }
   }
 

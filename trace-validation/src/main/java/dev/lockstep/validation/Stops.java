@@ -11,6 +11,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.internal.TimeLimit;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
 import dev.lockstep.tlc.internal.explanation.Wording;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceEvent;
@@ -168,15 +169,13 @@ final class Stops {
       List<String> exchangeable,
       Validation.Prefix prefix)
       throws SpecException {
-    Explained explained =
-        TimeLimit.within(timeLeft(), () -> explain(event, number, nodes, exchangeable))
-            .orElseGet(() -> unexplained(event));
+    Explained explained = explainIfPossible(event, number, nodes, exchangeable);
     Diagnosis.Allowed allowed =
         EventLines.wording(explained.reason()).isPresent()
             ? new Diagnosis.Allowed(List.of(), true)
             : TimeLimit.within(
                     Collections.min(List.of(timeLeft(), TIME_FOR_ALLOWED)),
-                    () -> diagnosis.allowed(event, explained.led(), nodes))
+                    () -> allowed(event, explained.led(), nodes))
                 .orElse(new Diagnosis.Allowed(List.of(), true));
     Node shown = explained.led().orElse(nodes.getFirst());
     return new Validation.Stop(
@@ -188,6 +187,30 @@ final class Stops {
         allowed.calls().stream().limit(MAX_ALLOWED).toList(),
         allowed.isSample() || allowed.calls().size() > MAX_ALLOWED,
         prefix);
+  }
+
+  /** An error in a step that the log does not take must not replace the verdict. */
+  private Diagnosis.Allowed allowed(TraceEvent event, Optional<Node> first, List<Node> nodes) {
+    try {
+      return diagnosis.allowed(event, first, nodes);
+    } catch (SpecException e) {
+      return new Diagnosis.Allowed(List.of(), true);
+    }
+  }
+
+  private Explained explainIfPossible(
+      TraceEvent event, long number, List<Node> nodes, List<String> exchangeable) {
+    try {
+      return TimeLimit.within(timeLeft(), () -> explain(event, number, nodes, exchangeable))
+          .orElseGet(() -> unexplained(event));
+    } catch (SpecException e) {
+      return new Explained(
+          new Reason.NotEnabled(
+              event.steps().toString(),
+              List.of(),
+              "not as it is logged; the search for the reason failed: " + e.getMessage()),
+          Optional.empty());
+    }
   }
 
   /** A reason, and the node that it is about, if the log led there. */
@@ -237,19 +260,24 @@ final class Stops {
   }
 
   /** Every way to the end breaks an invariant: where the one that keeps them longest does. */
-  Validation.Stop broken(Outcome outcome) {
+  Validation.Stop broken(Outcome outcome, Requirements requirements) {
     Node last =
         outcome.nodes().stream()
             .max(Comparator.comparingLong(node -> node.broken().orElseThrow().number()))
             .orElseThrow();
     Broken broken = last.broken().orElseThrow();
     TraceEvent event = broken.event().orElse(TraceEvent.ANY);
+    boolean isProperty =
+        requirements.conditions().stream()
+            .anyMatch(
+                condition -> condition.isProperty() && condition.name().equals(broken.invariant()));
     return new Validation.Stop(
         event,
         broken.number(),
-        new Reason.InvariantBroken(
-            broken.number() == 0 ? "the initial state" : event.steps().toString(),
-            broken.invariant()),
+        Reason.InvariantBroken.of(
+            broken.number() == 0 ? Optional.empty() : Optional.of(event.steps().toString()),
+            broken.invariant(),
+            isProperty),
         Optional.of(broken.state()),
         Optional.of(last),
         List.of(),

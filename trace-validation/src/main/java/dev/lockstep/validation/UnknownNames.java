@@ -5,6 +5,7 @@ import dev.lockstep.observation.Observations;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.evaluation.InspectableSpec;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.value.TlaValue;
@@ -33,7 +34,11 @@ final class UnknownNames {
     if (parameters == null) {
       return Optional.of(
           new Reason.UnknownAction(
-              name, Nearest.to(name, actions.keySet()), List.copyOf(actions.keySet())));
+              name,
+              InspectableSpec.isUnusedAction(spec, name)
+                  ? Optional.of(name)
+                  : Nearest.to(name, actions.keySet()),
+              List.copyOf(actions.keySet())));
     }
     int given = call.arguments().map(List::size).orElse(parameters.size());
     if (given != parameters.size()) {

@@ -12,6 +12,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
@@ -43,6 +44,7 @@ public final class Validator {
   private final Observations observations;
   private final Search search;
   private final SearchOptions options;
+  private final Requirements requirements;
 
   /**
    * Creates a validator.
@@ -55,6 +57,7 @@ public final class Validator {
     this.observations = Observations.of(spec, initialStates);
     this.search = new Search(spec, observations, options);
     this.options = options;
+    this.requirements = Requirements.of(spec);
   }
 
   /**
@@ -127,6 +130,7 @@ public final class Validator {
     private final EventLines lines;
     private final long start = System.nanoTime();
     private boolean strangeStart;
+    private List<String> searchWarnings = List.of();
 
     Run(List<CheckedSource> sources, TraceHeader header, Schedule schedule, EventLines lines) {
       this.lines = lines;
@@ -162,12 +166,16 @@ public final class Validator {
                 .orElse("this run has no events, so that there is nothing to validate"),
             null);
       }
-      Outcome outcome = search.run(schedule, starts);
+      Search.Decision decision = search.decide(schedule, starts);
+      Outcome outcome = decision.outcome();
+      searchWarnings = decision.warnings();
       // Of several logs, the unread rest of one may have the step that another is waiting for.
       Validation validation =
           unread().isPresent() && (sources.size() > 1 || holds(outcome))
               ? result(Verdict.INCONCLUSIVE, outcome, Optional.empty())
-              : validation(outcome, stops);
+              : decision.doubt().isPresent()
+                  ? result(Verdict.INCONCLUSIVE, outcome, Optional.empty(), decision.doubt())
+                  : validation(outcome, stops);
       checkMapping(validation.verdict());
       return validation;
     }
@@ -231,7 +239,7 @@ public final class Validator {
         case ACCEPTED, STOPPED ->
             holds(outcome)
                 ? result(Verdict.HOLDS, outcome, Optional.empty())
-                : failed(outcome, stops.broken(outcome));
+                : failed(outcome, stops.broken(outcome, requirements));
       };
     }
 
@@ -278,6 +286,10 @@ public final class Validator {
     private List<String> warnings(
         Verdict verdict, Outcome outcome, Optional<Validation.Stop> stop) {
       List<String> warnings = new ArrayList<>(new Warnings(spec, sources).of(verdict, outcome));
+      warnings.addAll(searchWarnings);
+      if (verdict != Verdict.VIOLATED) {
+        warnings.addAll(Warnings.unchecked(requirements, options.checkInvariants()));
+      }
       if (strangeStart) {
         warnings.addFirst(
             "the run begins in a state that is no initial state of the spec, with the log's values"

@@ -4,6 +4,7 @@ import dev.lockstep.catalog.Nearest;
 import dev.lockstep.search.Outcome;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
 import dev.lockstep.tlc.internal.explanation.Wording;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,25 @@ final class Warnings {
     for (CheckedSource source : sources) {
       String log = sources.size() > 1 ? source.name() + ": " : "";
       source.warnings().forEach(warning -> warnings.add(log + warning));
+    }
+    return warnings;
+  }
+
+  /** Returns warnings that name what the configuration asks for and the search has not checked. */
+  static List<String> unchecked(Requirements requirements, boolean checksInvariants) {
+    List<String> warnings = new ArrayList<>();
+    if (!checksInvariants && !requirements.conditions().isEmpty()) {
+      warnings.add(
+          "not checked, because invariants are turned off: "
+              + requirements.conditions().stream()
+                  .map(Requirements.Condition::description)
+                  .distinct()
+                  .collect(Collectors.joining(", ")));
+    }
+    if (!requirements.unchecked().isEmpty()) {
+      warnings.add(
+          "not checked, because a log is checked only state by state and step by step: "
+              + String.join(", ", requirements.unchecked()));
     }
     return warnings;
   }

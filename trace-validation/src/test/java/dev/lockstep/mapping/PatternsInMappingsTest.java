@@ -96,10 +96,9 @@ class PatternsInMappingsTest {
   void tied_steps_are_bounded_and_only_about_their_message() throws Exception {
     assertThat(validate(with(MAPPING, "'max': 10", "'max': 2"), LOG).verdict())
         .isEqualTo(Verdict.HOLDS);
-    Validation.Stop tooFew =
-        validate(with(MAPPING, "'max': 10", "'max': 1"), LOG).stopped().orElseThrow();
-    assertThat(tooFew.event().line()).isEqualTo(6);
-    assertThat(tooFew.reason().toString()).contains("m.term = term[m.to]");
+    Validation tooFew = validate(with(MAPPING, "'max': 10", "'max': 1"), LOG);
+    assertThat(tooFew.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(tooFew.exhausted().orElseThrow()).contains("\"max\"", "raised by 1");
 
     // With a message on its way to c, too, b's event could hide steps of c if they were not tied.
     String toC = "{'ev':'send','node':'a','msg':{'to':'c','term':3,'prev':1,'count':1}}\n";

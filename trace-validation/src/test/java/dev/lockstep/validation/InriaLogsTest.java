@@ -259,7 +259,8 @@ class InriaLogsTest {
     try (InriaReader reader = InriaLog.reader(lines);
         TraceSource source = mapping.apply(reader, () -> SpecNames.of(spec))) {
       TraceHeader header = source.nextRun().orElseThrow();
-      return new Validator(spec, SearchOptions.DEFAULT).validate(source, header);
+      return new Validator(spec, SearchOptions.DEFAULT.withInvariants(true))
+          .validate(source, header);
     }
   }
 

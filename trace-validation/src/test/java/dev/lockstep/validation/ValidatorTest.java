@@ -47,7 +47,10 @@ class ValidatorTest {
     assertThat(validation.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(validation.matched()).isEqualTo(4);
     assertThat(validation.peakStates()).isEqualTo(1);
-    assertThat(validation.warnings()).isEmpty();
+    assertThat(validation.warnings())
+        .containsExactly(
+            "events omit arguments, so any value was accepted: w of Finish in 1 event (line 4)",
+            "not checked, because invariants are turned off: the invariant Few");
   }
 
   @Test
@@ -316,7 +319,8 @@ class ValidatorTest {
         .containsExactly(
             "never observed, so anything goes for: bag, done, owner, queue",
             "no event names its action: any action that fits the values was accepted",
-            "the log does not determine the state: the spec can be in 2 states at its end");
+            "the log does not determine the state: the spec can be in 2 states at its end",
+            "not checked, because invariants are turned off: the invariant Few");
   }
 
   @Test

@@ -18,6 +18,7 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
+import dev.lockstep.tlc.engine.internal.checking.SafetyParts;
 import dev.lockstep.tlc.engine.internal.coverage.ActionParts;
 import dev.lockstep.tlc.engine.internal.evaluation.ActionBounds;
 import dev.lockstep.tlc.engine.internal.evaluation.ActionProperty;
@@ -35,6 +36,8 @@ import dev.lockstep.tlc.engine.internal.reads.ReadAnalysis;
 import dev.lockstep.tlc.engine.internal.symmetry.AtomTable;
 import dev.lockstep.tlc.engine.internal.symmetry.SymmetryDetection;
 import dev.lockstep.tlc.engine.internal.syntax.Outliner;
+import dev.lockstep.tlc.internal.evaluation.InspectableSpec;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +62,7 @@ import tlc2.value.impl.BoolValue;
  * each question to the package whose job that is. Safe for use by several threads, as {@link
  * LoadedSpec} is.
  */
-public final class SpecEngine implements Spec {
+public final class SpecEngine implements InspectableSpec {
 
   private final LoadedSpec spec;
   private final FastTool tool;
@@ -181,6 +184,19 @@ public final class SpecEngine implements Spec {
   }
 
   @Override
+  public Requirements requirements() {
+    lock.checkOpen();
+    SafetyParts safety = new SafetyParts(spec);
+    return safety.requirements(part -> (from, to) -> safety.holds(part, from, to));
+  }
+
+  @Override
+  public boolean isUnusedAction(String name) {
+    lock.checkOpen();
+    return formulas.isUnusedAction(name);
+  }
+
+  @Override
   public List<SpecState> initialStates() throws SpecException {
     return spec.initialStates();
   }
@@ -298,7 +314,7 @@ public final class SpecEngine implements Spec {
     TLCState after = spec.own(to).state();
     Optional<ActionProperty> found = formulas.actionProperty(name);
     if (found.isEmpty()) {
-      return Spec.super.holds(name, from, to);
+      return InspectableSpec.super.holds(name, from, to);
     }
     ActionProperty property = found.get();
     return lock.ask(

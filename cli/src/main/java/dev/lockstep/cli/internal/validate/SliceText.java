@@ -95,7 +95,10 @@ final class SliceText {
   private String reader() {
     TraceEvent event = slice.stop().event();
     return switch (slice.stop().reason()) {
-      case Reason.InvariantBroken broken -> "The invariant " + broken.invariant() + " reads:";
+      case Reason.InvariantBroken broken ->
+          (broken.sentence().contains("the invariant ") ? "The invariant " : "")
+              + broken.invariant()
+              + " reads:";
       case Reason.OrderImpossible ignored -> "The events that could come next depend on:";
       default -> {
         String start = where(event) + ": ";

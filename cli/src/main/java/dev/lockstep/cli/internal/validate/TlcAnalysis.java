@@ -107,7 +107,7 @@ final class TlcAnalysis {
       }
       CrossCheck.Result result =
           new CrossCheck(emitter, Duration.ofSeconds(input.budgetSeconds))
-              .check(header, events, directory);
+              .check(header, searched(run.validation(), events), directory);
       compare(
           name,
           run.validation(),
@@ -197,6 +197,13 @@ final class TlcAnalysis {
       return "agrees that the run is a behaviour, and does not check invariants";
     }
     return (ours.verdict() == Verdict.INCONCLUSIVE ? "says " : "agrees: ") + word(theirs);
+  }
+
+  /** Returns the events that our search has looked at: it may stop after a broken invariant. */
+  private static List<TraceEvent> searched(Validation ours, List<TraceEvent> events) {
+    return breaksInvariant(ours) && ours.matched() > 0
+        ? events.subList(0, Math.toIntExact(ours.matched()))
+        : events;
   }
 
   private static boolean breaksInvariant(Validation ours) {

@@ -89,15 +89,21 @@ final class TraceOptions {
       names = "--hidden-max",
       paramLabel = "N",
       description =
-          "The greatest number of hidden steps before an event (default: ${DEFAULT-VALUE}).")
-  int hiddenMax = 1;
+          "The greatest number of hidden steps before an event (default: the mapping's, or 1). If"
+              + " only a larger number explains the log, the result is inconclusive.")
+  Optional<Integer> hiddenMax = Optional.empty();
 
   @Option(
       names = "--invariants",
       description =
-          "Also check the invariants of the configuration on the behaviours that agree with the"
-              + " log.")
+          "Check the invariants and safety properties of the configuration (the default).")
   boolean invariants;
+
+  @Option(
+      names = "--no-invariants",
+      description =
+          "Do not check the invariants and properties of the configuration. A warning names them.")
+  boolean noInvariants;
 
   @Option(
       names = "--budget-states",
@@ -213,14 +219,19 @@ final class TraceOptions {
       throw InputException.of(
           "--budget-states, --budget-seconds and --max-line-bytes must be positive");
     }
-    if (hiddenMax < 0) {
+    if (invariants && noInvariants) {
+      throw InputException.of("--invariants and --no-invariants do not go together");
+    }
+    if (hiddenMax.orElse(0) < 0) {
       throw InputException.of("--hidden-max must not be negative");
     }
     return SearchOptions.DEFAULT
         .withBudget(budgetStates, Duration.ofSeconds(budgetSeconds))
-        .withInvariants(invariants)
+        .withInvariants(!noInvariants)
         .withHidden(
-            hidden.isEmpty() ? names().hidden() : new Hidden(new TreeSet<>(hidden), hiddenMax));
+            hidden.isEmpty()
+                ? new Hidden(names().hidden().actions(), hiddenMax.orElse(names().hidden().max()))
+                : new Hidden(new TreeSet<>(hidden), hiddenMax.orElse(1)));
   }
 
   /** Returns a log in a file. */

@@ -10,6 +10,7 @@ import dev.lockstep.cli.internal.option.OutputFile;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Phases;
 import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.corpus.Corpus;
 import dev.lockstep.corpus.LogFiles;
 import dev.lockstep.corpus.LogReport;
@@ -84,6 +85,8 @@ public final class ValidateCommand implements Callable<Integer> {
 
   @Mixin TraceOptions input;
 
+  @Mixin VerdictRule rule = new VerdictRule();
+
   @Option(
       names = "--merge",
       description = "All logs belong to one run, for example one log for each node.")
@@ -152,6 +155,9 @@ public final class ValidateCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // set when the logs are validated
   private ValidationTracker underWay;
 
+  /** The reports before {@code --strict} applies to them, which the analyses need. */
+  private final List<LogReport> unassessed = new ArrayList<>();
+
   @Override
   public Integer call() throws Exception {
     JobCount.check("--jobs", jobs);
@@ -212,7 +218,8 @@ public final class ValidateCommand implements Callable<Integer> {
         .ifEndedEarly((cause, members) -> endedEarly(files, specs, reports, cause, members));
     Report page = new Report(specs);
     if (merge) {
-      LogReport merged = validateMerged(files, validator, names, page);
+      LogReport merged = assess(validateMerged(files, validator, names, page));
+      page.add(merged);
       output.phases().begin(Phases.REPORTING);
       reports.add(merged);
       found(merged);
@@ -225,6 +232,7 @@ public final class ValidateCommand implements Callable<Integer> {
     output.phases().begin(Phases.REPORTING);
     boolean isWritten =
         report.isPresent() && output.save(report.get(), () -> page.write(report.get()));
+    writeJUnit(reports);
     Optional<ObjectNode> document =
         output.isJson() ? Optional.of(document(reports)) : Optional.empty();
     if (document.isEmpty()) {
@@ -245,13 +253,17 @@ public final class ValidateCommand implements Callable<Integer> {
         output,
         document);
     output.phases().begin("the runs were analysed");
-    analyses.run(reports, validator, input, specs, output, document);
+    analyses.run(unassessed, validator, input, specs, output, document);
     output.phases().begin(Phases.REPORTING);
     document.ifPresent(output::print);
-    writeJUnit(reports);
     if (isWritten) {
       opening.show(report.get(), output);
     }
+  }
+
+  private LogReport assess(LogReport checked) {
+    unassessed.add(checked);
+    return FinalVerdicts.of(checked, rule);
   }
 
   private void writeJUnit(List<LogReport> reports) {
@@ -267,7 +279,10 @@ public final class ValidateCommand implements Callable<Integer> {
     List<String> logs = merge ? List.of(String.join(" + ", each)) : each;
     List<LogReport> reports = new ArrayList<>(done);
     List<LogReport> rest =
-        logs.stream().skip(reports.size()).map(log -> underWay.report(log, cause)).toList();
+        logs.stream()
+            .skip(reports.size())
+            .map(log -> FinalVerdicts.of(underWay.report(log, cause), rule))
+            .toList();
     rest.forEach(this::found);
     reports.addAll(rest);
     if (output.isJson()) {
@@ -306,8 +321,9 @@ public final class ValidateCommand implements Callable<Integer> {
           files.logs(),
           jobs,
           log -> validate(validator, log, names, page),
-          result -> {
+          checked -> {
             output.phases().begin(Phases.REPORTING);
+            LogReport result = assess(checked);
             reports.add(result);
             found(result);
             page.add(result);
@@ -338,7 +354,7 @@ public final class ValidateCommand implements Callable<Integer> {
       if (report.isPresent()) {
         Activity.note(Activity::restart);
         Activity.enter(Phases.REPORTING);
-        page.draw(name, run);
+        page.draw(name, FinalVerdicts.of(run, rule));
       }
       return true;
     };
@@ -360,13 +376,10 @@ public final class ValidateCommand implements Callable<Integer> {
       throws InputException, SpecException, IOException {
     SequencedMap<String, LogValidator.Log> logs = logs(files, names);
     String name = String.join(" + ", logs.keySet());
-    LogReport result =
-        underWay.validate(
-            name,
-            listener -> validator.validateMerged(logs, order.orElse(Order.AUTO), byNode, listener),
-            drawing(name, page));
-    page.add(result);
-    return result;
+    return underWay.validate(
+        name,
+        listener -> validator.validateMerged(logs, order.orElse(Order.AUTO), byNode, listener),
+        drawing(name, page));
   }
 
   private int explain(LogFiles files, String place)

@@ -8,6 +8,7 @@ import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.RunReport;
 import dev.lockstep.report.ReasonJson;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.Validation;
 import java.util.List;
@@ -40,20 +41,23 @@ final class ValidationJson {
     report.verdict().ifPresent(verdict -> node.put("verdict", Output.word(verdict)));
     ArrayNode runs = node.putArray("runs");
     report.runs().forEach(run -> runs.add(run(run)));
-    report
-        .error()
-        .ifPresent(
-            error -> {
-              ObjectNode problem = node.putObject("error").put("message", error.problem());
-              problem.put("file", error.file());
-              if (error.line() > 0) {
-                problem.put("line", error.line());
-              }
-              if (error.column() > 0) {
-                problem.put("column", error.column());
-              }
-            });
+    report.error().ifPresent(error -> node.set("error", error(error)));
+    report.errors().stream()
+        .skip(1)
+        .forEach(error -> node.withArray("/moreErrors").add(error(error)));
     return node;
+  }
+
+  private static ObjectNode error(TraceException error) {
+    ObjectNode problem = object().put("message", error.problem());
+    problem.put("file", error.file());
+    if (error.line() > 0) {
+      problem.put("line", error.line());
+    }
+    if (error.column() > 0) {
+      problem.put("column", error.column());
+    }
+    return problem;
   }
 
   private static ObjectNode run(RunReport run) {
@@ -76,9 +80,7 @@ final class ValidationJson {
     shown
         .or(() -> validation.states().stream().findFirst())
         .ifPresent(state -> node.set("state", state(state)));
-    ArrayNode warnings = node.putArray("warnings");
-    run.warnings().forEach(warnings::add);
-    validation.warnings().forEach(warnings::add);
+    FinalVerdicts.warnings(run).forEach(node.putArray("warnings")::add);
     return node;
   }
 

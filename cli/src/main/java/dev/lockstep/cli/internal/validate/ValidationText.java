@@ -7,6 +7,7 @@ import dev.lockstep.corpus.RunReport;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.observation.Difference;
 import dev.lockstep.tlc.Conjunct;
+import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
@@ -73,9 +74,12 @@ final class ValidationText {
   void print(LogReport report) {
     for (RunReport run : report.runs()) {
       print(
-          report.runs().size() == 1 ? report.name() : report.name() + ", run " + run.number(), run);
+          report.runs().size() == 1 && run.number() == 1
+              ? report.name()
+              : report.name() + ", run " + run.number(),
+          run);
     }
-    report.error().ifPresent(error -> printError(report, error));
+    report.errors().forEach(error -> printError(report, error));
   }
 
   /** Prints why a log could not be read to its end. */
@@ -88,7 +92,10 @@ final class ValidationText {
       notes.accept("  If the log is mixed with other text, --only-events leaves that out.");
     }
     if (!report.runs().isEmpty()) {
-      notes.accept("  The verdicts above are for the runs before it.");
+      notes.accept(
+          error.getCause() instanceof SpecException
+              ? "  The verdicts above are for the other runs."
+              : "  The verdicts above are for the runs before it.");
     }
   }
 
@@ -125,9 +132,7 @@ final class ValidationText {
     validation
         .furthest()
         .ifPresent(stop -> print(stop, validation, "Where the attempt that came furthest stops: "));
-    run.warnings().forEach(warning -> lines.accept("  " + style.unsure("warning: ") + warning));
-    validation
-        .warnings()
+    FinalVerdicts.warnings(run)
         .forEach(warning -> lines.accept("  " + style.unsure("warning: ") + warning));
   }
 
@@ -186,7 +191,10 @@ final class ValidationText {
     return switch (stop.reason()) {
       case Reason.InitialStateImpossible ignored ->
           "The initial state (" + place + ") is impossible: ";
-      case Reason.InvariantBroken ignored -> "Event " + stop.number() + " (" + place + "): ";
+      case Reason.InvariantBroken ignored ->
+          stop.number() == 0
+              ? "Before the first event: "
+              : "Event " + stop.number() + " (" + place + "): ";
       case Reason.OrderImpossible ignored -> "No event can be event " + stop.number() + ": ";
       default -> "Event " + stop.number() + " (" + place + ") is impossible: ";
     };
@@ -220,6 +228,7 @@ final class ValidationText {
           lines.accept(
               unknown
                   .nearest()
+                  .filter(nearest -> !unknown.isUnused())
                   .map(nearest -> "    Did you mean " + nearest + "?")
                   .orElseGet(() -> "    Its actions: " + String.join(", ", unknown.known())));
       case Reason.UnknownArgument ignored -> {}
@@ -338,7 +347,8 @@ final class ValidationText {
     if (stop.allowed().isEmpty()) {
       lines.accept(
           stop.moreAllowed()
-              ? "  The spec has too many steps to try which it allows there."
+              ? "  The spec has too many steps to try which it allows there, or one of them has an"
+                  + " error."
               : "  The spec allows no step there.");
       return;
     }

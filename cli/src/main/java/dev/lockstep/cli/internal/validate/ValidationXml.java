@@ -36,10 +36,14 @@ final class ValidationXml {
       all = all.plus(time);
       cases.add(
           new Case(
-              log.name(), "run " + run.number(), Optional.of(time), problem(log, run), List.of()));
+              log.name(),
+              "run " + run.number(),
+              Optional.of(time),
+              problem(log, run),
+              FinalVerdicts.warnings(run)));
     }
-    log.error()
-        .ifPresent(
+    log.errors()
+        .forEach(
             error ->
                 cases.add(
                     Case.unreadable(log.name(), "readable", String.valueOf(error.getMessage()))));

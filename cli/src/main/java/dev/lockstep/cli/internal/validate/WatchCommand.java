@@ -7,6 +7,7 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Progress;
 import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
 import dev.lockstep.corpus.RunReport;
@@ -46,10 +47,10 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "This reads LOG as it grows, or standard input if LOG is -. It stops with exit code 1 at the"
-          + " first event that the spec does not allow. It gives its verdict when standard input"
-          + " ends, or when LOG has not grown for --patience seconds. The memory that it needs does"
-          + " not grow with the log. It follows LOG when it is rotated; if lines may have been"
-          + " lost, the verdict is inconclusive.",
+          + " first event that the spec does not allow or that breaks an invariant. It gives its"
+          + " verdict when standard input ends, or when LOG has not grown for --patience seconds."
+          + " The memory that it needs does not grow with the log. It follows LOG when it is"
+          + " rotated; if lines may have been lost, the verdict is inconclusive.",
       ""
     },
     sortOptions = false,
@@ -68,6 +69,8 @@ public final class WatchCommand implements Callable<Integer> {
   List<String> words = List.of();
 
   @Mixin TraceOptions input;
+
+  @Mixin VerdictRule rule = new VerdictRule();
 
   @Option(
       names = "--patience",
@@ -138,14 +141,16 @@ public final class WatchCommand implements Callable<Integer> {
       output.phases().follow(Activity.READING);
       LogValidator.Listener listener =
           found -> {
-            RunReport run = growing.map(file -> afterRotations(found, file)).orElse(found);
+            RunReport checked = growing.map(file -> afterRotations(found, file)).orElse(found);
+            RunReport run = FinalVerdicts.of(checked, rule);
             runs.add(run);
             output.phases().found(run.validation().verdict());
             if (!output.isJson()) {
               progress.clear();
               text.print(run.number() == 1 ? name : name + ", run " + run.number(), run);
             }
-            return run.validation().verdict() == Verdict.HOLDS;
+            // With --strict, a warning must not keep a later run's violation from being seen.
+            return checked.validation().verdict() == Verdict.HOLDS;
           };
       LogReport read =
           merge

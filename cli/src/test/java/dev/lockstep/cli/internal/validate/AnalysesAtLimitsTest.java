@@ -34,8 +34,10 @@ class AnalysesAtLimitsTest {
 
   @Test
   void a_legal_run_is_not_counted_as_rejected_when_the_states_run_out() throws IOException {
-    CommandRun whole = validate("Early", "--hidden", "Hide", "--mutate");
-    CommandRun cut = validate("Early", "--hidden", "Hide", "--mutate", "--budget-states", "10");
+    CommandRun whole = validate("Early", "--hidden", "Hide", "--mutate", "--no-invariants");
+    CommandRun cut =
+        validate(
+            "Early", "--hidden", "Hide", "--mutate", "--no-invariants", "--budget-states", "10");
 
     assertThat(whole.out()).contains("50.0 % of 4 rejected").contains("Early -> Late");
     assertThat(cut.exitCode()).isZero();

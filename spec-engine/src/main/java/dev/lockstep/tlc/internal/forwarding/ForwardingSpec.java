@@ -13,13 +13,15 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecOutline;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.evaluation.InspectableSpec;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 
 /** Passes on the questions that only TLC answers: those about the text, and the rare ones. */
-public abstract class ForwardingSpec implements Spec {
+public abstract class ForwardingSpec implements InspectableSpec {
 
   /** The spec that answers. It takes the states of this one for its own. */
   protected final Spec reference;
@@ -86,6 +88,16 @@ public abstract class ForwardingSpec implements Spec {
   @Override
   public List<String> invariants() {
     return reference.invariants();
+  }
+
+  @Override
+  public Requirements requirements() {
+    return Requirements.of(reference);
+  }
+
+  @Override
+  public boolean isUnusedAction(String name) {
+    return InspectableSpec.isUnusedAction(reference, name);
   }
 
   @Override

@@ -42,6 +42,15 @@ public final class SafetyConjuncts {
     return Arrays.stream(tool.getTemporals()).allMatch(conjunct -> isLiveness(conjunct.pred, true));
   }
 
+  /** Returns the texts of the temporal conjuncts that are no fairness conditions. */
+  List<String> beyondFairness() {
+    return Arrays.stream(tool.getTemporals())
+        .filter(conjunct -> !isFairness(conjunct.pred))
+        .map(conjunct -> SourceText.of(written(conjunct)))
+        .distinct()
+        .toList();
+  }
+
   /** Refuses a spec that has one, for those who take all steps of {@code Next} for allowed. */
   public void refuseAny() throws SpecException {
     for (Action conjunct : tool.getTemporals()) {

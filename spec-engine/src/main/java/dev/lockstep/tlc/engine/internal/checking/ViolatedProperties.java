@@ -253,6 +253,11 @@ public final class ViolatedProperties {
         : new Violation(kind, owner.map(Property::name).orElse(name), "");
   }
 
+  /** Returns the name of the configuration's property that has this conjunct, if there is one. */
+  Optional<String> propertyOf(Action conjunct) {
+    return owner(conjunct).map(Property::name);
+  }
+
   private Optional<Property> owner(Action conjunct) {
     return Optional.ofNullable(owners.get(inside(conjunct.pred)));
   }

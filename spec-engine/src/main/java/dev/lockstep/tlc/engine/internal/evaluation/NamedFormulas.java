@@ -1,14 +1,21 @@
 package dev.lockstep.tlc.engine.internal.evaluation;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
 import tlc2.tool.impl.FastTool;
@@ -58,5 +65,36 @@ public final class NamedFormulas {
         .filter(i -> tool.getInvNames()[i].equals(name))
         .mapToObj(i -> tool.getInvariants()[i])
         .toList();
+  }
+
+  /** Returns whether a definition is an action that the next-state relation never applies. */
+  public boolean isUnusedAction(String name) {
+    OpDefNode definition = definitions.get(name);
+    Action next = tool.getNextStateSpec();
+    return definition != null
+        && definition.getLevel() == LevelConstants.ActionLevel
+        && next != null
+        && !reaches(
+            next.pred, definition.getBody(), Collections.newSetFromMap(new IdentityHashMap<>()));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a node of the syntax tree is identified by its address
+  private boolean reaches(
+      @Nullable SemanticNode node, SemanticNode body, Set<SemanticNode> visited) {
+    if (body instanceof SubstInNode instance) {
+      return reaches(node, instance.getBody(), visited);
+    }
+    if (node == null || !visited.add(node)) {
+      return false;
+    }
+    if (node == body
+        || (node instanceof OpApplNode use
+            && tool.lookup(use.getOperator(), Context.Empty, false) instanceof OpDefNode called
+            && reaches(called.getBody(), body, visited))) {
+      return true;
+    }
+    SemanticNode[] children = node.getChildren();
+    return children != null
+        && Arrays.stream(children).anyMatch(child -> reaches(child, body, visited));
   }
 }

@@ -9,6 +9,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.engine.internal.checking.SafetyParts;
 import dev.lockstep.tlc.engine.internal.compilation.Scope;
 import dev.lockstep.tlc.engine.internal.evaluation.ActionProperty;
 import dev.lockstep.tlc.engine.internal.evaluation.EvaluationLock;
@@ -19,6 +20,7 @@ import dev.lockstep.tlc.engine.internal.questions.Dispatcher.Question;
 import dev.lockstep.tlc.engine.internal.questions.Dispatcher.Topic;
 import dev.lockstep.tlc.internal.evaluation.CrossChecked;
 import dev.lockstep.tlc.internal.evaluation.LazyTerm;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
 import dev.lockstep.tlc.internal.evaluation.Session;
 import dev.lockstep.tlc.internal.explanation.Sample;
 import dev.lockstep.tlc.internal.forwarding.ForwardingSpec;
@@ -245,6 +247,34 @@ public final class CompiledSpec extends ForwardingSpec implements CrossChecked {
           return session.holds(term);
         },
         () -> reference.holds(name, before, after));
+  }
+
+  @Override
+  public Requirements requirements() {
+    spec.lock().checkOpen();
+    SafetyParts safety = new SafetyParts(spec);
+    return safety.requirements(part -> test(safety, part));
+  }
+
+  private Requirements.Test test(SafetyParts safety, SafetyParts.Part part) {
+    Topic topic = dispatcher.topic(part.name() + " in the scope " + part.scope());
+    return (from, to) -> {
+      DualState before = states.own(from);
+      DualState after = states.own(to);
+      return decide(
+          topic,
+          before,
+          /* isProperty= */ true,
+          (program, session) -> {
+            LazyTerm term = topic.term(() -> program.part(part));
+            session.setState(before.vector());
+            if (part.scope() == Requirements.Scope.EVERY_STEP) {
+              session.setNext(after.vector());
+            }
+            return session.holds(term);
+          },
+          () -> safety.holds(part, before, after));
+    };
   }
 
   private boolean decide(

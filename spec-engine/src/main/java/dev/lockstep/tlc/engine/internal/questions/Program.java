@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.questions;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.checking.SafetyParts;
 import dev.lockstep.tlc.engine.internal.compilation.Scope;
 import dev.lockstep.tlc.engine.internal.compilation.Translator;
 import dev.lockstep.tlc.engine.internal.evaluation.ActionProperty;
@@ -88,6 +89,20 @@ public final class Program {
           List<Term> terms = new ArrayList<>();
           for (Action conjunct : conjuncts) {
             terms.add(translator.expression(conjunct.pred, translator.scope(conjunct.con)));
+          }
+          return translator.terms().and(terms);
+        });
+  }
+
+  LazyTerm part(SafetyParts.Part part) {
+    return sessions.lazily(
+        () -> {
+          List<Term> terms = new ArrayList<>();
+          for (SafetyParts.Conjunct conjunct : part.conjuncts()) {
+            Term term =
+                translator.expression(
+                    conjunct.formula().pred, translator.scope(conjunct.formula().con));
+            terms.add(conjunct.isNegated() ? translator.terms().not(term) : term);
           }
           return translator.terms().and(terms);
         });

@@ -5,14 +5,15 @@ import dev.lockstep.tlc.Read;
 import dev.lockstep.tlc.Reads;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.engine.internal.checking.SafetyParts;
 import dev.lockstep.tlc.engine.internal.evaluation.EvaluationLock;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.evaluation.NextRelation;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import tlc2.tool.Action;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
 
@@ -71,10 +72,16 @@ public final class ReadAnalysis implements Reads {
         state,
         TLCState.Empty,
         scope -> {
-          for (int i = 0; i < tool.getInvNames().length; i++) {
-            if (tool.getInvNames()[i].equals(name)) {
-              Action part = tool.getInvariants()[i];
-              new ReadTracer(scope).visit(part.pred, part.con);
+          for (SafetyParts.Part part : new SafetyParts(spec).parts()) {
+            if (!part.name().equals(name)) {
+              continue;
+            }
+            if (part.scope() == Requirements.Scope.EVERY_STEP) {
+              // One state does not tell what a condition on steps reads.
+              return false;
+            }
+            for (SafetyParts.Conjunct conjunct : part.conjuncts()) {
+              new ReadTracer(scope).visit(conjunct.formula().pred, conjunct.formula().con);
             }
           }
           return true;

@@ -19,6 +19,7 @@ import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.ModelConfig;
+import tlc2.util.Vect;
 import tlc2.value.IMVPerm;
 import tlc2.value.impl.ModelValue;
 
@@ -87,10 +88,15 @@ public final class SymmetryDetection {
     }
   }
 
-  /** Returns what decides about states and steps: the behaviors and the invariants. */
+  /** Returns what decides about states and steps: the behaviors, invariants and properties. */
   private static List<String> roots(FastTool tool) {
     ModelConfig config = tool.getModelConfig();
-    List<String> names = new ArrayList<>(List.of(tool.getInvNames()));
+    List<String> names = new ArrayList<>();
+    for (Vect<?> section : List.<Vect<?>>of(config.getInvariants(), config.getProperties())) {
+      for (int i = 0; i < section.size(); i++) {
+        names.add((String) section.elementAt(i));
+      }
+    }
     names.add(0, config.getNext());
     names.add(0, config.getInit());
     names.add(0, config.getSpec());

@@ -1,0 +1,138 @@
+package dev.lockstep.cli.internal.validate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.cli.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the options that decide a verdict, and that all formats of a result agree. */
+class VerdictFormatsTest {
+
+  private static final String MODULE =
+      """
+      ---- MODULE Tank ----
+      EXTENDS Integers
+      VARIABLE level
+      Init == level = 2
+      Drain(n) == level' = level - n
+      Halve == level' = 2 \\div level
+      Fill == level' = 2
+      Next == Halve \\/ \\E n \\in 1..3 : Drain(n)
+      NotNegative == level >= 0
+      ====
+      """;
+
+  private static final String HEADER =
+      "{\"lockstep-trace\":1,\"spec\":\"Tank\",\"constants\":{}}\n";
+  private static final String NEGATIVE =
+      "{\"action\":\"Drain\",\"args\":[3],\"state\":{\"level\":-1}}\n";
+
+  @TempDir Path directory;
+
+  @BeforeEach
+  void writeTheSpec() throws IOException {
+    Files.writeString(directory.resolve("Tank.tla"), MODULE);
+    Files.writeString(directory.resolve("Tank.cfg"), "INIT Init NEXT Next INVARIANT NotNegative");
+  }
+
+  @Test
+  void every_format_has_each_logs_verdict_warning_and_error() throws IOException {
+    String complete =
+        log("complete", "{\"action\":\"Drain\",\"args\":[1],\"state\":{\"level\":1}}\n");
+    String error = log("error", "{\"action\":\"Drain\",\"args\":[2]}\n{\"action\":\"Halve\"}\n");
+    String omitted = log("omitted", "{\"action\":\"Drain\",\"state\":{\"level\":1}}\n");
+    String negative = log("negative", NEGATIVE);
+    Path xml = directory.resolve("out.xml");
+    Path html = directory.resolve("out.html");
+
+    CommandRun text =
+        run(
+            "validate",
+            complete,
+            error,
+            omitted,
+            negative,
+            "--strict",
+            "--jobs=2",
+            "--junit=" + xml,
+            "--report=" + html);
+    CommandRun json =
+        run("validate", complete, error, omitted, negative, "--strict", "--format=json");
+
+    assertThat(List.of(text.exitCode(), json.exitCode())).containsOnly(2);
+    assertThat(text.out()).contains("1 hold, 1 violated, 1 inconclusive, 1 bad input");
+    assertThat(text.err()).contains("error.ndjson:3");
+    assertThat(new ObjectMapper().readTree(json.out()).get("files"))
+        .extracting(file -> file.path("verdict").asText())
+        .containsExactly("holds", "", "inconclusive", "violated");
+    assertThat(Files.readString(xml))
+        .contains("type=\"inconclusive\"", "type=\"invariant-broken\"", "type=\"bad-input\"");
+    assertThat(Files.readString(html)).contains("\"verdict\":\"inconclusive\"");
+    for (String result :
+        List.of(
+            text.out() + text.err(), json.out(), Files.readString(xml), Files.readString(html))) {
+      assertThat(result)
+          .contains(
+              "n of Drain in 1 event (line 2)",
+              "--strict is given",
+              "NotNegative is broken",
+              "cannot evaluate Halve");
+    }
+  }
+
+  @Test
+  void watch_checks_invariants_unless_they_are_turned_off() throws IOException {
+    String log = log("negative", NEGATIVE);
+
+    CommandRun unchecked = run("watch", log, "--patience=0", "--no-invariants", "--strict");
+
+    assertThat(run("watch", log, "--patience=0").exitCode()).isEqualTo(1);
+    assertThat(unchecked.exitCode()).isEqualTo(3);
+    assertThat(unchecked.out()).contains("not checked", "the invariant NotNegative");
+  }
+
+  @Test
+  void hidden_max_replaces_the_bound_of_a_mapping() throws IOException {
+    Path mapping =
+        Files.writeString(
+            directory.resolve("mapping.json"),
+            "{\"lockstep-mapping\":1,\"hidden\":{\"actions\":[\"Drain\"],\"max\":1}}");
+    String log = log("late", "{\"action\":\"Halve\",\"state\":{\"level\":2}}\n");
+
+    CommandRun run = run("validate", log, "--mapping=" + mapping, "--hidden-max=0");
+
+    assertThat(run.exitCode()).isEqualTo(3);
+    assertThat(run.out()).contains("fails with --hidden-max 0, but not with --hidden-max 1");
+  }
+
+  @Test
+  void a_mapping_to_an_action_outside_of_next_says_so() throws IOException {
+    Path mapping =
+        Files.writeString(
+            directory.resolve("mapping.json"),
+            "{\"lockstep-mapping\":1,\"actions\":{\"fill\":\"Fill\"}}");
+
+    assertThat(
+            run("validate", log("fill", "{\"action\":\"fill\"}\n"), "--mapping=" + mapping).err())
+        .contains("Fill is defined, but Next does not use it; add it");
+  }
+
+  private String log(String name, String events) throws IOException {
+    return Files.writeString(directory.resolve(name + ".ndjson"), HEADER + events).toString();
+  }
+
+  private CommandRun run(String verb, String... arguments) {
+    return CommandRun.of(
+        Stream.concat(
+                Stream.of(verb, "--spec=" + directory.resolve("Tank.tla")), Stream.of(arguments))
+            .toArray(String[]::new));
+  }
+}

@@ -1,0 +1,256 @@
+package dev.lockstep.tlc.engine.internal.checking;
+
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
+import dev.lockstep.tlc.internal.evaluation.Requirements.Scope;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.LabelNode;
+import tla2sany.semantic.LetInNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
+import tlc2.tool.Action;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.EvalControl;
+import tlc2.tool.EvalException;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.ITool;
+import tlc2.tool.Specs;
+import tlc2.tool.TLCState;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+import tlc2.util.Vect;
+import tlc2.value.impl.LazyValue;
+import util.Assert;
+
+/**
+ * Splits the invariants and properties of a configuration into conditions on initial states, on all
+ * states and on all steps. TLC does most of that, but it takes safety formulas such as {@code \A i
+ * \in S : []P(i)} and {@code ~<>P} for liveness, so these are split further here. Immutable.
+ */
+public final class SafetyParts {
+
+  /** The conjuncts of one invariant or property that have the same scope. */
+  public record Part(String name, boolean isProperty, Scope scope, List<Conjunct> conjuncts) {}
+
+  /** A formula of TLC that has to be true, or false if it is negated. */
+  public record Conjunct(Action formula, boolean isNegated) {}
+
+  private record Key(String name, Scope scope) {}
+
+  private final LoadedSpec spec;
+  private final FastTool tool;
+  private final Map<Key, List<Conjunct>> conjuncts = new LinkedHashMap<>();
+  private final Set<String> temporal = new LinkedHashSet<>();
+  private final Set<String> properties = new HashSet<>();
+
+  public SafetyParts(LoadedSpec spec) {
+    this.spec = spec;
+    this.tool = spec.tool();
+    Vect<?> names = tool.getModelConfig().getProperties();
+    for (int i = 0; i < names.size(); i++) {
+      properties.add((String) names.elementAt(i));
+    }
+    ViolatedProperties owners = new ViolatedProperties(tool);
+    addAll(tool.getInvariants(), tool.getInvNames(), Scope.EVERY_STATE, owners);
+    addAll(tool.getImpliedInits(), tool.getImpliedInitNames(), Scope.INITIAL_STATE, owners);
+    addAll(tool.getImpliedActions(), tool.getImpliedActNames(), Scope.EVERY_STEP, owners);
+    Action[] rest = tool.getImpliedTemporals();
+    for (int i = 0; i < rest.length; i++) {
+      String name = owners.propertyOf(rest[i]).orElse(tool.getImpliedTemporalNames()[i]);
+      properties.add(name);
+      try {
+        split(new Key(name, Scope.INITIAL_STATE), rest[i].pred, rest[i].con, false);
+      } catch (Assert.TLCRuntimeException | EvalException e) {
+        // A set or a condition in the formula depends on the state, or is infinite.
+        temporal.add(name);
+      }
+    }
+  }
+
+  private void addAll(Action[] formulas, String[] names, Scope scope, ViolatedProperties owners) {
+    for (int i = 0; i < formulas.length; i++) {
+      add(new Key(owners.propertyOf(formulas[i]).orElse(names[i]), scope), formulas[i], false);
+    }
+  }
+
+  private void add(Key key, Action formula, boolean isNegated) {
+    conjuncts
+        .computeIfAbsent(key, ignored -> new ArrayList<>())
+        .add(new Conjunct(formula, isNegated));
+  }
+
+  /** Adds the conjuncts of a formula, or of its negation, that has to hold in a scope. */
+  private void split(Key key, SemanticNode node, Context context, boolean isNegated) {
+    // TLC wraps conjuncts in substitutions that have no level.
+    if (!(node instanceof SubstInNode) && level(node, context) <= LevelConstants.VariableLevel) {
+      add(key, new Action(node, context), isNegated);
+      return;
+    }
+    switch (node) {
+      case SubstInNode instance ->
+          split(key, instance.getBody(), inside(instance, context), isNegated);
+      case LetInNode let -> split(key, let.getBody(), context, isNegated);
+      case LabelNode label -> split(key, label.getBody(), context, isNegated);
+      case OpApplNode use -> splitApplication(key, use, context, isNegated);
+      default -> temporal.add(key.name());
+    }
+  }
+
+  private void splitApplication(Key key, OpApplNode use, Context context, boolean isNegated) {
+    ExprOrOpArgNode[] operands = use.getArgs();
+    int opcode = BuiltInOPs.getOpCode(use.getOperator().getName());
+    if (opcode == 0) {
+      splitDefinition(key, use, context, isNegated);
+    } else if (opcode == ToolGlobals.OPCODE_lnot) {
+      split(key, operands[0], context, !isNegated);
+    } else if (opcode == ToolGlobals.OPCODE_nop || isConjunction(opcode, isNegated)) {
+      for (ExprOrOpArgNode operand : operands) {
+        split(key, operand, context, isNegated);
+      }
+    } else if (opcode == (isNegated ? ToolGlobals.OPCODE_diamond : ToolGlobals.OPCODE_box)) {
+      split(new Key(key.name(), Scope.EVERY_STATE), operands[0], context, isNegated);
+    } else if (opcode == (isNegated ? ToolGlobals.OPCODE_aa : ToolGlobals.OPCODE_sa)
+        && key.scope() == Scope.EVERY_STATE) {
+      add(new Key(key.name(), Scope.EVERY_STEP), new Action(use, context), isNegated);
+    } else if (opcode == (isNegated ? ToolGlobals.OPCODE_be : ToolGlobals.OPCODE_bf)) {
+      IContextEnumerator choices =
+          tool.contexts(use, context, TLCState.Empty, TLCState.Empty, EvalControl.Clear);
+      for (Context choice = choices.nextElement(); choice != null; choice = choices.nextElement()) {
+        split(key, operands[0], choice, isNegated);
+      }
+    } else if (opcode == ToolGlobals.OPCODE_ite && isConstant(operands[0], context)) {
+      split(key, operands[isTrue(operands[0], context) ? 1 : 2], context, isNegated);
+    } else if (opcode == ToolGlobals.OPCODE_implies
+        && !isNegated
+        && isConstant(operands[0], context)) {
+      if (isTrue(operands[0], context)) {
+        split(key, operands[1], context, false);
+      }
+    } else {
+      temporal.add(key.name());
+    }
+  }
+
+  private void splitDefinition(Key key, OpApplNode use, Context context, boolean isNegated) {
+    switch (tool.lookup(use.getOperator(), context, false)) {
+      case LazyValue argument -> split(key, argument.expr, argument.con, isNegated);
+      case OpDefNode called when called.getBody() != null && !called.getInRecursive() ->
+          split(
+              key,
+              called.getBody(),
+              tool.getOpContext(called, use.getArgs(), context, false),
+              isNegated);
+      default -> temporal.add(key.name());
+    }
+  }
+
+  private static boolean isConjunction(int opcode, boolean isNegated) {
+    return isNegated
+        ? opcode == ToolGlobals.OPCODE_dl || opcode == ToolGlobals.OPCODE_lor
+        : opcode == ToolGlobals.OPCODE_cl || opcode == ToolGlobals.OPCODE_land;
+  }
+
+  private Context inside(SubstInNode instance, Context context) {
+    Context inner = context;
+    for (Subst substitution : instance.getSubsts()) {
+      inner = inner.cons(substitution.getOp(), tool.getVal(substitution.getExpr(), context, false));
+    }
+    return inner;
+  }
+
+  private static int level(SemanticNode node, Context context) {
+    return Specs.getLevel((LevelNode) node, context);
+  }
+
+  private static boolean isConstant(SemanticNode node, Context context) {
+    return level(node, context) == LevelConstants.ConstantLevel;
+  }
+
+  private boolean isTrue(SemanticNode constant, Context context) {
+    return tool.isValid(new Action(constant, context), TLCState.Empty);
+  }
+
+  /** Returns the parts, invariants first. */
+  public List<Part> parts() {
+    List<Part> parts = new ArrayList<>();
+    conjuncts.forEach(
+        (key, all) ->
+            parts.add(
+                new Part(
+                    key.name(), properties.contains(key.name()), key.scope(), List.copyOf(all))));
+    return parts;
+  }
+
+  /** Returns the requirements, with each part evaluated by the test that {@code tests} gives. */
+  public Requirements requirements(Function<Part, Requirements.Test> tests) {
+    List<String> unchecked = new ArrayList<>();
+    for (String name : temporal) {
+      boolean isPartlyChecked =
+          conjuncts.keySet().stream().anyMatch(key -> key.name().equals(name));
+      unchecked.add(
+          (isPartlyChecked
+                  ? "the remaining temporal part of the property "
+                  : "the temporal property ")
+              + name);
+    }
+    new SafetyConjuncts(spec)
+        .beyondFairness()
+        .forEach(text -> unchecked.add("the conjunct " + text + " of the specification"));
+    TlcCompatibility.names(tool.getModelConfig(), "getPostCondition", "getPostConditions")
+        .forEach(name -> unchecked.add("the postcondition " + name));
+    return new Requirements(
+        parts().stream()
+            .map(
+                part ->
+                    new Requirements.Condition(
+                        part.name(), part.isProperty(), part.scope(), tests.apply(part)))
+            .toList(),
+        unchecked);
+  }
+
+  /** Returns whether TLC finds that a part holds. A part about a state is given it twice. */
+  public boolean holds(Part part, SpecState from, SpecState to) throws SpecException {
+    TLCState before = spec.own(from).state();
+    TLCState after = part.scope() == Scope.EVERY_STEP ? spec.own(to).state() : TLCState.Empty;
+    return spec.lock()
+        .ask(
+            () -> {
+              try {
+                return holds(tool, part, before, after);
+              } catch (RuntimeException | StackOverflowError e) {
+                throw spec.diagnosis()
+                    .ofEvaluating(
+                        (part.isProperty() ? "the property " : "the invariant ") + part.name(),
+                        e,
+                        tool,
+                        traced -> holds(traced, part, before, after));
+              }
+            });
+  }
+
+  private static boolean holds(ITool tool, Part part, TLCState before, TLCState after) {
+    for (Conjunct conjunct : part.conjuncts()) {
+      if (tool.isValid(conjunct.formula(), before, after) == conjunct.isNegated()) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,51 @@
+package dev.lockstep.corpus;
+
+import dev.lockstep.search.EventEvaluationException;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.trace.Origin;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceHeader;
+import java.io.File;
+import java.util.Optional;
+
+/** Collects the errors of the runs of one log. The first error carries the others as suppressed. */
+final class RunErrors {
+
+  private Optional<TraceException> first = Optional.empty();
+
+  void add(TraceException error) {
+    first.ifPresentOrElse(known -> known.addSuppressed(error), () -> first = Optional.of(error));
+  }
+
+  /**
+   * Adds an error of the spec as an error of the run in which it occurred.
+   *
+   * @throws SpecException if neither an event nor the header's constants can have caused it, so
+   *     that every run would have it
+   */
+  void add(String log, TraceHeader header, SpecException error) throws SpecException {
+    if (!(error instanceof EventEvaluationException) && header.constants().isEmpty()) {
+      throw error;
+    }
+    Origin origin =
+        error instanceof EventEvaluationException placed && placed.origin().line() > 0
+            ? placed.origin()
+            : new Origin(log, header.line());
+    String place =
+        error.line() == 0
+            ? ""
+            : " (%s, line %d, column %d)"
+                .formatted(new File(error.file()).getName(), error.line(), error.column());
+    add(
+        new TraceException(
+            origin.file().isEmpty() ? log : origin.file(),
+            origin.line(),
+            0,
+            error.getMessage() + place,
+            error));
+  }
+
+  Optional<TraceException> first() {
+    return first;
+  }
+}

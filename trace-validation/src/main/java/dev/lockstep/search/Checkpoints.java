@@ -1,0 +1,46 @@
+package dev.lockstep.search;
+
+/**
+ * Keeps an earlier level of a search and the events after it, so that the search can be repeated
+ * from there with more hidden steps. It keeps a bounded number of events, however long the log is.
+ */
+final class Checkpoints {
+
+  /** The least number of events between the oldest level and the current one. */
+  static final int DISTANCE = 1000;
+
+  private final Schedule schedule;
+  private Level oldest;
+  private Level newest;
+  private boolean coversAllHiddenSteps = true;
+
+  Checkpoints(Schedule schedule, Level start) {
+    this.schedule = schedule;
+    this.oldest = start;
+    this.newest = start;
+  }
+
+  /**
+   * Lets the schedule forget the events that are no longer needed.
+   *
+   * @param hasHiddenSteps whether hidden steps were possible before {@code level}
+   */
+  void advanceTo(Level level, boolean hasHiddenSteps) {
+    if (hasHiddenSteps && level.number() - newest.number() < DISTANCE) {
+      return;
+    }
+    coversAllHiddenSteps &= !hasHiddenSteps || newest.number() == oldest.number();
+    oldest = hasHiddenSteps ? newest : level;
+    newest = level;
+    schedule.forget(oldest.least());
+  }
+
+  Level oldest() {
+    return oldest;
+  }
+
+  /** Returns whether no hidden step can have come before the oldest level. */
+  boolean coversAllHiddenSteps() {
+    return coversAllHiddenSteps;
+  }
+}

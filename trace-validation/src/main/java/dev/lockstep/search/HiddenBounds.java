@@ -1,0 +1,43 @@
+package dev.lockstep.search;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Names the bounds on hidden steps in messages.
+ *
+ * @param hidden the actions that may come before any event, and their bound
+ * @param hasTiedSteps whether some events have hidden steps of their own
+ * @param extraTiedSteps the number of further steps that the search allowed for these events
+ */
+record HiddenBounds(Hidden hidden, boolean hasTiedSteps, int extraTiedSteps) {
+
+  /** Adds two bounds without overflow. */
+  static int plus(int bound, int extra) {
+    return (int) Math.min(Integer.MAX_VALUE, (long) bound + extra);
+  }
+
+  /** Returns the warning for a violation that a larger bound might still explain. */
+  String mayDecide() {
+    return "the violation was found with %s; no larger bound that was tried explains it, but the search did not cover all hidden steps"
+        .formatted(name(0));
+  }
+
+  /** Returns the reason why a failure is no violation. */
+  String decides(long event, int extra) {
+    return "the bound on hidden steps decides event %d: it fails with %s, but not with %s; raise the bound if the system can take that many steps without logging them"
+        .formatted(event, name(0), name(extra));
+  }
+
+  private String name(int extra) {
+    List<String> names = new ArrayList<>();
+    if (!hidden.actions().isEmpty()) {
+      names.add("--hidden-max " + plus(hidden.max(), extra));
+    }
+    if (hasTiedSteps) {
+      int more = plus(extraTiedSteps, extra);
+      names.add("the \"max\" in each event's \"hidden\"" + (more == 0 ? "" : " raised by " + more));
+    }
+    return String.join(" and ", names);
+  }
+}

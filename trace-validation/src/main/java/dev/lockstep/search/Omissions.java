@@ -1,0 +1,167 @@
+package dev.lockstep.search;
+
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Origin;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.TraceEvent;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the arguments and values that the events of one run omit. An event omits a variable if its
+ * step changes the variable, or if an earlier event of the same action gave its whole value.
+ */
+final class Omissions {
+
+  private static final int MAX_NAMES = 10;
+
+  /** The events that omit one argument or variable. */
+  private static final class Count {
+    private long events;
+    private long lastNumber;
+    private Origin first = Origin.NONE;
+
+    void add(TraceEvent event, long number) {
+      if (number > lastNumber) {
+        first = events++ == 0 ? event.origin() : first;
+        lastNumber = number;
+      }
+    }
+  }
+
+  private final List<String> variables;
+  private final Map<String, List<String>> parameters;
+  private final Map<String, Count> arguments = new TreeMap<>();
+  private final Count[] values;
+  private final Map<String, Integer> indexes = new HashMap<>();
+  private final Map<Optional<String>, BitSet> givenByAction = new HashMap<>();
+  private final BitSet everMentioned = new BitSet();
+
+  private @Nullable TraceEvent current;
+  private final BitSet mentioned = new BitSet();
+
+  Omissions(Spec spec) {
+    this.variables = spec.variables();
+    this.parameters = spec.actions();
+    this.values = new Count[variables.size()];
+    for (int index = 0; index < values.length; index++) {
+      values[index] = new Count();
+      indexes.put(variables.get(index), index);
+    }
+  }
+
+  /** Returns the parameters for which a call has neither a value nor a pattern. */
+  static List<String> arguments(LoggedCall call, Map<String, List<String>> parameters) {
+    List<String> names = parameters.getOrDefault(call.action(), List.of());
+    if (call.arguments().isEmpty()) {
+      return names;
+    }
+    List<LoggedValue> given = call.arguments().get();
+    List<String> omitted = new ArrayList<>();
+    for (int index = 0; index < Math.min(names.size(), given.size()); index++) {
+      if (given.get(index) instanceof LoggedValue.Nothing && !call.like().containsKey(index)) {
+        omitted.add(names.get(index));
+      }
+    }
+    return omitted;
+  }
+
+  /** Notes a step that agrees with an event. */
+  @SuppressWarnings("ReferenceEquality") // two equal lines are two events
+  void note(TraceEvent event, long number, SpecState from, SpecState to) {
+    if (event != current) {
+      current = event;
+      read(event, number);
+    }
+    for (int index = mentioned.nextClearBit(0);
+        index < values.length;
+        index = mentioned.nextClearBit(index + 1)) {
+      if (values[index].lastNumber < number && !from.agreesOn(variables.get(index), to)) {
+        values[index].add(event, number);
+      }
+    }
+  }
+
+  private void read(TraceEvent event, long number) {
+    for (LoggedCall call : event.steps().calls()) {
+      for (String parameter : arguments(call, parameters)) {
+        arguments
+            .computeIfAbsent(parameter + " of " + call.action(), ignored -> new Count())
+            .add(event, number);
+      }
+    }
+    BitSet given = givenByAction.computeIfAbsent(event.action(), ignored -> new BitSet());
+    mentioned.clear();
+    event.delta().keySet().forEach(variable -> mark(mentioned, variable));
+
+    for (Place place : event.state().keySet()) {
+      mark(mentioned, place.variable());
+      if (place.path().isEmpty() && event.action().isPresent()) {
+        mark(given, place.variable());
+      }
+    }
+    everMentioned.or(mentioned);
+    // A claim is partial by design, so a variable that has only claims is never counted.
+    event.claims().forEach(claim -> mark(mentioned, claim.place().variable()));
+    for (int index = given.nextSetBit(0); index >= 0; index = given.nextSetBit(index + 1)) {
+      if (!mentioned.get(index)) {
+        values[index].add(event, number);
+      }
+    }
+  }
+
+  private void mark(BitSet set, String variable) {
+    Integer index = indexes.get(variable);
+    if (index != null) {
+      set.set(index);
+    }
+  }
+
+  /** Returns the warnings. Variables that no event mentions have a warning of their own. */
+  List<String> warnings(boolean namesFiles) {
+    Map<String, Count> omitted = new TreeMap<>();
+    everMentioned.stream()
+        .filter(index -> values[index].events > 0)
+        .forEach(index -> omitted.put(variables.get(index), values[index]));
+    List<String> warnings = new ArrayList<>();
+    if (!arguments.isEmpty()) {
+      warnings.add(
+          "events omit arguments, so any value was accepted: " + list(arguments, namesFiles));
+    }
+    if (!omitted.isEmpty()) {
+      warnings.add(
+          "events omit variables, which were not compared there: " + list(omitted, namesFiles));
+    }
+    return warnings;
+  }
+
+  private static String list(Map<String, Count> counts, boolean namesFiles) {
+    return counts.entrySet().stream()
+            .limit(MAX_NAMES)
+            .map(entry -> entry.getKey() + " in " + describe(entry.getValue(), namesFiles))
+            .collect(Collectors.joining(", "))
+        + (counts.size() > MAX_NAMES ? ", and " + (counts.size() - MAX_NAMES) + " more" : "");
+  }
+
+  private static String describe(Count count, boolean namesFiles) {
+    String events = count.events + (count.events == 1 ? " event" : " events");
+    return count.first.line() == 0
+        ? events
+        : "%s (%sline %d%s)"
+            .formatted(
+                events,
+                count.events == 1 ? "" : "first at ",
+                count.first.line(),
+                namesFiles ? " of " + count.first.file() : "");
+  }
+}

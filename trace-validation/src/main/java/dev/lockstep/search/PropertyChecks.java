@@ -1,0 +1,76 @@
+package dev.lockstep.search;
+
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
+import dev.lockstep.tlc.internal.evaluation.Requirements.Condition;
+import dev.lockstep.tlc.internal.evaluation.Requirements.Scope;
+import dev.lockstep.trace.Origin;
+import dev.lockstep.trace.TraceEvent;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates the invariants and safety properties of the configuration on states and steps. */
+final class PropertyChecks {
+
+  private final Spec spec;
+  private final List<Condition> conditions;
+  private @Nullable Set<SpecState> initialStates;
+
+  PropertyChecks(Spec spec, SearchOptions options) {
+    this.spec = spec;
+    this.conditions = options.checkInvariants() ? Requirements.of(spec).conditions() : List.of();
+  }
+
+  /**
+   * Returns the name of a condition that the first state of a search violates, or null. A run can
+   * begin in the middle of a behaviour, and initial predicates do not apply there.
+   */
+  @Nullable String violatedAtStart(SpecState state) throws SpecException {
+    boolean checksInitial =
+        conditions.stream().anyMatch(condition -> condition.scope() == Scope.INITIAL_STATE)
+            && initialStates().contains(state);
+    return violated(
+        checksInitial ? Scope.INITIAL_STATE : Scope.EVERY_STATE, state, state, Origin.NONE);
+  }
+
+  /** Returns the name of a condition that a step or its target violates, or null. */
+  @Nullable String violatedBy(SpecState from, SpecState to, TraceEvent event) throws SpecException {
+    return conditions.isEmpty() ? null : violated(Scope.EVERY_STEP, from, to, event.origin());
+  }
+
+  /** A false condition counts even if another one cannot be evaluated. */
+  private @Nullable String violated(Scope scope, SpecState from, SpecState to, Origin origin)
+      throws SpecException {
+    SpecException failure = null;
+    for (Condition condition : conditions) {
+      boolean isAboutState = condition.scope() == Scope.EVERY_STATE;
+      try {
+        if ((isAboutState || condition.scope() == scope)
+            && !condition.test().holds(isAboutState ? to : from, to)) {
+          return condition.name();
+        }
+      } catch (SpecException e) {
+        failure = failure == null ? e : failure;
+      }
+    }
+    if (failure != null) {
+      throw new EventEvaluationException(
+          origin,
+          String.valueOf(failure.getMessage()).replaceFirst("[.\\s]*$", "")
+              + ". To validate without invariants and properties, use --no-invariants",
+          failure);
+    }
+    return null;
+  }
+
+  private synchronized Set<SpecState> initialStates() throws SpecException {
+    if (initialStates == null) {
+      initialStates = new HashSet<>(spec.initialStates());
+    }
+    return initialStates;
+  }
+}

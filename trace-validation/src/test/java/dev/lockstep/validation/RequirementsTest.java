@@ -1,0 +1,288 @@
+package dev.lockstep.validation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.corpus.RunReport;
+import dev.lockstep.mapping.Mapping;
+import dev.lockstep.search.Hidden;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.LineReader;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceReader;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the configuration's properties and the bounds on hidden steps, with one loaded spec. */
+class RequirementsTest {
+
+  private static final String INNER =
+      """
+      ---- MODULE Inner ----
+      EXTENDS Naturals
+      VARIABLE y
+      Never(n) == ~<>(y = n)
+      Spec == y = 0 /\\ [][y' # 17]_y /\\ WF_y(y' = 1)
+      ====
+      """;
+
+  private static final String MODULE =
+      """
+      ---- MODULE Dial ----
+      EXTENDS Integers
+      VARIABLES x, ticks, seen
+      vars == <<x, ticks, seen>>
+      I == INSTANCE Inner WITH y <- 2 * (x \\div 2) + (x % 2)
+      Init == x = 0 /\\ ticks = 0 /\\ seen \\in {0, 99}
+      Set(n) == x' = n /\\ UNCHANGED <<ticks, seen>>
+      Tick == ticks' = ticks + 1 /\\ UNCHANGED <<x, seen>>
+      Slip == x = 30 /\\ x' = 11 /\\ UNCHANGED <<ticks, seen>>
+      Look == seen' = ticks /\\ UNCHANGED <<x, ticks>>
+      Need(n) == seen = n /\\ UNCHANGED vars
+      Divide == x' = 60 \\div (x - 40) /\\ UNCHANGED <<ticks, seen>>
+      Unused == x' = 0 /\\ UNCHANGED <<ticks, seen>>
+      Next == \\/ \\E n \\in Nat : Set(n)
+              \\/ \\E n \\in 0..9 : Need(n)
+              \\/ Tick \\/ Slip \\/ Look \\/ Divide
+      Spec == Init /\\ [][Next]_vars /\\ WF_vars(Tick) /\\ []<>(x = 1)
+      Plain == x # 11
+      Partial == 1 \\div (IF x = 50 THEN 0 ELSE 1) = 1
+      Always == [](x # 12)
+      Step == [][~(x = 1 /\\ x' = 0)]_x
+      First == seen = 0
+      Both == [](x # 13) /\\ [][x' # 14]_x
+      EachState == \\A n \\in {15} : [](x # n)
+      EachStep == \\A n \\in {16} : [][x' # n]_x
+      Refines == I!Spec
+      Negated == \\A n \\in {18} : I!Never(n)
+      Guarded == (1 = 1 => [](x # 19)) /\\ (1 = 2 => [](x # 2))
+      Live == <>(x = 3)
+      ====
+      """;
+
+  private static final String CONFIG =
+      "SPECIFICATION Spec INVARIANTS Partial Plain PROPERTIES Always Step First Both EachState"
+          + " EachStep Refines Negated Guarded Live";
+
+  private static final String HEADER =
+      "{\"lockstep-trace\":1,\"spec\":\"Dial\",\"constants\":{}}\n";
+  private static final SearchOptions CHECKING =
+      SearchOptions.DEFAULT.withInvariants(true).withBudget(2000, Duration.ofHours(1));
+
+  private static RunSpecs specs;
+
+  @BeforeAll
+  static void loadTheSpec(@TempDir Path folder) throws Exception {
+    Files.writeString(folder.resolve("Inner.tla"), INNER);
+    Files.writeString(folder.resolve("Dial.tla"), MODULE);
+    specs =
+        RunSpecs.of(new SpecSource("Dial", List.of(folder), "Dial.cfg", CONFIG), new TreeMap<>());
+  }
+
+  @AfterAll
+  static void closeTheSpec() {
+    specs.close();
+  }
+
+  @Test
+  void every_safety_form_is_checked_by_both_evaluators() throws Exception {
+    Map<String, String> broken =
+        Map.of(
+            "11",
+            "Plain",
+            "12",
+            "Always",
+            "0",
+            "Step",
+            "13",
+            "Both",
+            "14",
+            "Both",
+            "15",
+            "EachState",
+            "16",
+            "EachStep",
+            "17",
+            "Refines",
+            "18",
+            "Negated",
+            "19",
+            "Guarded");
+    // TLC answers the first questions, and Lockstep's evaluator the later ones.
+    for (int padding : List.of(0, 100)) {
+      for (Map.Entry<String, String> entry : new TreeMap<>(broken).entrySet()) {
+        Validation.Stop stop =
+            run(CHECKING, "Set(2) ".repeat(padding) + "Set(1) Set(" + entry.getKey() + ") Set(2)")
+                .stopped()
+                .orElseThrow();
+
+        assertThat(((Reason.InvariantBroken) stop.reason()).invariant())
+            .isEqualTo(entry.getValue());
+        assertThat(stop.event().line()).isEqualTo(padding + 3);
+      }
+    }
+  }
+
+  @Test
+  void an_initial_predicate_applies_to_the_initial_state_only() throws Exception {
+    Validation initial =
+        validate(CHECKING, HEADER + "{\"action\":\"Tick\",\"state\":{\"seen\":99}}\n")
+            .runs()
+            .getFirst()
+            .validation();
+
+    assertThat(initial.stopped().orElseThrow().reason().sentence())
+        .startsWith("the initial state breaks First");
+    assertThat(run(CHECKING, "Tick Look").verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void formulas_that_are_not_checked_are_named() throws Exception {
+    assertThat(String.join("\n", run(CHECKING, "Set(2)").warnings()))
+        .contains("the temporal property Live", "part of the property Refines", "[]<>(x = 1)")
+        .doesNotContain("WF_", "EachState", "Negated", "Guarded", "turned off");
+    Validation unchecked = run(SearchOptions.DEFAULT, "Set(11)");
+    assertThat(unchecked.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(String.join("\n", unchecked.warnings()))
+        .contains("turned off", "the invariant Plain", "the property Step");
+  }
+
+  @Test
+  void a_hidden_step_can_break_an_invariant() throws Exception {
+    String log = log("Set(30)") + "{\"action\":\"Tick\",\"state\":{\"x\":11}}\n";
+
+    Validation.Stop stop =
+        validate(hidden("Slip", 1), log).runs().getFirst().validation().stopped().orElseThrow();
+
+    assertThat(stop.reason().sentence()).startsWith("after Slip the invariant Plain");
+    assertThat(stop.event().line()).isEqualTo(3);
+  }
+
+  @Test
+  void a_violation_stands_before_a_later_error_and_ends_a_growing_log() throws Exception {
+    assertThat(run(CHECKING, "Set(11) Set(40) Divide").verdict()).isEqualTo(Verdict.VIOLATED);
+    assertThat(validate(CHECKING, log("Set(11)") + "{\n").verdict()).contains(Verdict.VIOLATED);
+    assertThat(run(CHECKING.withoutLookAhead(), "Set(11) Set(1) Set(2)").matched()).isEqualTo(1);
+  }
+
+  @Test
+  void an_error_names_its_line_and_the_other_runs_get_verdicts() throws Exception {
+    LogReport report =
+        validate(
+            CHECKING,
+            log("Set(40) Divide Tick")
+                + log("Set(11)")
+                + log("Set(50)")
+                + log("Set")
+                + log("Tick"));
+
+    assertThat(report.runs()).extracting(RunReport::number).containsExactly(2, 5);
+    assertThat(report.errors()).extracting(TraceException::line).containsExactly(3, 8, 10);
+    assertThat(report.errors().get(1).problem())
+        .contains("the invariant Partial", "--no-invariants");
+    assertThat(report.errors().get(2).problem())
+        .startsWith("line 10 lacks n, which cannot be searched for");
+  }
+
+  @Test
+  void an_error_in_another_action_does_not_replace_a_violation() throws Exception {
+    assertThat(run(CHECKING, "Set(40) Need(5)").verdict()).isEqualTo(Verdict.VIOLATED);
+  }
+
+  @Test
+  void an_action_outside_of_next_is_called_unused() throws Exception {
+    assertThat(run(CHECKING, "Unused").stopped().orElseThrow().reason().sentence())
+        .isEqualTo("Unused is defined, but Next does not use it");
+    assertThat(run(CHECKING, "Plain").stopped().orElseThrow().reason().sentence())
+        .isEqualTo("the spec has no action Plain");
+  }
+
+  @Test
+  void hidden_steps_that_an_earlier_event_needs_make_the_run_inconclusive() throws Exception {
+    SearchOptions options = hidden("Tick", 1);
+    for (SearchOptions each : List.of(options, options.withoutLookAhead())) {
+      Validation found = run(each, "Look Need(3)");
+
+      assertThat(found.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+      assertThat(found.exhausted().orElseThrow()).contains("--hidden-max 1", "--hidden-max 3");
+    }
+    assertThat(run(hidden("Tick", 3), "Look Need(3)").verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void a_violation_names_the_bound_only_if_it_cut_the_search_off() throws Exception {
+    Validation cut = run(hidden("Tick", 1), "Look Need(3) Slip");
+    Validation complete = run(hidden("Slip", 1), "Need(3)");
+
+    assertThat(cut.stopped().orElseThrow().number()).isEqualTo(3);
+    assertThat(cut.warnings()).anyMatch(warning -> warning.contains("found with --hidden-max 3"));
+    assertThat(complete.verdict()).isEqualTo(Verdict.VIOLATED);
+    assertThat(complete.warnings()).isEmpty();
+  }
+
+  @Test
+  void larger_bounds_are_tried_at_the_end_of_a_long_log() throws Exception {
+    String log =
+        log("Set(1)")
+            + "{\"action\":\"Look\",\"state\":{\"ticks\":0}}\n".repeat(2100)
+            + "{\"action\":\"Look\"}\n{\"action\":\"Need\",\"args\":[2]}\n";
+
+    assertThat(
+            validate(
+                    hidden("Tick", 1).withInvariants(false).withBudget(20_000, Duration.ofHours(1)),
+                    log)
+                .verdict())
+        .contains(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void omitted_arguments_and_changes_are_counted() throws Exception {
+    String log =
+        HEADER
+            + "{\"action\":\"Look\",\"state\":{\"ticks\":0}}\n"
+            + "{\"action\":\"Need\"}\n{\"action\":\"Tick\"}\n{\"action\":\"Look\"}\n";
+
+    assertThat(String.join("\n", validate(CHECKING, log).runs().getFirst().validation().warnings()))
+        .contains("n of Need in 1 event (line 3)", "ticks in 2 events (first at line 4)");
+  }
+
+  private static SearchOptions hidden(String action, int max) {
+    return CHECKING.withHidden(new Hidden(new TreeSet<>(List.of(action)), max));
+  }
+
+  /** Returns a run of calls such as "Set(1) Tick". */
+  private static String log(String calls) {
+    return HEADER
+        + calls
+            .replaceAll("(\\w+)(\\(\\d+\\))? ?", "{\"action\":\"$1\"$2}\n")
+            .replaceAll("\\((\\d+)\\)", ",\"args\":[$1]");
+  }
+
+  private static Validation run(SearchOptions options, String calls) throws Exception {
+    LogReport report = validate(options, log(calls));
+    assertThat(report.error()).isEmpty();
+    return report.runs().getFirst().validation();
+  }
+
+  private static LogReport validate(SearchOptions options, String log) throws Exception {
+    byte[] bytes = log.getBytes(StandardCharsets.UTF_8);
+    return new LogValidator(specs, Mapping.NONE, options)
+        .validate(
+            "log",
+            () -> TraceReader.of(LineReader.of("log", new ByteArrayInputStream(bytes), 1 << 20)));
+  }
+}
