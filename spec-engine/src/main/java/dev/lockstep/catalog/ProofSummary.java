@@ -14,12 +14,15 @@ import java.util.stream.Collectors;
  * @param specification the formula that the theorems are about
  * @param assumptions about the constants, in TLA+
  * @param onlyModelChecked the properties that models of the protocol check, and no theorem states
+ * @param module the module of the specification, which need not be the protocol's spec; empty if it
+ *     is not known
  */
 public record ProofSummary(
     String specification,
     List<Statement> theorems,
     List<String> assumptions,
-    List<String> onlyModelChecked) {
+    List<String> onlyModelChecked,
+    String module) {
 
   /** The name of the file that has it, beside {@code models.json}. */
   public static final String FILE = "proof.json";
@@ -48,6 +51,20 @@ public record ProofSummary(
     theorems = List.copyOf(theorems);
     assumptions = List.copyOf(assumptions);
     onlyModelChecked = List.copyOf(onlyModelChecked);
+  }
+
+  /** Creates a summary that does not name the module. */
+  public ProofSummary(
+      String specification,
+      List<Statement> theorems,
+      List<String> assumptions,
+      List<String> onlyModelChecked) {
+    this(specification, theorems, assumptions, onlyModelChecked, "");
+  }
+
+  /** Returns whether the theorems are about another module than the spec of the protocol. */
+  public boolean isAboutOtherModule(Protocol protocol) {
+    return !module.isEmpty() && !module.equals(protocol.spec());
   }
 
   /** Returns what all theorems state, with each formula between two of {@code quote}. */
@@ -81,7 +98,8 @@ public record ProofSummary(
             .map(one -> new Statement(texts(one, "properties"), texts(one, "premises")))
             .toList(),
         texts(node, "assumptions"),
-        texts(node, "onlyModelChecked"));
+        texts(node, "onlyModelChecked"),
+        node.path("module").asText(""));
   }
 
   private static List<String> texts(JsonNode node, String member) {

@@ -109,7 +109,7 @@ public final class ResultsPage {
         """
         ## Proof
 
-        [%1$s.tla](%1$s.tla) has theorems about `%2$s` for all values of the constants that meet the
+        [%1$s.tla](%1$s.tla) has theorems about `%2$s`%7$s for all values of the constants that meet the
         assumptions. `./lockstep prove %3$s` checks them. Liveness and the Java code are not proved.
 
         - With a proof: %4$s
@@ -123,7 +123,8 @@ public final class ResultsPage {
                 protocol.name(),
                 summary.theoremsText("`"),
                 summary.onlyModelCheckedText("`"),
-                ProofSummary.join(summary.assumptions(), "; ", "`"));
+                ProofSummary.join(summary.assumptions(), "; ", "`"),
+                summary.isAboutOtherModule(protocol) ? " of the module " + summary.module() : "");
   }
 
   /** Returns the text of a page as it is without a proof. */

@@ -26,6 +26,11 @@ final class ProofNotes {
     Optional<ProofSummary> proof = catalog.proof(protocol);
     if (proof.isPresent()) {
       output.line("  with a proof: " + proof.get().theoremsText(""));
+      if (proof.get().isAboutOtherModule(protocol)) {
+        output.line(
+            "  the proof is about the module %s; the protocol's spec is %s"
+                .formatted(proof.get().module(), protocol.spec()));
+      }
       output.line("  only model checked: " + proof.get().onlyModelCheckedText(""));
     }
     output.line(
@@ -56,7 +61,8 @@ final class ProofNotes {
             protocol.name(),
             protocol.chapter(),
             protocol.name(),
-            proof.theoremsText("`").replace("|", "\\|"),
+            (proof.isAboutOtherModule(protocol) ? "of the module " + proof.module() + ": " : "")
+                + proof.theoremsText("`").replace("|", "\\|"),
             proof.onlyModelCheckedText("`"));
   }
 }

@@ -7,12 +7,15 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.ProofSummary;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.JobCount;
 import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Progress;
 import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.verdict.Assessment;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.prover.internal.run.ProofResult;
 import dev.lockstep.prover.internal.run.ProofRun;
 import dev.lockstep.prover.internal.run.ProofSource;
@@ -51,7 +54,9 @@ import picocli.CommandLine.Parameters;
           + " Liveness and code cannot.",
       "What is not proved is inconclusive: usually an invariant is missing. It is violated only if"
           + " a run from an initial state is found. A configuration is optional, and gives small"
-          + " values of the constants for this search."
+          + " values of the constants for this search.",
+      "What the solver proves is also model checked with these values. If the two disagree,"
+          + " lockstep or the solver has a bug, and the exit code is 70."
     },
     footer = {
       "  lockstep prove two-phase-commit",
@@ -71,6 +76,8 @@ public final class ProveCommand implements Callable<Integer> {
   List<String> names = List.of();
 
   @Mixin SpecOptions own;
+
+  @Mixin VerdictRule rule;
 
   @Option(
       names = "--all",
@@ -135,22 +142,30 @@ public final class ProveCommand implements Callable<Integer> {
     } catch (SolverException e) {
       throw InputException.of(String.valueOf(e.getMessage()));
     }
-    Verdict verdict = Verdict.worstOf(results.values().stream().map(ProofResult::verdict).toList());
+    Verdict verdict =
+        Verdict.worstOf(results.values().stream().map(one -> assess(one).verdict()).toList());
     if (output.isJson()) {
       ObjectNode document = output.document(verdict).put("seed", seed).put("effort", effort);
       ArrayNode proofs = document.putArray("proofs");
       results.forEach(
-          (name, result) -> ProveJson.put(proofs.addObject().put("name", name), result));
+          (name, result) ->
+              ProveJson.put(proofs.addObject().put("name", name), result, assess(result)));
       output.print(document);
     } else if (results.size() > 1) {
       output.line("");
       output.line(
-          results.values().stream().filter(one -> one.verdict() == Verdict.HOLDS).count()
+          results.values().stream().filter(one -> assess(one).verdict() == Verdict.HOLDS).count()
               + " of "
               + results.size()
               + " proved");
     }
-    return verdict.exitCode();
+    return results.values().stream().anyMatch(one -> one.disagreement().isPresent())
+        ? ExitCode.INTERNAL_ERROR
+        : verdict.exitCode();
+  }
+
+  private Assessment assess(ProofResult result) {
+    return rule.assess(result.verdict(), result.warnings());
   }
 
   private void checkOptions() throws InputException {
@@ -217,7 +232,14 @@ public final class ProveCommand implements Callable<Integer> {
       if (!results.isEmpty()) {
         output.line("");
       }
-      new ProveText(output).show(name, result, seed);
+      new ProveText(output).show(name, result, assess(result), seed);
+    }
+    if (result.disagreement().isPresent()) {
+      output.note(
+          "the solver proved %s, but the model checker violates it. This is a bug of lockstep%s. Please report it with the modules and the run."
+              .formatted(
+                  result.disagreement().get().claim(),
+                  solverCommand.isPresent() ? " or of the solver" : ""));
     }
     results.put(name, result);
     if (emit.isPresent()) {

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.ValueJson;
+import dev.lockstep.cli.internal.verdict.Assessment;
 import dev.lockstep.prover.internal.finite.Counterexample;
+import dev.lockstep.prover.internal.finite.ModelCheck;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.run.ProofResult;
 
@@ -13,8 +15,11 @@ import dev.lockstep.prover.internal.run.ProofResult;
 final class ProveJson {
   private ProveJson() {}
 
-  static void put(ObjectNode node, ProofResult result) {
-    node.put("verdict", Output.word(result.verdict()))
+  static void put(ObjectNode node, ProofResult result, Assessment assessment) {
+    assessment
+        .addTo(node)
+        .put("module", result.module())
+        .put("specification", result.specification())
         .put("seconds", result.elapsed().toMillis() / 1000.0);
     node.set("theorems", new ObjectMapper().valueToTree(result.theorems()));
     result.assumptions().forEach(node.putArray("assumptions")::add);
@@ -22,7 +27,17 @@ final class ProveJson {
     ArrayNode open = node.putArray("open");
     result.open().forEach(one -> put(open.addObject(), one));
     result.violation().ifPresent(run -> put(node.putObject("violation"), run));
+    ArrayNode checks = node.putArray("modelChecks");
+    result.modelChecks().forEach(check -> put(checks.addObject(), check));
+    result.disagreement().ifPresent(run -> put(node.putObject("disagreement"), run));
     result.notes().forEach(node.putArray("notes")::add);
+  }
+
+  private static void put(ObjectNode node, ModelCheck check) {
+    check.properties().forEach(node.putArray("properties")::add);
+    node.set("constants", ValueJson.toJson(check.constants()));
+    check.replaced().forEach(node.putArray("replaced")::add);
+    node.put("states", check.states()).put("complete", check.complete());
   }
 
   private static void put(ObjectNode node, ProofResult.Open open) {

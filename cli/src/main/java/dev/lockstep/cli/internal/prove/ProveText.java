@@ -2,12 +2,15 @@ package dev.lockstep.cli.internal.prove;
 
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.cli.internal.verdict.Assessment;
 import dev.lockstep.prover.internal.finite.Counterexample;
+import dev.lockstep.prover.internal.finite.ModelCheck;
 import dev.lockstep.prover.internal.run.ProofResult;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The result of a proof, for people. */
 final class ProveText {
@@ -17,10 +20,10 @@ final class ProveText {
     this.output = output;
   }
 
-  void show(String name, ProofResult result, int seed) {
+  void show(String name, ProofResult result, Assessment assessment, int seed) {
     TextStyle style = output.style();
     String verdict =
-        switch (result.verdict()) {
+        switch (assessment.verdict()) {
           case HOLDS -> style.good("proved");
           case VIOLATED -> style.bad("violated");
           case INCONCLUSIVE -> style.unsure("not proved");
@@ -34,9 +37,18 @@ final class ProveText {
                 Output.count(result.obligations(), "obligation"),
                 seed,
                 Output.duration(result.elapsed())));
+    assessment.reason().ifPresent(reason -> output.line("  reason: " + reason));
     if (result.verdict() == Verdict.HOLDS) {
+      output.line("  spec: " + result.specification() + " of the module " + result.module());
       result.theorems().forEach(theorem -> output.line("  theorem: " + theorem.text("")));
       result.assumptions().forEach(assumption -> output.line("  assumes: " + assumption));
+      result.modelChecks().forEach(this::modelCheck);
+    } else if (result.disagreement().isPresent()) {
+      output.line(
+          "  bug: the solver proved "
+              + result.disagreement().get().claim()
+              + ", but this run breaks it:");
+      states(result.disagreement().get(), "initially");
     } else if (result.violation().isPresent()) {
       output.line("  this run breaks " + result.violation().get().claim() + ":");
       states(result.violation().get(), "initially");
@@ -45,7 +57,25 @@ final class ProveText {
       advise(result.open());
     }
     result.notes().forEach(note -> output.line("  " + note));
+    assessment
+        .warnings()
+        .forEach(warning -> output.line("  " + style.unsure("warning: ") + warning));
     output.out().flush();
+  }
+
+  private void modelCheck(ModelCheck check) {
+    String constants =
+        check.constants().entrySet().stream()
+            .map(constant -> constant.getKey() + " = " + constant.getValue())
+            .collect(Collectors.joining(", "));
+    output.line(
+        "  model checked: "
+            + Output.count(check.states(), "state")
+            + (check.complete() ? " (complete)" : " (bounded)")
+            + (constants.isEmpty() ? "" : " with " + constants)
+            + (check.replaced().isEmpty()
+                ? ""
+                : "; the configuration replaces " + String.join(", ", check.replaced())));
   }
 
   private void open(ProofResult.Open open) {

@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,11 +38,17 @@ final class ProveCommandTest {
   void an_inductive_invariant_is_proved_and_its_obligations_are_written() {
     CommandRun run =
         CommandRun.of(
-            "prove", "--spec", EXAMPLE + "/LockServerProof.tla", "--emit", folder.toString());
+            "prove",
+            "--spec",
+            EXAMPLE + "/LockServerProof.tla",
+            "--strict",
+            "--emit",
+            folder.toString());
 
     assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.OK);
     assertThat(run.out())
-        .contains("LockServerProof  proved", "TypeOK, Mutex, OneGrant, FreeIsUnused");
+        .contains("LockServerProof  proved", "TypeOK, Mutex, OneGrant, FreeIsUnused")
+        .contains("Spec of the module LockServer", "assumes: Client is a set", "(complete)");
     assertThat(folder.resolve("LockServerProof")).isDirectoryContaining("glob:**-proved.smt2");
   }
 
@@ -109,6 +117,77 @@ final class ProveCommandTest {
 
     assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.OK);
     assertThat(run.out()).contains("Mutex (if Alone)", "Client # {}", "May <- Anybody");
+  }
+
+  @Test
+  void what_no_theorem_states_is_named_and_is_inconclusive_if_strict() throws IOException {
+    Files.writeString(
+        folder.resolve("Base.tla"),
+        """
+        ---- MODULE Base ----
+        EXTENDS Naturals
+        CONSTANT N
+        ASSUME N \\in Nat /\\ N > 2
+        VARIABLE n
+        Spec == n = 0 /\\ [][n' = (n + 1) % N]_n
+        Other == n = 1 /\\ [][n' = n]_n
+        TypeOK == n \\in 0..N
+        Small == n < 2
+        Returns == []<>(n = 0)
+        THEOREM Spec => []TypeOK
+        THEOREM Spec => Returns
+        ====
+        """);
+    Files.writeString(
+        folder.resolve("My.cfg"),
+        "CONSTANT N = 1 SPECIFICATION Other INVARIANTS TypeOK Small PROPERTY Returns");
+
+    Path module =
+        Files.writeString(
+            folder.resolve("My.tla"),
+            "---- MODULE My ----\nEXTENDS Base\nTHEOREM Spec => []TypeOK /\\ Small\n====\n");
+
+    CommandRun run =
+        CommandRun.of("prove", "--spec", module.toString(), "--strict", "--format", "json");
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.INCONCLUSIVE);
+    JsonNode proof = new ObjectMapper().readTree(run.out()).at("/proofs/0");
+    assertThat(proof.path("module").asText()).isEqualTo("Base");
+    assertThat(proof.at("/theorems/0/properties/1").asText()).isEqualTo("Small (initially)");
+    assertThat(proof.at("/modelChecks/0/constants/N").asInt()).isEqualTo(3);
+    assertThat(proof.path("warnings").valueStream().map(JsonNode::asText))
+        .satisfiesExactly(
+            text -> assertThat(text).contains("invariant Small", "only for the initial states"),
+            text -> assertThat(text).contains("property Returns", "not checked"),
+            text -> assertThat(text).contains("SPECIFICATION Other", "not checked"),
+            text -> assertThat(text).contains("Base.tla:12:1", "not checked"),
+            text -> assertThat(text).contains("other values than the configuration"));
+  }
+
+  @Test
+  void a_guess_that_the_configuration_contradicts_is_not_proved() throws IOException {
+    Files.writeString(folder.resolve("My.cfg"), "CONSTANTS Client = {c1} Nil = 7");
+
+    CommandRun run = prove("CONSTANT Nil ASSUME Nil \\notin Client THEOREM Spec => [](Nil # 0)");
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(run.out()).contains("contradicts the assumption that Nil differs");
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the solver is a shell script")
+  void a_proof_that_the_model_checker_refutes_is_reported_as_a_bug() throws IOException {
+    Path solver =
+        Files.writeString(folder.resolve("liar"), "#!/bin/sh\ncat >/dev/null\necho unsat\n");
+    assertThat(solver.toFile().setExecutable(true)).isTrue();
+    Files.writeString(folder.resolve("My.cfg"), "CONSTANT Client = {c1}");
+
+    CommandRun run =
+        prove("Idle == holders = {} THEOREM Spec => []Idle", "--solver", solver.toString());
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.INTERNAL_ERROR);
+    assertThat(run.out()).containsSubsequence("not proved", "Idle", "Grant(c1)", "Acquire(c1)");
+    assertThat(run.err()).contains("bug");
   }
 
   @Test

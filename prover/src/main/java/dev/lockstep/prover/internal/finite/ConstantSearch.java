@@ -16,8 +16,10 @@ import dev.lockstep.prover.internal.symbolic.Scope;
 import dev.lockstep.prover.internal.symbolic.SetValue;
 import dev.lockstep.prover.internal.symbolic.Shape;
 import dev.lockstep.prover.internal.symbolic.Shapes;
+import dev.lockstep.prover.internal.symbolic.Value;
 import dev.lockstep.prover.internal.symbolic.Values;
 import dev.lockstep.prover.internal.translation.Evaluator;
+import dev.lockstep.prover.internal.translation.Guess;
 import dev.lockstep.prover.internal.translation.Terms;
 import dev.lockstep.prover.internal.translation.Transition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
@@ -41,11 +43,13 @@ import java.util.stream.Stream;
  */
 final class ConstantSearch {
   private final Evaluator general;
+  private final List<Guess> guesses;
   private final Solver solver;
 
   /** Takes the shapes of the constants from the evaluator of a proof's obligations. */
-  ConstantSearch(Evaluator general, Solver solver) {
+  ConstantSearch(Evaluator general, List<Guess> guesses, Solver solver) {
     this.general = general;
+    this.guesses = guesses;
     this.solver = solver;
   }
 
@@ -75,7 +79,7 @@ final class ConstantSearch {
       TlaValue usual =
           shape instanceof Shape.ScalarOf scalar && scalar.sort().equals(Sort.ATOM)
               ? new TlaValue.ModelValue(name)
-              : usual(shape, name.toLowerCase(Locale.ROOT), size, size);
+              : usual(preferred(name, shape), name.toLowerCase(Locale.ROOT), size, size);
       wishes.add(Values.equal(scope, unknown.value(), values.symbolic(usual)));
     }
     for (BoundedValues.Unknown unknown : unknowns.values()) {
@@ -91,7 +95,14 @@ final class ConstantSearch {
               terms.all(
                   terms.evaluator(),
                   module.assumptions().stream().map(ModuleTree.Statement::formula).toList()),
+              terms.all(terms.evaluator(), List.copyOf(config.choiceConditions().values())),
               terms.all(terms.evaluator(), premises));
+      // A constant that may be a set or a name is the name at every other size, so both are tried.
+      if (size % 2 == 1) {
+        guesses.stream()
+            .flatMap(guess -> guess.isName().stream())
+            .forEach(isName -> wishes.addFirst(terms.all(terms.evaluator(), List.of(isName))));
+      }
       wishes.addFirst(
           or(
               TransitionSystem.starts(terms.specifications(), terms.evaluator()).stream()
@@ -107,6 +118,14 @@ final class ConstantSearch {
     } catch (Refusal | Universe.TooLarge beyondReach) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the shape of the usual value: an arbitrary name would not do for a guessed set. */
+  private Shape preferred(String name, Shape shape) {
+    return shape instanceof Shape.OneOf several
+            && guesses.stream().anyMatch(guess -> guess.name().equals(name))
+        ? several.cases().getOrDefault(Value.Kind.SET, shape)
+        : shape;
   }
 
   /** Grants each wish that the earlier ones allow. */

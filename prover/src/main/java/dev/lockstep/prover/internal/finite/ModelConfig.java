@@ -1,10 +1,12 @@
 package dev.lockstep.prover.internal.finite;
 
 import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.translation.Terms;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.value.TlaValue;
@@ -39,16 +41,9 @@ record ModelConfig(
     Configuration given = Configuration.of(source);
     Map<String, TlaValue> values = new LinkedHashMap<>(given.constants());
     Map<String, String> replacements = new TreeMap<>(given.replacements());
-    proof
-        .module()
-        .definitions()
-        .forEach(
-            (name, definition) -> {
-              if (isModelValue(definition) && !name.contains("!")) {
-                values.put(name, new TlaValue.ModelValue(name));
-                replacements.remove(name);
-              }
-            });
+    choices(proof).stream()
+        .filter(name -> !replacements.containsKey(name))
+        .forEach(name -> values.putIfAbsent(name, new TlaValue.ModelValue(name)));
     values.keySet().removeAll(overrides.keySet());
     replacements.keySet().removeAll(overrides.keySet());
     return new ModelConfig(
@@ -66,15 +61,83 @@ record ModelConfig(
    * equal.
    */
   boolean separatesChoices() {
-    return values.keySet().stream()
-            .flatMap(name -> definition(name).stream())
-            .filter(ModelConfig::isModelValue)
-            .count()
-        > 1;
+    return usedChoices().size() > 1;
   }
 
+  /**
+   * Returns {@code None \notin S} for each {@code None == CHOOSE x : x \notin S}, by the name. TLC
+   * takes the value that it is given for such a definition, and checks nothing.
+   */
+  Map<String, Term> choiceConditions() {
+    Map<String, Term> conditions = new LinkedHashMap<>();
+    for (String name : usedChoices()) {
+      Definition choice = definition(name).orElseThrow();
+      Term excluded = Terms.operand(choice.body(), 0);
+      if (Terms.isConstant(excluded)
+          && !Terms.mentions(excluded, Term.Unsupported.class::isInstance)) {
+        conditions.put(
+            name,
+            TermCopies.operation(
+                Operator.NOT_IN, new Term.Call(choice, List.of(), excluded.place()), excluded));
+      }
+    }
+    return conditions;
+  }
+
+  private List<String> usedChoices() {
+    List<Term> formulas =
+        Stream.concat(proof.module().assumptions().stream(), proof.module().theorems().stream())
+            .map(ModuleTree.Statement::formula)
+            .toList();
+    return choices(proof).stream()
+        .filter(
+            name -> {
+              Definition choice = definition(name).orElseThrow();
+              return formulas.stream()
+                  .anyMatch(
+                      formula ->
+                          Terms.mentions(
+                              formula,
+                              part ->
+                                  part instanceof Term.Call call
+                                      && call.definition().equals(choice)));
+            })
+        .toList();
+  }
+
+  /** Returns the names of the unbounded choices to which a configuration can give a value. */
+  private static List<String> choices(Proof proof) {
+    return proof.module().definitions().entrySet().stream()
+        .filter(one -> isModelValue(one.getValue()) && !one.getKey().contains("!"))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns the definitions that are replaced, although the proof is about their own text. */
+  List<String> replacedDefinitions() {
+    Set<String> exact = exact().names();
+    return names().stream()
+        .filter(name -> !exact.contains(name) && definition(name).isPresent())
+        .sorted()
+        .toList();
+  }
+
+  /** Returns this with the replaced definitions of another configuration. */
+  ModelConfig withDefinitionsOf(ModelConfig other) {
+    ModelConfig replaced = other.keeping(other.replacedDefinitions()::contains);
+    Map<String, String> all = new TreeMap<>(replacements);
+    all.putAll(replaced.replacements);
+    return new ModelConfig(
+        proof, source, overrides, with(replaced.values).values, all, constraints);
+  }
+
+  /** Returns this without values for constants, and with a new model value for each choice. */
   ModelConfig withoutConstants() {
-    return keeping(name -> !isConstant(name));
+    Map<String, TlaValue> fresh = new LinkedHashMap<>();
+    choices(proof).stream()
+        .filter(name -> !overrides.containsKey(name))
+        .forEach(name -> fresh.put(name, new TlaValue.ModelValue(name)));
+    return keeping(name -> !isConstant(name) && !fresh.containsKey(name)).with(fresh);
   }
 
   ModelConfig with(Map<String, TlaValue> constants) {

@@ -54,9 +54,12 @@ final class Narrowing {
         term,
         part ->
             part instanceof Term.Binder binder
-                && binder.bounds().stream()
-                    .map(Term.Bound::set)
-                    .anyMatch(set -> !subset(set).equals(set)));
+                && binder.bounds().stream().map(Term.Bound::set).anyMatch(this::isInfinite));
+  }
+
+  /** Returns whether the term is a set that is made of an infinite one. */
+  boolean isInfinite(Term set) {
+    return !subset(set).equals(set);
   }
 
   private Term formula(Term term, boolean stronger, Predicate<Term> assigned) {

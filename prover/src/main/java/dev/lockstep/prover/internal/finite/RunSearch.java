@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  */
 final class RunSearch {
   private static final int LONGEST_WALK = 60;
+  private static final Pattern OVERFLOW = Pattern.compile("(?i)overflow when");
 
   private record Run(SpecState first, List<SpecStep> steps) {
     SpecState state(int index) {
@@ -46,6 +48,8 @@ final class RunSearch {
   private final Random random;
   private final Map<String, Integer> taken = new HashMap<>();
   private final List<SpecException> errors = new ArrayList<>();
+  private final Set<SpecState> visited = new HashSet<>();
+  private boolean truncated;
 
   RunSearch(TlcModel model, List<Claim> claims, long seed) throws SpecException {
     this.model = model;
@@ -64,6 +68,21 @@ final class RunSearch {
     return List.copyOf(errors);
   }
 
+  /** Returns the claims that were not left out. */
+  List<Claim> checkedClaims() {
+    return List.copyOf(claims);
+  }
+
+  /** Returns the number of distinct states that the searches have visited. */
+  int visitedStates() {
+    return visited.size();
+  }
+
+  /** Returns whether a search has left out states, because of its limit or of an overflow. */
+  boolean isTruncated() {
+    return truncated;
+  }
+
   List<String> untakenActions() {
     List<String> names = taken.keySet().stream().map(TlcModel::originalName).toList();
     return actions.stream()
@@ -80,19 +99,25 @@ final class RunSearch {
     }
   }
 
+  /** Checks at most so many initial states and steps. Call it before any walk. */
   Optional<Counterexample> breadthFirst(int steps) throws SpecException, InterruptedException {
     Deque<Run> queue = new ArrayDeque<>();
     initial.stream().limit(steps).forEach(state -> queue.add(new Run(state, List.of())));
-    Set<SpecState> seen = new HashSet<>();
-    for (int left = steps; left > 0 && !queue.isEmpty(); left--) {
+    int left = steps - initial.size();
+    truncated |= left < 0;
+    while (!queue.isEmpty()) {
       Run run = queue.remove();
-      if (broken(run).isPresent()) {
+      boolean isNew = visited.add(run.last());
+      if (broken(run, isNew).isPresent()) {
         return counterexample(run);
       }
-      if (queue.size() < left && seen.add(run.last())) {
-        for (String action : List.copyOf(actions)) {
-          for (SpecStep step : steps(run, action)) {
-            if (queue.size() < left && allows(run, step)) {
+      for (String action : isNew && left >= 0 ? List.copyOf(actions) : List.<String>of()) {
+        for (SpecStep step : steps(run, action)) {
+          if (left >= 0 && allows(run, step)) {
+            left--;
+            if (left < 0) {
+              truncated = true;
+            } else {
               queue.add(run.then(step));
             }
           }
@@ -139,6 +164,7 @@ final class RunSearch {
         break;
       }
       run = run.then(step.get());
+      visited.add(run.last());
     }
     return run;
   }
@@ -191,8 +217,10 @@ final class RunSearch {
     try {
       return model.steps(run.last(), action);
     } catch (SpecException e) {
-      errors.add(e);
-      actions.remove(action);
+      if (!truncates(e)) {
+        errors.add(e);
+        actions.remove(action);
+      }
       return List.of();
     }
   }
@@ -209,20 +237,34 @@ final class RunSearch {
 
   /** A claim that is false at the end of the run. */
   private Optional<Claim> broken(Run run) {
+    return broken(run, /* isNewState= */ true);
+  }
+
+  private Optional<Claim> broken(Run run, boolean isNewState) {
     for (Claim claim : List.copyOf(claims)) {
       try {
         if ((run.steps().isEmpty() || claim.kind() != Claim.Kind.INITIALLY)
+            && (isNewState || claim.kind() == Claim.Kind.IN_EACH_STEP)
             && !model.holds(claim.formula(), run.state(run.steps().size() - 1), run.last())) {
           return Optional.of(claim);
         }
       } catch (SpecException e) {
-        errors.add(
-            new SpecException(
-                e.file(), e.line(), e.column(), claim.name() + ": " + e.getMessage(), e));
-        claims.remove(claim);
+        if (!truncates(e)) {
+          errors.add(
+              new SpecException(
+                  e.file(), e.line(), e.column(), claim.name() + ": " + e.getMessage(), e));
+          claims.remove(claim);
+        }
       }
     }
     return Optional.empty();
+  }
+
+  /** Notes an overflow of TLC's numbers, which ends one run and says nothing about the others. */
+  private boolean truncates(SpecException error) {
+    boolean overflow = OVERFLOW.matcher(String.valueOf(error.getMessage())).find();
+    truncated |= overflow;
+    return overflow;
   }
 
   private Optional<Counterexample> counterexample(Run run) throws SpecException {

@@ -7,17 +7,22 @@ import dev.lockstep.prover.internal.proof.TransitionSystem;
 import dev.lockstep.prover.internal.solver.Solver;
 import dev.lockstep.prover.internal.symbolic.Refusal;
 import dev.lockstep.prover.internal.symbolic.Scope;
+import dev.lockstep.prover.internal.symbolic.Value;
 import dev.lockstep.prover.internal.translation.Evaluator;
+import dev.lockstep.prover.internal.translation.Guess;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Place;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -36,7 +41,10 @@ public final class SmallModel {
   private final Proof proof;
   private final ModelConfig given;
   private final ConstantSearch constants;
-  private final List<String> modelValues;
+  private final List<Guess> guesses;
+  private final Set<Guess> contradicted = new LinkedHashSet<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Map<List<Term>, ModelConfig> witnessed = new HashMap<>();
   private final Solver solver;
   private final long seed;
 
@@ -57,10 +65,59 @@ public final class SmallModel {
       throws SpecException {
     this.proof = proof;
     this.given = ModelConfig.of(proof, source, overrides);
-    this.constants = new ConstantSearch(obligations.system().now(), solver);
-    this.modelValues = obligations.modelValues();
+    this.guesses = obligations.guesses();
+    this.constants = new ConstantSearch(obligations.system().now(), guesses, solver);
     this.solver = solver;
     this.seed = seed;
+    guesses.stream().filter(this::isContradictedByConfiguration).forEach(contradicted::add);
+    Narrowing narrowing = new Narrowing(proof.module(), Set.of());
+    for (String name : given.replacedDefinitions()) {
+      // A finite value for an infinite set only bounds the small model.
+      if (!narrowing.isInfinite(given.definition(name).orElseThrow().body())) {
+        warnings.add(
+            "The configuration replaces %s, but the theorems are about its definition in the module."
+                .formatted(name));
+      }
+    }
+  }
+
+  /** Needs no model, so it also answers for a configuration that TLC cannot load. */
+  private boolean isContradictedByConfiguration(Guess guess) {
+    try {
+      return given.names().contains(guess.name())
+          && !guess
+              .kinds()
+              .containsAll(
+                  Value.cases(evaluator(given).value(TermCopies.constant(guess.name()))).keySet());
+    } catch (Refusal | Universe.TooLarge onlyForTlc) {
+      return false; // The search for a witness looks at the value that TLC computes.
+    }
+  }
+
+  /**
+   * Returns the guesses of the translation that are false for the configuration's values. The list
+   * is complete after {@link #witnesses}.
+   */
+  public List<Guess> contradictedGuesses() {
+    return List.copyOf(contradicted);
+  }
+
+  /**
+   * Returns sentences about the parts of the configuration and the theorems that went unchecked.
+   */
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /** Model checks the theorems with the constants that {@link #witnesses} has found before. */
+  public List<ModelCheck> modelChecks() throws InterruptedException {
+    List<ModelCheck> checks = new ArrayList<>();
+    for (TheoremGroup group : TheoremGroup.of(proof)) {
+      new CrossCheck(group, seed, warnings::add)
+          .run(Objects.requireNonNull(witnessed.get(group.premises())), given)
+          .ifPresent(checks::add);
+    }
+    return checks;
   }
 
   /**
@@ -80,7 +137,14 @@ public final class SmallModel {
   }
 
   private Witness witness(TheoremGroup group) throws SpecException, InterruptedException {
-    Witness witness = withFirstModel(given.exact(), group, this::witness);
+    Witness witness =
+        withFirstModel(
+            given.exact(),
+            group,
+            (config, model) -> {
+              witnessed.put(group.premises(), config);
+              return witness(config, model);
+            });
     List<String> untaken = new ArrayList<>(witness.untakenActions());
     // What needs the consent of all nodes is rare in random runs, unless there are few.
     for (int size = 1;
@@ -101,10 +165,17 @@ public final class SmallModel {
   private Optional<Witness> witness(ModelConfig config, TlcModel model)
       throws SpecException, InterruptedException {
     // The proof says nothing about other values of these constants.
-    if (!model.constants().entrySet().stream()
-        .filter(constant -> modelValues.contains(constant.getKey()))
-        .map(Map.Entry::getValue)
-        .allMatch(value -> value instanceof TlaValue.ModelValue || value instanceof TlaValue.Str)) {
+    Map<String, TlaValue> values = model.constants();
+    List<Guess> wrong =
+        guesses.stream()
+            .filter(
+                guess ->
+                    Optional.ofNullable(values.get(guess.name()))
+                        .filter(value -> !guess.kinds().contains(kind(value)))
+                        .isPresent())
+            .toList();
+    if (!wrong.isEmpty()) {
+      contradicted.addAll(wrong);
       return Optional.empty();
     }
     RunSearch runs;
@@ -126,13 +197,26 @@ public final class SmallModel {
 
   /** TLC has no state with an infinite function, but an Init that only assigns is satisfiable. */
   private boolean startsUnconditionally(ModelConfig config) {
+    return TransitionSystem.starts(proof, evaluator(config)).stream()
+        .anyMatch(start -> start.guard().isTrue());
+  }
+
+  private static Evaluator evaluator(ModelConfig config) {
     Scope scope = new Scope();
     Universe universe = new Universe(0);
-    Evaluator evaluator =
-        new BoundedTerms(config, scope, universe, new BoundedValues(scope, universe, 0))
-            .evaluator();
-    return TransitionSystem.starts(proof, evaluator).stream()
-        .anyMatch(start -> start.guard().isTrue());
+    return new BoundedTerms(config, scope, universe, new BoundedValues(scope, universe, 0))
+        .evaluator();
+  }
+
+  private static Value.Kind kind(TlaValue value) {
+    return switch (value) {
+      case TlaValue.ModelValue name -> Value.Kind.ATOM;
+      case TlaValue.Str name -> Value.Kind.ATOM;
+      case TlaValue.SetOf set -> Value.Kind.SET;
+      case TlaValue.Int number -> Value.Kind.NUMBER;
+      case TlaValue.Bool bool -> Value.Kind.BOOLEAN;
+      default -> Value.Kind.FUNCTION;
+    };
   }
 
   /**
@@ -237,26 +321,65 @@ public final class SmallModel {
     Optional<T> ask(ModelConfig config, TlcModel model) throws SpecException, InterruptedException;
   }
 
-  /** Asks with the given constants, and with others if these do not meet the group's premises. */
+  /** Asks with the given constants, and with others if these do not give a model of the group. */
   private <T> T withFirstModel(ModelConfig preferred, TheoremGroup group, Question<T> question)
       throws SpecException, InterruptedException {
+    ModelConfig others = preferred.withoutConstants();
+    if (others.equals(preferred)) {
+      return ask(others, group, question).orElseThrow(() -> noModel(group));
+    }
+    Optional<SpecException> failure = Optional.empty();
+    try {
+      Optional<T> answer = ask(preferred, group, question);
+      if (answer.isPresent()) {
+        return answer.get();
+      }
+    } catch (SpecException e) {
+      failure = Optional.of(e);
+    }
+    Optional<T> answer;
+    try {
+      answer = ask(others, group, question);
+    } catch (SpecException e) {
+      throw failure.orElse(e);
+    }
+    if (answer.isEmpty()) {
+      throw failure.orElseGet(() -> noModel(group));
+    }
+    // One configuration cannot be expected to meet the premises of all theorems.
+    if (contradicted.isEmpty() && (failure.isPresent() || group.premises().isEmpty())) {
+      warnings.add(
+          "The small model has other values than the configuration: "
+              + failure
+                  .map(e -> String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " "))
+                  .orElse(
+                      "those break an assumption or the condition of a CHOOSE, or have no initial"
+                          + " state."));
+    }
+    return answer.get();
+  }
+
+  private <T> Optional<T> ask(ModelConfig partial, TheoremGroup group, Question<T> question)
+      throws SpecException, InterruptedException {
     Set<ModelConfig> tried = new HashSet<>();
-    for (ModelConfig partial : List.of(preferred, preferred.withoutConstants())) {
-      for (int size = USUAL_SIZE; size <= LARGEST_SIZE; size++) {
-        Optional<ModelConfig> config = constants.complete(partial, group.premises(), size);
-        if (config.isPresent() && tried.add(config.get())) {
-          try (TlcModel model = new TlcModel(config.get(), group)) {
-            Optional<T> answer =
-                model.meetsPremises() ? question.ask(config.get(), model) : Optional.empty();
-            if (answer.isPresent()) {
-              return answer.get();
-            }
+    for (int size = USUAL_SIZE; size <= LARGEST_SIZE; size++) {
+      Optional<ModelConfig> config = constants.complete(partial, group.premises(), size);
+      if (config.isPresent() && tried.add(config.get())) {
+        try (TlcModel model = new TlcModel(config.get(), group)) {
+          Optional<T> answer =
+              model.meetsPremises() ? question.ask(config.get(), model) : Optional.empty();
+          if (answer.isPresent()) {
+            return answer;
           }
         }
       }
     }
+    return Optional.empty();
+  }
+
+  private SpecException noModel(TheoremGroup group) {
     Place place = group.place();
-    throw new SpecException(
+    return new SpecException(
         place.module() + ".tla",
         place.line(),
         place.column(),

@@ -9,6 +9,7 @@ import dev.lockstep.value.TlaValue;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,66 +17,96 @@ import java.util.stream.Stream;
  * Keeps runs among states in which a step is cheap to evaluate.
  *
  * @param exponential the variables over whose subsets, or functions on which, a formula ranges
+ * @param ranged the variables whose numbers are limited like the sizes of sets
+ * @param maxElements the largest size of a set or a sequence
  */
-record StateLimit(Set<String> exponential) {
+record StateLimit(Set<String> exponential, Set<String> ranged, int maxElements) {
   private static final int MOST_ELEMENTS = 200;
+  private static final int MAX_ELEMENTS_WHEN_TIGHT = 40;
   private static final int MOST_IN_EXPONENT = 9;
 
   static StateLimit of(Proof proof) {
+    return new StateLimit(variables(proof, StateLimit::isExponential), Set.of(), MOST_ELEMENTS);
+  }
+
+  /** Returns a limit for long searches, in which a counter would make {@code 1..n} huge. */
+  static StateLimit tight(Proof proof) {
     return new StateLimit(
-        proof.variables().stream()
-            .filter(
-                variable ->
-                    proof.theorems().stream()
-                        .anyMatch(
-                            theorem ->
-                                Terms.mentions(
-                                    theorem.statement().formula(),
-                                    term -> isExponential(term, variable))))
-            .collect(Collectors.toSet()));
+        variables(proof, StateLimit::isExponential),
+        variables(proof, StateLimit::isInEnumeratedRange),
+        MAX_ELEMENTS_WHEN_TIGHT);
+  }
+
+  private static Set<String> variables(Proof proof, BiPredicate<Term, String> test) {
+    return proof.variables().stream()
+        .filter(
+            variable ->
+                proof.module().theorems().stream()
+                    .anyMatch(
+                        theorem ->
+                            Terms.mentions(theorem.formula(), term -> test.test(term, variable))))
+        .collect(Collectors.toSet());
   }
 
   boolean admits(SpecState state) {
     return state.values().entrySet().stream()
         .allMatch(
-            variable ->
-                fit(
-                    List.of(variable.getValue()),
-                    exponential.contains(variable.getKey()) ? MOST_IN_EXPONENT : MOST_ELEMENTS));
+            variable -> {
+              int size = exponential.contains(variable.getKey()) ? MOST_IN_EXPONENT : maxElements;
+              return fit(
+                  List.of(variable.getValue()),
+                  size,
+                  ranged.contains(variable.getKey()) ? size : Long.MAX_VALUE);
+            });
+  }
+
+  private static boolean isInEnumeratedRange(Term term, String variable) {
+    return enumeratedSets(term)
+        .anyMatch(
+            set ->
+                Terms.mentions(set, part -> Terms.is(part, Operator.RANGE))
+                    && Terms.mentions(set, variable));
+  }
+
+  private static Stream<Term> enumeratedSets(Term term) {
+    return switch (term) {
+      case Term.Binder binder -> binder.bounds().stream().map(Term.Bound::set);
+      case Term.Operation in
+          when in.operator() == Operator.IN && Terms.is(in.operands().getFirst(), Operator.PRIME) ->
+          Stream.of(in.operands().getLast());
+      default -> Stream.empty();
+    };
   }
 
   private static boolean isExponential(Term term, String variable) {
-    Stream<Term> enumerated =
-        switch (term) {
-          case Term.Binder binder -> binder.bounds().stream().map(Term.Bound::set);
-          case Term.Operation in
-              when in.operator() == Operator.IN
-                  && Terms.is(in.operands().getFirst(), Operator.PRIME) ->
-              Stream.of(in.operands().getLast());
-          default -> Stream.empty();
-        };
-    return enumerated.anyMatch(
-        set ->
-            Terms.mentions(
-                set,
-                part ->
-                    (Terms.is(part, Operator.POWER_SET) || Terms.is(part, Operator.FUNCTION_SET))
-                        && Terms.mentions(
-                            Terms.operand(part, 0),
-                            used -> used instanceof Term.Variable v && v.name().equals(variable))));
+    return enumeratedSets(term)
+        .anyMatch(
+            set ->
+                Terms.mentions(
+                    set,
+                    part ->
+                        (Terms.is(part, Operator.POWER_SET)
+                                || Terms.is(part, Operator.FUNCTION_SET))
+                            && Terms.mentions(
+                                Terms.operand(part, 0),
+                                used ->
+                                    used instanceof Term.Variable v && v.name().equals(variable))));
   }
 
-  private static boolean fit(Collection<TlaValue> values, int elements) {
+  private static boolean fit(Collection<TlaValue> values, int elements, long number) {
     return values.stream()
         .allMatch(
             value ->
                 switch (value) {
                   case TlaValue.SetOf set ->
-                      set.elements().size() <= elements && fit(set.elements(), elements);
+                      set.elements().size() <= elements && fit(set.elements(), elements, number);
                   case TlaValue.SequenceOf sequence ->
-                      sequence.elements().size() <= elements && fit(sequence.elements(), elements);
-                  case TlaValue.RecordOf record -> fit(record.fields().values(), elements);
-                  case TlaValue.FunctionOf function -> fit(function.mappings().values(), elements);
+                      sequence.elements().size() <= elements
+                          && fit(sequence.elements(), elements, number);
+                  case TlaValue.RecordOf record -> fit(record.fields().values(), elements, number);
+                  case TlaValue.FunctionOf function ->
+                      fit(function.mappings().values(), elements, number);
+                  case TlaValue.Int integer -> Math.abs((long) integer.value()) <= number;
                   default -> true;
                 });
   }

@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,12 +45,20 @@ final class TlcModel implements AutoCloseable {
   private final TemporaryDirectory directory;
   private final Spec spec;
   private final StateLimit limit;
+  private final Map<String, Term> choices;
+  private boolean narrowed;
+  private boolean bounded;
 
   /** Loads it, or throws, as for a false assumption. */
   TlcModel(ModelConfig config, TheoremGroup group) throws SpecException {
+    this(config, group, StateLimit.of(config.proof()));
+  }
+
+  TlcModel(ModelConfig config, TheoremGroup group, StateLimit limit) throws SpecException {
     this.proof = config.proof();
     this.group = group;
-    this.limit = StateLimit.of(proof);
+    this.limit = limit;
+    this.choices = config.choiceConditions();
     Narrowing narrowing = new Narrowing(proof.module(), config.names());
     List<Specification> parts = new ArrayList<>(List.of(proof.specifications().getFirst()));
     proof.specifications().stream()
@@ -73,8 +82,16 @@ final class TlcModel implements AutoCloseable {
     String configText =
         config.text(
             defineInit(text, narrowing, parts), defineNext(text, narrowing, parts), constraints);
-    group.claims().forEach(claim -> define(text, claim.formula(), narrowing::weaker));
-    Stream.of(assumptions(), group.premises(), group.restrictions())
+    group
+        .claims()
+        .forEach(
+            claim ->
+                define(
+                    text,
+                    claim.formula(),
+                    formula -> noteChange(formula, narrowing.weaker(formula))));
+    choices.values().forEach(condition -> define(text, Terms.operand(condition, 0), same -> same));
+    Stream.of(assumptions(), List.copyOf(choices.values()), group.premises(), group.restrictions())
         .flatMap(List::stream)
         .forEach(premise -> define(text, premise, same -> same));
     proof
@@ -109,7 +126,7 @@ final class TlcModel implements AutoCloseable {
         Stream.concat(
                 parts.stream()
                     .flatMap(part -> part.init().stream())
-                    .map(narrowing::strongerInit)
+                    .map(init -> noteChange(init, narrowing.strongerInit(init)))
                     .map(text::of),
                 otherVariables().map(name -> name + " = FALSE"))
             .collect(Collectors.joining(" /\\ ")));
@@ -119,7 +136,10 @@ final class TlcModel implements AutoCloseable {
   private String defineNext(ModuleText text, Narrowing narrowing, List<Specification> parts) {
     List<Term> conjuncts =
         new ArrayList<>(
-            parts.stream().map(Specification::next).map(narrowing::strongerAction).toList());
+            parts.stream()
+                .map(Specification::next)
+                .map(next -> noteChange(next, narrowing.strongerAction(next)))
+                .toList());
     while (Terms.is(conjuncts.getFirst(), Operator.AND)
         && Terms.operand(conjuncts.getFirst(), 0) instanceof Term.Call first
         && Terms.isAction(first)) {
@@ -146,6 +166,16 @@ final class TlcModel implements AutoCloseable {
     }
   }
 
+  private Term noteChange(Term original, Term changed) {
+    narrowed |= !changed.equals(original);
+    return changed;
+  }
+
+  /** Returns whether a part of an infinite set, or a state beyond a bound, was left out so far. */
+  boolean isPartial() {
+    return narrowed || bounded;
+  }
+
   private boolean hasValue(Term term) {
     return !Terms.mentions(
         term,
@@ -160,10 +190,17 @@ final class TlcModel implements AutoCloseable {
     return proof.module().variables().stream().filter(name -> !variables.contains(name));
   }
 
+  /** Returns the constants, and each unbounded choice that is not the model value of its name. */
   Map<String, TlaValue> constants() throws SpecException {
     Map<String, TlaValue> values = new LinkedHashMap<>();
     for (String constant : proof.module().constants()) {
       values.put(constant, spec.evaluate(name(TermCopies.constant(constant)), state(Map.of())));
+    }
+    for (Map.Entry<String, Term> choice : choices.entrySet()) {
+      TlaValue value = spec.evaluate(name(Terms.operand(choice.getValue(), 0)), state(Map.of()));
+      if (!value.equals(new TlaValue.ModelValue(choice.getKey()))) {
+        values.put(choice.getKey(), value);
+      }
     }
     return values;
   }
@@ -176,7 +213,27 @@ final class TlcModel implements AutoCloseable {
 
   boolean meetsPremises() throws SpecException {
     SpecState any = state(Map.of());
-    return allHold(assumptions(), any, any) && allHold(group.premises(), any, any);
+    return allHold(assumptions(), any, any)
+        && choicesAreValid(any)
+        && allHold(group.premises(), any, any);
+  }
+
+  private boolean choicesAreValid(SpecState any) throws SpecException {
+    for (Map.Entry<String, Term> choice : choices.entrySet()) {
+      try {
+        if (!holds(choice.getValue(), any, any)) {
+          return false;
+        }
+      } catch (SpecException cannotEnumerate) {
+        // A model value that occurs in no constant is outside of every set that is made of them.
+        if (Pattern.compile("\\b" + choice.getKey() + "\\b")
+            .matcher(constants().toString())
+            .find()) {
+          throw cannotEnumerate;
+        }
+      }
+    }
+    return true;
   }
 
   /** TLC itself checks an ASSUME, but no AXIOM. */
@@ -222,9 +279,11 @@ final class TlcModel implements AutoCloseable {
 
   /** Returns whether a step is small, and meets the constraints and the theorems' premises. */
   boolean allows(SpecState from, SpecState to) throws SpecException {
-    return limit.admits(to)
-        && spec.withinConstraints(to)
-        && allHold(group.restrictions(), from, to);
+    if (!limit.admits(to) || !spec.withinConstraints(to)) {
+      bounded = true;
+      return false;
+    }
+    return allHold(group.restrictions(), from, to);
   }
 
   /** Evaluates a formula of the group in a step, or in the state after it. */

@@ -11,6 +11,7 @@ import dev.lockstep.prover.internal.symbolic.Refusal;
 import dev.lockstep.prover.internal.symbolic.Scope;
 import dev.lockstep.prover.internal.translation.Constants;
 import dev.lockstep.prover.internal.translation.Evaluator;
+import dev.lockstep.prover.internal.translation.Guess;
 import dev.lockstep.prover.internal.translation.Terms;
 import dev.lockstep.prover.internal.translation.Transition;
 import dev.lockstep.tlc.internal.term.Definition;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -54,8 +56,13 @@ public final class Obligations {
 
   /** Translates a proof, or throws a {@link Refusal}. This needs a deep stack. */
   public static Obligations of(Proof proof) {
+    return of(proof, Set.of());
+  }
+
+  /** Translates a proof that must also hold if the given constants are strings or model values. */
+  public static Obligations of(Proof proof, Set<String> names) {
     return Constants.translate(
-        proof.module(), unknowns -> new Obligations(proof, unknowns).collect());
+        proof.module(), names, unknowns -> new Obligations(proof, unknowns).collect());
   }
 
   /** Returns them, without those that simplify to true. */
@@ -72,9 +79,9 @@ public final class Obligations {
     return assumptions;
   }
 
-  /** Returns the constants that were taken to differ from all numbers, sets and functions. */
-  public List<String> modelValues() {
-    return scope.comparedNames() ? unknowns.modelValues() : List.of();
+  /** Returns what the translation assumes in addition to the assumptions of the module. */
+  public List<Guess> guesses() {
+    return unknowns.guesses();
   }
 
   private Obligations collect() {

@@ -79,6 +79,19 @@ public record Proof(ModuleTree module, List<Theorem> theorems, List<Invariant> i
         .toList();
   }
 
+  /** Returns whether a lemma of an extended module is inherited, and so is proved again. */
+  boolean usesLemma(ModuleTree.Statement lemma) {
+    return lemma.place().module().endsWith("Proof")
+        && lemmas(lemma).stream()
+            .allMatch(
+                one ->
+                    invariants.stream()
+                        .anyMatch(
+                            used ->
+                                used.premises().equals(Optional.of(one.premises()))
+                                    && used.claim().equals(one.conclusion())));
+  }
+
   /** Returns the spec, and then its histories. */
   public List<Specification> specifications() {
     return theorems.getFirst().specifications();

@@ -29,6 +29,11 @@ public record Specification(String name, List<Term> init, Term next, Term subscr
                     Claim.nameOf(formula), init, Terms.operand(step, 0), Terms.operand(step, 1)));
   }
 
+  /** Returns the module in which {@code [][Next]_vars} is written. */
+  public String module() {
+    return subscript.place().module();
+  }
+
   static List<Term> temporalConjuncts(Term formula) {
     return Terms.isTemporal(formula) && Terms.is(formula, Operator.AND)
         ? Terms.parts(Terms.unfold(formula)).stream()

@@ -13,7 +13,8 @@ import java.util.List;
  *
  * @param specifications the spec, and then the histories that are added to it
  * @param conditions further premises, each a constant formula or {@code [][A]_v}
- * @param properties the names in the conclusion
+ * @param properties the names in the conclusion; a state predicate without {@code []} is marked
+ *     "(initially)"
  */
 public record Theorem(
     ModuleTree.Statement statement,
@@ -54,8 +55,9 @@ public record Theorem(
           !Claim.isName(property)
               && Terms.is(property, Operator.ALWAYS)
               && !Specification.isActionProperty(property);
+      String mark = Terms.isTemporal(property) || Terms.isConstant(property) ? "" : " (initially)";
       (invariant ? Claim.conjuncts(Terms.operand(property, 0)) : List.of(property))
-          .forEach(named -> properties.add(Claim.nameOf(named)));
+          .forEach(named -> properties.add(Claim.nameOf(named) + mark));
       Specification.temporalConjuncts(property)
           .forEach(part -> claims.addAll(claims(Claim.nameOf(property), part)));
     }

@@ -2,12 +2,17 @@ package dev.lockstep.prover.internal.run;
 
 import dev.lockstep.catalog.ProofSummary;
 import dev.lockstep.prover.internal.finite.Counterexample;
+import dev.lockstep.prover.internal.finite.ModelCheck;
 import dev.lockstep.prover.internal.finite.SmallModel;
 import dev.lockstep.prover.internal.finite.Witness;
+import dev.lockstep.prover.internal.proof.Coverage;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Obligations;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.tactic.Outcome;
+import dev.lockstep.prover.internal.translation.Guess;
+import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import java.time.Duration;
@@ -18,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
 
 /** One check of a proof. Any thread may stop it. */
 public final class ProofRun {
@@ -29,6 +35,8 @@ public final class ProofRun {
     void at(String what, int done, int all);
   }
 
+  private static final Pattern CHECK_DEADLOCK = Pattern.compile("CHECK_DEADLOCK\\s+TRUE");
+
   private final ProofSource source;
   private final Solving solving;
   private final Listener listener;
@@ -38,8 +46,12 @@ public final class ProofRun {
   private final List<ProofSummary.Statement> theorems = new CopyOnWriteArrayList<>();
   private final List<String> assumptions = new CopyOnWriteArrayList<>();
   private final List<Outcome> outcomes = new CopyOnWriteArrayList<>();
+  private final List<ModelCheck> modelChecks = new CopyOnWriteArrayList<>();
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final List<String> notes = new CopyOnWriteArrayList<>();
   private final IdentityHashMap<Obligation, Counterexample> refuted = new IdentityHashMap<>();
+  private volatile String module = "";
+  private volatile String specification = "";
   private volatile int total;
   private volatile Optional<Counterexample> violation = Optional.empty();
 
@@ -68,6 +80,8 @@ public final class ProofRun {
     synchronized (refuted) {
       return new ProofResult(
           verdict,
+          module,
+          specification,
           List.copyOf(theorems),
           List.copyOf(assumptions),
           total,
@@ -76,6 +90,8 @@ public final class ProofRun {
               .map(one -> new ProofResult.Open(one, Optional.ofNullable(refuted.get(one))))
               .toList(),
           verdict == Verdict.VIOLATED ? violation : Optional.empty(),
+          List.copyOf(modelChecks),
+          List.copyOf(warnings),
           List.copyOf(notes),
           Duration.ofNanos(System.nanoTime() - start));
     }
@@ -86,10 +102,12 @@ public final class ProofRun {
     Proof proof = source.parse();
     theorems.addAll(Statements.theorems(proof));
     assumptions.addAll(Statements.assumptions(source, proof));
-    Obligations obligations = Obligations.of(proof);
-    obligations
-        .modelValues()
-        .forEach(name -> assumptions.add(name + " differs from all numbers, sets and functions"));
+    module = proof.specifications().getFirst().module();
+    specification = proof.specifications().getFirst().name();
+    Configuration config = Configuration.of(source.spec());
+    noteOmissions(proof, config);
+    Obligations obligations = ProofSource.obligations(proof, config);
+    obligations.guesses().forEach(guess -> assumptions.add(guess.text()));
     SmallModel model =
         new SmallModel(
             proof,
@@ -107,11 +125,60 @@ public final class ProofRun {
           listener.at(
               all.get(Math.min(outcomes.size(), total - 1)).title(), outcomes.size(), total);
         });
+    Verdict verdict = decide(model);
+    warnings.addAll(model.warnings());
+    return verdict;
+  }
+
+  private void noteOmissions(Proof proof, Configuration config) {
+    Coverage coverage = new Coverage(proof);
+    warnings.addAll(coverage.omittedRequests(config));
+    config
+        .otherConstants()
+        .forEach(text -> warnings.add("This part of the configuration is ignored: " + text));
+    // A deadlock counts by default, so only the text tells whether the user has asked for it.
+    if (config.checksDeadlock() && CHECK_DEADLOCK.matcher(source.spec().config()).find()) {
+      warnings.add(
+          "CHECK_DEADLOCK of the configuration is not checked. Use lockstep check for it.");
+    }
+    // In the catalog, the theorems of a spec are checked by the protocol's models.
+    (source.protocolSpec().isPresent() ? notes : warnings).addAll(coverage.omittedTheorems());
+    source
+        .protocolSpec()
+        .filter(spec -> !isAbout(proof, spec))
+        .ifPresent(
+            spec ->
+                notes.add(
+                    "Only %s is proved. The protocol's spec %s is only model checked."
+                        .formatted(module, spec)));
+  }
+
+  /** Returns whether the proved steps use a module, as the spec with its history does. */
+  private static boolean isAbout(Proof proof, String module) {
+    return Terms.mentions(
+        proof.specifications().getFirst().next(), part -> part.place().module().equals(module));
+  }
+
+  private Verdict decide(SmallModel model) throws InterruptedException {
     boolean satisfiable = hasWitness(model);
-    if (outcomes.stream().filter(Outcome::proved).count() < total) {
+    for (Guess guess : model.contradictedGuesses()) {
+      notes.add(
+          "The configuration contradicts the assumption that "
+              + guess.text()
+              + ". Declare the possible values, as in ASSUME C \\in S.");
+    }
+    if (outcomes.stream().filter(Outcome::proved).count() < total
+        || !model.contradictedGuesses().isEmpty()) {
       return refute(model);
     }
-    return satisfiable ? Verdict.HOLDS : Verdict.INCONCLUSIVE;
+    if (!satisfiable) {
+      return Verdict.INCONCLUSIVE;
+    }
+    listener.at("model checking", 0, 0);
+    modelChecks.addAll(model.modelChecks());
+    return modelChecks.stream().allMatch(check -> check.disagreement().isEmpty())
+        ? Verdict.HOLDS
+        : Verdict.INCONCLUSIVE;
   }
 
   /** Everything follows from assumptions that nothing meets. */

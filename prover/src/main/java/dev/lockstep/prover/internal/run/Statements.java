@@ -42,7 +42,8 @@ public final class Statements {
         assumptions(source, proof),
         checked.stream()
             .filter(name -> theorems.stream().noneMatch(one -> one.properties().contains(name)))
-            .toList());
+            .toList(),
+        proof.specifications().getFirst().module());
   }
 
   /** Returns the conclusions as they are written. */

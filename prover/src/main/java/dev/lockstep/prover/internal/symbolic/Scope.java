@@ -10,11 +10,15 @@ import dev.lockstep.prover.internal.smt.Sort;
 import dev.lockstep.prover.internal.smt.Symbol;
 import dev.lockstep.tlc.internal.term.Term.Place;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +36,13 @@ public final class Scope {
   private final List<Expr> guards = new ArrayList<>();
   private final Map<Object, Object> shared = new HashMap<>();
   private final List<SetValue> finiteConstants = new ArrayList<>();
+  private final Set<Expr> comparedNames = new HashSet<>();
+  private final Set<Value> guessedSets = Collections.newSetFromMap(new IdentityHashMap<>());
   private @Nullable Map<Expr, Requirement> requirements;
   private List<Expr> parameters = List.of();
   private Place place = new Place("", 0, 0);
   private int unspecified;
-  private boolean comparedNames;
+  private int namesComparedWithSets;
 
   public List<Expr> variables() {
     return List.copyOf(variables);
@@ -163,12 +169,28 @@ public final class Scope {
     return finiteConstants;
   }
 
-  void noteComparedName() {
-    comparedNames = true;
+  /** Notes the value of a constant that is used as a set, although no assumption declares it. */
+  public void noteGuessedSet(Value constant) {
+    guessedSets.add(constant);
   }
 
-  /** Returns whether a string or model value was taken to differ from a value of another kind. */
-  public boolean comparedNames() {
-    return comparedNames;
+  /** Returns whether this very value was noted as a guessed set. */
+  public boolean isGuessedSet(Value value) {
+    return guessedSets.contains(value);
+  }
+
+  void noteComparedName(Expr name, Value.Kind other) {
+    comparedNames.add(name);
+    namesComparedWithSets += other == Value.Kind.SET ? 1 : 0;
+  }
+
+  /** Returns the strings and model values that were taken to differ from values of other kinds. */
+  public Set<Expr> comparedNames() {
+    return Set.copyOf(comparedNames);
+  }
+
+  /** Returns how often a string or model value was taken to differ from a set. */
+  public int namesComparedWithSets() {
+    return namesComparedWithSets;
   }
 }

@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** What applies to values of all kinds: equality, conditionals, and their use as one kind. */
 public final class Values {
@@ -79,7 +80,10 @@ public final class Values {
                 result);
       }
     }
-    scope.require("the value is " + kind.noun(), () -> or(guards));
+    // Where a guessed set is a name, its elements are unconstrained, as they are in TLA+.
+    if (kind != Kind.SET || !scope.isGuessedSet(value)) {
+      scope.require("the value is " + kind.noun(), () -> or(guards));
+    }
     return result;
   }
 
@@ -116,7 +120,7 @@ public final class Values {
         return scope.unspecified(); // In TLA+, the empty string is the empty sequence.
       }
       if (!scalar.opaque()) {
-        scope.noteComparedName();
+        scope.noteComparedName(scalar.term(), other);
         return FALSE;
       }
       if (Shapes.isConstant(scalar.term())) {
@@ -227,7 +231,12 @@ public final class Values {
           (SetValue) select(scope, condition, x.domain(), y.domain()),
           key -> select(scope, condition, x.at().apply(key), y.at().apply(key)));
     }
-    return new Either(selectEach(scope, condition, Value.cases(a), Value.cases(b)));
+    Value either = new Either(selectEach(scope, condition, Value.cases(a), Value.cases(b)));
+    // Both have elements even where they are names, so the result can be used as a set, too.
+    if (Stream.of(a, b).allMatch(one -> one instanceof SetValue || scope.isGuessedSet(one))) {
+      scope.noteGuessedSet(either);
+    }
+    return either;
   }
 
   private static <K> SortedMap<K, Guarded> selectEach(

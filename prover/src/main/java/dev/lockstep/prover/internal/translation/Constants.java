@@ -33,13 +33,18 @@ import java.util.stream.Stream;
 /**
  * The constants of a module as unknowns. An assumption {@code C \in S}, {@code C \subseteq S} or
  * {@code C = e} gives one its shape, and {@code C \notin S} makes it a model value. Any other
- * constant is opaque, or a set of opaque values if it is used as a set.
+ * constant is opaque, or a set of opaque values if it is used as a set. Such a set may also be a
+ * name, if the module compares it with one or the configuration makes it one. {@link #guesses}
+ * lists what the assumptions do not justify.
  */
 public final class Constants {
   private static final Shape.SetOf ANY_SET = new Shape.SetOf(Shape.OPAQUE, false);
+  private static final Shape ANY_NAME = new Shape.ScalarOf(Sort.ATOM, false, Optional.empty());
 
   private final ModuleTree module;
   private final Set<String> sets;
+  private final Map<String, Optional<Term>> possibleNames;
+  private final Set<String> guessedSets = new HashSet<>();
   private final Scope scope = new Scope();
   private final Evaluator evaluator = new Evaluator(scope, this::value);
   private final List<Closure> assumed;
@@ -48,7 +53,9 @@ public final class Constants {
   private final List<Closure> declarations = new ArrayList<>();
   private final Set<String> modelValues = new TreeSet<>();
 
-  private Constants(ModuleTree module, Set<String> sets) {
+  private Constants(
+      ModuleTree module, Set<String> sets, Map<String, Optional<Term>> possibleNames) {
+    this.possibleNames = possibleNames;
     this.module = module;
     this.sets = sets;
     this.assumed =
@@ -58,14 +65,28 @@ public final class Constants {
             .toList();
   }
 
-  /** Runs a translation, and again whenever it turns out that a constant is a set. */
+  /** Runs a translation, and again whenever it turns out that a constant has another shape. */
   public static <T> T translate(ModuleTree module, Function<Constants, T> translation) {
+    return translate(module, Set.of(), translation);
+  }
+
+  /**
+   * Runs a translation in which the given constants may be names, even if they are used as sets.
+   */
+  public static <T> T translate(
+      ModuleTree module, Set<String> names, Function<Constants, T> translation) {
     Set<String> sets = new HashSet<>();
+    Map<String, Optional<Term>> possibleNames = new HashMap<>();
+    names.forEach(name -> possibleNames.put(name, Optional.empty()));
     while (true) {
-      Constants constants = new Constants(module, sets);
+      Constants constants = new Constants(module, sets, possibleNames);
       try {
         constants.declare();
         return translation.apply(constants);
+      } catch (ComparedWithName comparison) {
+        constants.guessedSets.stream()
+            .filter(name -> comparison.constant().equals(constants.values.get(name)))
+            .forEach(name -> possibleNames.put(name, comparison.isName()));
       } catch (Refusal.OpaqueValue use) {
         String name =
             module.constants().stream()
@@ -119,9 +140,40 @@ public final class Constants {
     return evaluator;
   }
 
-  /** Returns the constants that are taken to be model values or strings. */
-  public List<String> modelValues() {
-    return Stream.concat(modelValues.stream(), evaluator.modelValues().stream()).toList();
+  /** Returns the guesses on which the formulas that were evaluated so far depend. */
+  public List<Guess> guesses() {
+    List<Guess> guesses = new ArrayList<>();
+    for (String name : module.constants()) {
+      if (guessedSets.contains(name)) {
+        Optional<Term> isName = possibleNames.getOrDefault(name, Optional.empty());
+        guesses.add(
+            possibleNames.containsKey(name) ? Guess.setOrName(name, isName) : Guess.set(name));
+      }
+    }
+    Map<Expr, String> names = new HashMap<>();
+    for (String name : modelValues) {
+      if (value(name) instanceof Scalar scalar) {
+        names.put(scalar.term(), name);
+      }
+    }
+    evaluator
+        .modelValues()
+        .forEach((definition, value) -> names.put(((Scalar) value).term(), definition.name()));
+    Set<Expr> compared = scope.comparedNames();
+    // A term such as a variable may stand for any string or model value.
+    boolean any =
+        compared.stream()
+            .anyMatch(term -> term.op() != Expr.Op.LITERAL && !names.containsKey(term));
+    names.entrySet().stream()
+        .filter(name -> any || compared.contains(name.getKey()))
+        .map(Map.Entry::getValue)
+        .sorted()
+        .distinct()
+        .forEach(name -> guesses.add(Guess.modelValue(name)));
+    if (!names.keySet().containsAll(compared)) {
+      guesses.add(Guess.STRINGS);
+    }
+    return guesses;
   }
 
   /**
@@ -162,13 +214,23 @@ public final class Constants {
       // Where declarations go in a circle, the innermost use decides, and knows nothing.
       Shape shape =
           declaring.add(name) ? scope.unchecked(() -> declaredShape(name)) : undeclaredShape(name);
-      values.putIfAbsent(name, Unknowns.of(scope, shape, name, true));
+      if (!values.containsKey(name)) {
+        Value value = Unknowns.of(scope, shape, name, true);
+        values.put(name, value);
+        if (guessedSets.contains(name)) {
+          scope.noteGuessedSet(value);
+        }
+      }
     }
     return Objects.requireNonNull(values.get(name));
   }
 
   private Shape undeclaredShape(String name) {
-    return sets.contains(name) ? ANY_SET : Shape.OPAQUE;
+    if (!sets.contains(name)) {
+      return Shape.OPAQUE;
+    }
+    guessedSets.add(name);
+    return possibleNames.containsKey(name) ? Shapes.join(ANY_SET, ANY_NAME) : ANY_SET;
   }
 
   private Shape declaredShape(String name) {
@@ -194,7 +256,7 @@ public final class Constants {
     }
     if (about.stream().anyMatch(conjunct -> conjunct.is(Operator.NOT_IN))) {
       modelValues.add(name);
-      return new Shape.ScalarOf(Sort.ATOM, false, Optional.empty());
+      return ANY_NAME;
     }
     return undeclaredShape(name);
   }

@@ -85,8 +85,8 @@ public final class Evaluator {
   }
 
   /** Returns the definitions {@code None == CHOOSE x : x \notin S} that were evaluated so far. */
-  List<String> modelValues() {
-    return modelValues.keySet().stream().map(Definition::name).sorted().toList();
+  Map<Definition, Value> modelValues() {
+    return Map.copyOf(modelValues);
   }
 
   public Scope scope() {
@@ -232,12 +232,14 @@ public final class Evaluator {
       case STEP_AND_CHANGE ->
           Value.of(scope.andThen(formula(operands.get(0)), () -> not(unchanged(operands.get(1)))));
       case EQUAL, NOT_EQUAL, LESS, AT_MOST, GREATER, AT_LEAST ->
-          Operations.apply(
-              scope,
+          comparison(
               operator,
+              operands,
               List.of(
                   compared(operands.get(0), operands.get(1)),
                   compared(operands.get(1), operands.get(0))));
+      case IN, NOT_IN ->
+          comparison(operator, operands, operands.stream().map(this::value).toList());
       case CHOOSE_OUTSIDE -> throw unboundedChoice(scope.place());
       case ALWAYS, EVENTUALLY, LEADS_TO, WEAK_FAIRNESS, STRONG_FAIRNESS ->
           throw new Refusal(
@@ -246,6 +248,38 @@ public final class Evaluator {
                   + " Leave liveness and fairness to lockstep check.");
       default -> Operations.apply(scope, operator, operands.stream().map(this::value).toList());
     };
+  }
+
+  /**
+   * Applies a comparison, and reports it if it asks whether a guessed set is a name. Only
+   * comparisons of constants count: a variable may well hold a name in one state and a constant set
+   * in another.
+   */
+  private Value comparison(Operator operator, List<Closure> operands, List<Value> values) {
+    int before = scope.namesComparedWithSets();
+    Value result = Operations.apply(scope, operator, values);
+    if (scope.namesComparedWithSets() == before) {
+      return result;
+    }
+    boolean membership = operator == Operator.IN || operator == Operator.NOT_IN;
+    for (Value value : membership ? values.subList(0, 1) : values) {
+      if (value instanceof SetValue && scope.isGuessedSet(value)) {
+        // A term as it is written keeps the names of definitions, which a configuration may
+        // replace.
+        List<Term> terms =
+            operands.stream()
+                .map(one -> (Terms.hasFreeNames(one.term()) ? one.unfold() : one).term())
+                .toList();
+        boolean closed =
+            terms.stream().allMatch(term -> Terms.isConstant(term) && !Terms.hasFreeNames(term));
+        if (closed || state.isEmpty()) {
+          Term isName =
+              new Term.Operation(membership ? Operator.IN : Operator.EQUAL, terms, scope.place());
+          throw new ComparedWithName(value, closed ? Optional.of(isName) : Optional.empty());
+        }
+      }
+    }
+    return result;
   }
 
   private Expr all(List<Closure> operands, UnaryOperator<Expr> sign) {

@@ -7,6 +7,7 @@ import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Obligations;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.prover.internal.translation.Guess;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
@@ -111,6 +112,41 @@ final class SmallModelTest {
             "");
 
     assertThat(model.violation()).isEmpty();
+  }
+
+  @Test
+  void a_choice_is_outside_of_its_set_in_every_small_model() throws Exception {
+    String module =
+        COUNTER
+            + """
+            CONSTANTS Node, Root
+            Nobody == CHOOSE n : n \\notin Node
+            ASSUME Root \\in Node /\\ Root = Nobody
+            THEOREM Spec => [](x = 0)
+            """;
+    SmallModel model = model(module, "CONSTANTS Node = {Nobody} Root = Nobody");
+
+    assertThatThrownBy(model::witnesses).hasMessageContaining("no small constants");
+    assertThat(model.violation()).isEmpty();
+  }
+
+  @Test
+  void values_that_contradict_a_guess_are_reported() throws Exception {
+    SmallModel model =
+        model(
+            COUNTER
+                + """
+                CONSTANTS Nil, Node, Group
+                ASSUME Nil \\notin Node
+                None == CHOOSE n : n \\notin Node
+                All == "all"
+                THEOREM Spec => [](x # Nil /\\ x # None /\\ Group \\subseteq Group)
+                """,
+            "CONSTANTS Node = {a} Nil = 0 None = 1 Group <- All");
+
+    assertThat(model.contradictedGuesses())
+        .extracting(Guess::name)
+        .containsExactly("Group", "Nil", "None");
   }
 
   @Test

@@ -27,7 +27,10 @@ final class CatalogProofsTest {
               .result();
 
       assertThat(result.open()).extracting(open -> open.obligation().title()).isEmpty();
+      assertThat(result.disagreement()).isEmpty();
       assertThat(result.verdict()).as("%s", result.notes()).isEqualTo(Verdict.HOLDS);
+      assertThat(result.warnings()).isEmpty();
+      assertThat(result.modelChecks()).isNotEmpty();
     }
   }
 

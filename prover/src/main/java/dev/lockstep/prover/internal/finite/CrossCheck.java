@@ -1,0 +1,129 @@
+package dev.lockstep.prover.internal.finite;
+
+import dev.lockstep.prover.internal.proof.Claim;
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.translation.Terms;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.term.Term;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * Model checks a group of proved theorems, as a guard against bugs in the translation and the
+ * solver. It searches breadth first up to a number of states, and then walks at random to get
+ * deeper.
+ */
+final class CrossCheck {
+
+  /** The number of generated states times the number of terms that each of them costs. */
+  private static final int WORK = 400_000;
+
+  private static final int MIN_STATES = 150;
+  private static final int MAX_STATES = 5_000;
+  private static final int MAX_RANDOM_STEPS = 300;
+
+  /** A check, with the reasons for which claims or actions were left out of it. */
+  private record Attempt(Optional<ModelCheck> check, List<String> errors) {
+    Optional<Counterexample> violation() {
+      return check.flatMap(ModelCheck::disagreement);
+    }
+  }
+
+  private final TheoremGroup group;
+  private final long seed;
+  private final Consumer<String> warnings;
+
+  CrossCheck(TheoremGroup group, long seed, Consumer<String> warnings) {
+    this.group = group;
+    this.seed = seed;
+    this.warnings = warnings;
+  }
+
+  /**
+   * Returns what could be checked, and warns of the rest.
+   *
+   * @param exact a model that meets the assumptions, and replaces no definition
+   * @param given the user's configuration, whose definitions are used only if TLC needs them
+   */
+  Optional<ModelCheck> run(ModelConfig exact, ModelConfig given) throws InterruptedException {
+    Attempt attempt = attempt(exact);
+    if (attempt.violation().isEmpty()
+        && !attempt.errors().isEmpty()
+        && !given.replacedDefinitions().isEmpty()) {
+      Attempt replaced = attempt(exact.withDefinitionsOf(given));
+      if (replaced.violation().isPresent()) {
+        // That is a run of another spec, so it does not contradict the proof.
+        warnings.accept(
+            "%s is false in the small model if the configuration replaces %s."
+                .formatted(
+                    replaced.violation().get().claim(),
+                    String.join(", ", given.replacedDefinitions())));
+      } else if (replaced.check().isPresent()) {
+        attempt = replaced;
+      }
+    }
+    if (attempt.violation().isEmpty() && !attempt.errors().isEmpty()) {
+      List<String> checked = attempt.check().map(ModelCheck::properties).orElse(List.of());
+      List<String> unchecked =
+          names(group.claims()).stream().filter(name -> !checked.contains(name)).toList();
+      warnings.accept(
+          "%s could not be model checked: %s"
+              .formatted(
+                  unchecked.isEmpty() ? "Some steps" : String.join(", ", unchecked),
+                  attempt.errors().getFirst().strip().replaceAll("\\s+", " ")));
+    }
+    return attempt.check();
+  }
+
+  private Attempt attempt(ModelConfig config) throws InterruptedException {
+    int states = Math.clamp(WORK / terms(config), MIN_STATES, MAX_STATES);
+    try (TlcModel model = new TlcModel(config, group, StateLimit.tight(config.proof()))) {
+      RunSearch runs = new RunSearch(model, group.claims(), seed);
+      if (!runs.canStart()) {
+        return new Attempt(Optional.empty(), List.of("the small model has no initial state."));
+      }
+      Optional<Counterexample> found = runs.breadthFirst(states);
+      if (found.isEmpty() && runs.isTruncated()) {
+        found = runs.randomWalks(Math.min(states / 2, MAX_RANDOM_STEPS));
+      }
+      List<String> errors =
+          runs.errors().stream().map(error -> String.valueOf(error.getMessage())).toList();
+      ModelCheck check =
+          new ModelCheck(
+              names(runs.checkedClaims()),
+              model.constants(),
+              config.replacedDefinitions(),
+              runs.visitedStates(),
+              found.isEmpty() && errors.isEmpty() && !runs.isTruncated() && !model.isPartial(),
+              found);
+      return new Attempt(Optional.of(check).filter(one -> !one.properties().isEmpty()), errors);
+    } catch (SpecException | Refusal beyondTlc) {
+      return new Attempt(Optional.empty(), List.of(String.valueOf(beyondTlc.getMessage())));
+    }
+  }
+
+  /** Returns the size of the theorems with all definitions that they use. */
+  private static int terms(ModelConfig config) {
+    AtomicInteger count = new AtomicInteger(1);
+    for (var theorem : config.proof().theorems()) {
+      Term formula = theorem.statement().formula();
+      var unused = Terms.mentions(formula, part -> count.incrementAndGet() < 0);
+    }
+    return count.get();
+  }
+
+  private List<String> names(List<Claim> claims) {
+    return claims.stream().map(this::name).distinct().toList();
+  }
+
+  /** The initial condition of a refinement has the name of the refinement, and gets no mark. */
+  private String name(Claim claim) {
+    boolean onlyInitially =
+        group.claims().stream()
+            .filter(other -> other.name().equals(claim.name()))
+            .allMatch(other -> other.kind() == Claim.Kind.INITIALLY);
+    return claim.name() + (onlyInitially ? " (initially)" : "");
+  }
+}

@@ -1,0 +1,39 @@
+package dev.lockstep.prover.internal.translation;
+
+import dev.lockstep.prover.internal.symbolic.Value.Kind;
+import dev.lockstep.tlc.internal.term.Term;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * An assumption of the translation about the kind of a value, which no {@code ASSUME} states. The
+ * result of a proof lists it, and no small model may contradict it.
+ *
+ * @param name the constant, or the definition with an unbounded {@code CHOOSE}; empty if the guess
+ *     is about strings
+ * @param kinds the kinds of values for which the proof is valid
+ * @param text the assumption as the result states it
+ * @param isName for a constant that is a set or a name, a formula that makes it the name with which
+ *     the module compares it
+ */
+public record Guess(String name, Set<Kind> kinds, String text, Optional<Term> isName) {
+
+  private static final String OTHER_KINDS =
+      " from all numbers, sets and functions, and from TRUE and FALSE";
+
+  static final Guess STRINGS =
+      new Guess("", Set.of(Kind.ATOM), "strings differ" + OTHER_KINDS, Optional.empty());
+
+  static Guess set(String name) {
+    return new Guess(name, Set.of(Kind.SET), name + " is a set", Optional.empty());
+  }
+
+  static Guess setOrName(String name, Optional<Term> isName) {
+    return new Guess(
+        name, Set.of(Kind.SET, Kind.ATOM), name + " is a set, a string or a model value", isName);
+  }
+
+  static Guess modelValue(String name) {
+    return new Guess(name, Set.of(Kind.ATOM), name + " differs" + OTHER_KINDS, Optional.empty());
+  }
+}

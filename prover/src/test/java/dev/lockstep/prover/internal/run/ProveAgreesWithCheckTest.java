@@ -1,0 +1,156 @@
+package dev.lockstep.prover.internal.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.prover.internal.finite.Counterexample;
+import dev.lockstep.prover.internal.finite.SmallModel;
+import dev.lockstep.prover.internal.proof.Obligation;
+import dev.lockstep.prover.internal.proof.Obligations;
+import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.solver.Solver;
+import dev.lockstep.prover.internal.symbolic.Refusal;
+import dev.lockstep.prover.internal.tactic.Portfolio;
+import dev.lockstep.tlc.CheckException;
+import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.term.ModuleTree;
+import dev.lockstep.tlc.internal.term.ModuleTrees;
+import dev.lockstep.value.TlaValue;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares the prover with the model checker on generated specs. The prover's own model check is
+ * not used here, since it would hide a fault of the translation. The property {@code seed} gives
+ * the first spec, and {@code lockstep.specCount} their number.
+ */
+final class ProveAgreesWithCheckTest {
+
+  private static final long SEED = Long.getLong("seed", 0);
+  private static final int SPECS =
+      Integer.getInteger(
+          "lockstep.specCount",
+          switch (System.getProperty("lockstep.level", "quick")) {
+            case "long" -> 300;
+            case "ci" -> 12;
+            default -> 4;
+          });
+
+  @TempDir Path folder;
+
+  private int confirmedProofs;
+  private int confirmedViolations;
+
+  @Test
+  void nothing_violated_is_proved_and_every_violating_run_is_real() throws Exception {
+    try (Solver solver = Solver.bundled()) {
+      // A spec about which the model checker says nothing is replaced by the next one.
+      for (int i = 0; i < SPECS || confirmedProofs == 0 || confirmedViolations == 0; i++) {
+        assertThat(i).as("specs without a comparison, seed %d", SEED).isLessThan(SPECS + 50);
+        compare(SEED + i, solver);
+      }
+    }
+  }
+
+  private void compare(long seed, Solver solver) throws Exception {
+    RandomSpec spec = new RandomSpec(seed);
+    String description = "seed " + seed + "\n" + spec.module() + spec.config();
+    Path directory = Files.createDirectory(folder.resolve("seed" + seed));
+    Files.writeString(directory.resolve(RandomSpec.MODULE + ".tla"), spec.module());
+    SpecSource source =
+        new SpecSource(RandomSpec.MODULE, List.of(directory), "Generated.cfg", spec.config());
+    ModuleTree module = ModuleTrees.parse(RandomSpec.MODULE, List.of(directory), Map.of());
+    Configuration config = Configuration.of(source);
+
+    List<String> proved = new ArrayList<>();
+    List<SmallModel> unproved = new ArrayList<>();
+    for (int i = 0; i < spec.invariants().size(); i++) {
+      Proof proof = Proof.of(withOneTheorem(module, i));
+      try {
+        Obligations obligations = ProofSource.obligations(proof, config);
+        SmallModel model = new SmallModel(proof, obligations, source, Map.of(), solver, seed);
+        if (model.contradictedGuesses().isEmpty() && areProved(obligations, solver)) {
+          proved.add(spec.invariants().get(i));
+        } else {
+          unproved.add(model);
+        }
+      } catch (Refusal refused) {
+        // A refusal is no verdict, so it cannot be a wrong one.
+      }
+    }
+
+    Optional<ModelChecker.Result> checked =
+        proved.isEmpty() ? Optional.empty() : check(source, config, proved);
+    if (checked.isPresent()) {
+      assertThat(checked.get().property().orElse("nothing")).as(description).isNotIn(proved);
+      confirmedProofs += checked.get().violation().isEmpty() ? proved.size() : 0;
+    }
+    Optional<Counterexample> run =
+        unproved.isEmpty() ? Optional.empty() : unproved.getFirst().violation();
+    if (run.isPresent()) {
+      confirm(run.get(), source, config, description);
+    }
+  }
+
+  private void confirm(
+      Counterexample run, SpecSource source, Configuration config, String description)
+      throws SpecException, InterruptedException {
+    Map<String, TlaValue> constants = new LinkedHashMap<>(run.constants());
+    constants.putIfAbsent("None", new TlaValue.ModelValue("None"));
+    Optional<ModelChecker.Result> checked =
+        check(source, config.withConstants(constants), List.of(run.claim()));
+    if (checked.isPresent()) {
+      assertThat(checked.get().property()).as("%s%s", description, run).contains(run.claim());
+      confirmedViolations++;
+    }
+  }
+
+  private static boolean areProved(Obligations obligations, Solver solver)
+      throws InterruptedException {
+    Portfolio portfolio = new Portfolio(solver, 1, 0);
+    for (Obligation obligation : obligations.all()) {
+      if (!portfolio.prove(obligation).proved()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns nothing if the model checker refuses a comparison, such as of a string with a set. */
+  private static Optional<ModelChecker.Result> check(
+      SpecSource source, Configuration config, List<String> invariants)
+      throws SpecException, InterruptedException {
+    List<String> all =
+        Stream.concat(Stream.of(RandomSpec.VALID_CHOICE), invariants.stream()).toList();
+    String text =
+        config.checking(all, List.of(), /* deadlock= */ false).text() + "SPECIFICATION Spec\n";
+    try {
+      return Optional.of(
+          ModelChecker.check(
+              new SpecSource(source.module(), source.directories(), source.configName(), text),
+              ModelChecker.Options.deterministic()));
+    } catch (CheckException cannotEvaluate) {
+      return Optional.empty();
+    }
+  }
+
+  private static ModuleTree withOneTheorem(ModuleTree module, int index) {
+    return new ModuleTree(
+        module.name(),
+        module.constants(),
+        module.variables(),
+        module.definitions(),
+        module.assumptions(),
+        List.of(module.theorems().get(index)));
+  }
+}
