@@ -17,6 +17,8 @@ final class SafetyConjunctsTest extends SmallModels {
     VARIABLE x
     Next == x < 5 /\\ x' = x + 1
     Stays(n) == [](x < n)
+    RECURSIVE Fair(_)
+    Fair(n) == IF n = 0 THEN TRUE ELSE WF_x(x = n /\\ Next) /\\ Fair(n - 1)
     Spec == x = 0 /\\ [][Next]_x /\\ (%s)
     Below2 == x < 2
     Below4 == x < 4
@@ -37,21 +39,8 @@ final class SafetyConjunctsTest extends SmallModels {
         "IF x = 0 THEN Stays(3) ELSE TRUE"
       })
   void no_run_is_shown_that_the_spec_rules_out(String conjunct) throws Exception {
-    assertThatThrownBy(() -> check(model(conjunct), CONFIG + "Below4"))
-        .hasMessageContaining("is no fairness condition, and may rule out the counterexample");
+    holds(model(conjunct), CONFIG + "Below4");
     assertThat(check(model(conjunct), CONFIG + "Below2").property()).contains("Below2");
-    holds(model(conjunct), CONFIG + "Natural");
-  }
-
-  @Test
-  void a_warning_names_liveness_that_a_counterexample_may_never_meet() throws Exception {
-    assertThat(check(model("[]<>(x = 0)"), CONFIG + "Below4").warnings())
-        .singleElement()
-        .asString()
-        .contains("without the conjunct []<>(x = 0)");
-    for (String met : new String[] {"\\A n \\in {1} : WF_x(Next)", "[]<>(x > 2)"}) {
-      assertThat(check(model(met), CONFIG + "Below4").warnings()).isEmpty();
-    }
   }
 
   @Test
@@ -68,6 +57,7 @@ final class SafetyConjunctsTest extends SmallModels {
         "\\A n \\in {1} : SF_x(Next) /\\ TRUE",
         "IF 1 = 1 THEN WF_x(Next) ELSE TRUE",
         "1 = 1 => WF_x(Next)",
+        "Fair(2)",
         "[]<>(x = 5)",
         "x = 1 ~> x = 5",
         "[](x = 1 => <>(x = 5))",

@@ -115,6 +115,18 @@ public final class Temporal {
     return !decisive;
   }
 
+  /** Returns whether a conjunct {@code []P} shows that no run with such a step satisfies it. */
+  public boolean excludes(BitSet label) {
+    for (Temporal conjunct : operands(Kind.AND)) {
+      if (conjunct.kind == Kind.ALWAYS
+          && conjunct.body().isPropositional
+          && !conjunct.body().holds(label)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   void addPropositionsTo(BitSet propositions) {
     if (proposition >= 0) {
       propositions.set(proposition);

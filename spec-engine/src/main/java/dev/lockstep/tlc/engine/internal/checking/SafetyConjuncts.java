@@ -4,7 +4,10 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
@@ -17,7 +20,6 @@ import tla2sany.semantic.SubstInNode;
 import tla2sany.st.Location;
 import tlc2.tool.Action;
 import tlc2.tool.BuiltInOPs;
-import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
@@ -31,15 +33,11 @@ public final class SafetyConjuncts {
 
   private final LoadedSpec spec;
   private final FastTool tool;
+  private final Set<Object> assumed = new HashSet<>();
 
   public SafetyConjuncts(LoadedSpec spec) {
     this.spec = spec;
     this.tool = spec.tool();
-  }
-
-  /** Says whether there is none, so that each counterexample is a run of the spec. */
-  public boolean areAbsent() {
-    return Arrays.stream(tool.getTemporals()).allMatch(conjunct -> isLiveness(conjunct.pred, true));
   }
 
   /** Returns the texts of the temporal conjuncts that are no fairness conditions. */
@@ -55,28 +53,8 @@ public final class SafetyConjuncts {
   public void refuseAny() throws SpecException {
     for (Action conjunct : tool.getTemporals()) {
       if (!isLiveness(conjunct.pred, true)) {
-        throw refusal(conjunct, "would be ignored");
+        throw refusal(conjunct);
       }
-    }
-  }
-
-  /**
-   * Refuses a spec unless a counterexample that ends is known to be a run of it. Warns of liveness
-   * that the run may never meet: unlike fairness, it need not be machine closed.
-   */
-  public void confirm(List<TLCState> run) throws SpecException {
-    for (Action conjunct : tool.getTemporals()) {
-      if (run.isEmpty() || isFairness(conjunct.pred) || holds(conjunct, run)) {
-        continue;
-      }
-      if (!isLiveness(conjunct.pred, true)) {
-        throw refusal(conjunct, "may rule out the counterexample that TLC found without it");
-      }
-      spec.diagnosis()
-          .warn(
-              ("the run was found without the conjunct %s of the specification, which is no WF or"
-                      + " SF: it is a counterexample only if it can go on so that this holds")
-                  .formatted(SourceText.of(written(conjunct))));
     }
   }
 
@@ -108,22 +86,14 @@ public final class SafetyConjuncts {
       case 0 ->
           tool.lookup(use.getOperator(), Context.Empty, false) instanceof OpDefNode called
               && called.getBody() != null
-              && !called.getInRecursive()
               && parts.stream().allMatch(part -> part.getLevel() < LevelConstants.TemporalLevel)
-              && isFairness(called.getBody());
+              && byInduction(called, () -> isFairness(called.getBody()));
       default -> false;
     };
   }
 
-  private boolean holds(Action conjunct, List<TLCState> run) {
-    try {
-      return new Lasso(tool, run, run.size() - 1).holds(conjunct);
-    } catch (RuntimeException notTranslated) {
-      return false;
-    }
-  }
-
-  private static SemanticNode written(Action conjunct) {
+  /** Returns a conjunct without the instances around it. */
+  public static SemanticNode written(Action conjunct) {
     SemanticNode formula = conjunct.pred;
     while (formula instanceof SubstInNode instance) {
       formula = instance.getBody();
@@ -131,16 +101,16 @@ public final class SafetyConjuncts {
     return formula;
   }
 
-  private SpecException refusal(Action conjunct, String why) {
+  private SpecException refusal(Action conjunct) {
     SemanticNode formula = written(conjunct);
     Location place = formula.getLocation();
     return new SpecException(
         spec.diagnosis().fileOf(place.source()),
         place.beginLine(),
         place.beginColumn(),
-        ("the conjunct %s of the specification is no fairness condition, and %s: make it a part of"
-                + " the initial predicate and of the next-state relation")
-            .formatted(SourceText.of(formula), why),
+        ("the conjunct %s of the specification is no fairness condition, and would be ignored: make"
+                + " it a part of the initial predicate and of the next-state relation")
+            .formatted(SourceText.of(formula)),
         null);
   }
 
@@ -186,11 +156,20 @@ public final class SafetyConjuncts {
   private boolean isLivenessByDefinition(OpApplNode use, boolean positive) {
     return tool.lookup(use.getOperator(), Context.Empty, false) instanceof OpDefNode called
         && called.getBody() != null
-        && !called.getInRecursive()
-        && all(List.of(called.getBody()), positive)
+        && byInduction(List.of(called, positive), () -> all(List.of(called.getBody()), positive))
         && Arrays.stream(use.getArgs())
             .filter(argument -> argument.getLevel() == LevelConstants.TemporalLevel)
             .allMatch(argument -> isLiveness(argument, positive));
+  }
+
+  /** Answers a question about a definition, and assumes the answer yes for its recursive calls. */
+  private boolean byInduction(Object question, BooleanSupplier answer) {
+    if (!assumed.add(question)) {
+      return true;
+    }
+    boolean result = answer.getAsBoolean();
+    assumed.remove(question);
+    return result;
   }
 
   /** A constant among conjuncts, as in {@code IF Fair THEN … ELSE TRUE}, is about no run. */

@@ -231,6 +231,21 @@ public final class StepChecker {
   }
 
   /**
+   * Evaluates the steps from a state, without checking them.
+   *
+   * @throws Finding if there is none, unless the configuration allows that
+   */
+  public void requireSteps(TLCState from) {
+    int count = 0;
+    for (Action action : tool.getActions()) {
+      count += tool.getNextStates(action, from).size();
+    }
+    if (count == 0) {
+      noStep();
+    }
+  }
+
+  /**
    * Notes that a state has no step.
    *
    * @throws Finding unless the configuration allows that
@@ -262,7 +277,6 @@ public final class StepChecker {
       throws SpecException {
     List<TLCState> run = finding.after(before);
     if (finding.violation != null) {
-      new SafetyConjuncts(spec).confirm(run);
       return result(Optional.of(finding.violation), trace(run, action), counts);
     }
     Throwable cause = finding.getCause();
@@ -284,17 +298,34 @@ public final class StepChecker {
       throw new CheckException(
           failure, trace(run, action), evaluating, spec.diagnosis().warnings(), printed);
     }
-    new SafetyConjuncts(spec).confirm(run);
     Place place = new Place(failure.file(), failure.line(), failure.column());
     Violation violation = new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place);
     return result(Optional.of(violation), trace(run, action), counts);
   }
 
-  /** Returns the verdict on a finding without its run, if it is a violation whatever the run is. */
+  /** Returns the verdict on an endless run that violates a temporal property. */
+  public Result result(
+      Violation violation,
+      List<TLCState> run,
+      int loopsBackTo,
+      IntFunction<Optional<ActionCall>> action,
+      Progress counts) {
+    OptionalInt loop = OptionalInt.of(loopsBackTo);
+    return new Result(
+        Verdict.VIOLATED,
+        Optional.of(violation),
+        trace(run, action, loop),
+        loop,
+        "",
+        counts.generated(),
+        counts.distinct(),
+        counts.depth(),
+        Duration.ZERO);
+  }
+
+  /** Returns the verdict on a finding without its run, if it is a violation. */
   public Optional<Result> withoutRun(Finding finding, Progress counts) {
-    return Optional.ofNullable(finding.violation)
-        .filter(violation -> new SafetyConjuncts(spec).areAbsent())
-        .map(violation -> withoutRun(violation, counts));
+    return Optional.ofNullable(finding.violation).map(violation -> withoutRun(violation, counts));
   }
 
   /** Returns the result of a search that was ended before it had the run to its violation. */
@@ -314,7 +345,7 @@ public final class StepChecker {
   }
 
   /** Returns what TLC said, without what was wrapped around it. */
-  private static String said(@Nullable Throwable thrown) {
+  public static String said(@Nullable Throwable thrown) {
     if (thrown instanceof SpecException && thrown.getCause() != null) {
       return said(thrown.getCause());
     }
@@ -342,6 +373,11 @@ public final class StepChecker {
   }
 
   private List<TraceStep> trace(List<TLCState> run, IntFunction<Optional<ActionCall>> action) {
+    return trace(run, action, OptionalInt.empty());
+  }
+
+  private List<TraceStep> trace(
+      List<TLCState> run, IntFunction<Optional<ActionCall>> action, OptionalInt loopsBackTo) {
     List<TraceStep> trace = new ArrayList<>();
     for (TLCState state : run) {
       Map<String, TlaValue> values = new LinkedHashMap<>();
@@ -351,6 +387,6 @@ public final class StepChecker {
       trace.add(
           new TraceStep(trace.isEmpty() ? Optional.empty() : action.apply(trace.size()), values));
     }
-    return spec.aliased(trace, run, OptionalInt.empty());
+    return spec.aliased(trace, run, loopsBackTo);
   }
 }

@@ -10,6 +10,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcExit;
+import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
@@ -243,7 +244,7 @@ public abstract class DistributedCheck implements ModelChecker.Run {
               : "workers fail where one machine does not: " + suspect.said());
     }
     spec.diagnosis().warn(EvaluationFailure.ONLY_THE_END);
-    return result(finding.get(), List.of(suspect.state()));
+    return review().of(unreviewed(finding.get(), List.of(suspect.state())), List.of(), progress());
   }
 
   private Optional<Finding> after(TLCState state) {
@@ -257,6 +258,14 @@ public abstract class DistributedCheck implements ModelChecker.Run {
   }
 
   private Result result(Finding finding, List<TLCState> before) throws SpecException {
+    return review().of(unreviewed(finding, before), finding.after(before), progress());
+  }
+
+  private CounterexampleReview review() {
+    return CounterexampleReview.ofSearch(spec, () -> cancelled);
+  }
+
+  private Result unreviewed(Finding finding, List<TLCState> before) throws SpecException {
     List<TLCState> run = finding.after(before);
     ActionNames names = new ActionNames(spec);
     return steps.result(

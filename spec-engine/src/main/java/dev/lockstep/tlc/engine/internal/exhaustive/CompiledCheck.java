@@ -16,7 +16,6 @@ import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
-import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.compilation.Translator;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
@@ -64,13 +63,13 @@ final class CompiledCheck implements ModelChecker.Run {
   private volatile Progress counts = new Progress(0, 0, 0, 0, false, Duration.ZERO);
   private volatile boolean checksLiveness;
   private volatile boolean stoppedWhenAsked;
-  private boolean cancelled;
+  private volatile boolean cancelled;
   private @Nullable Thread thread;
 
   CompiledCheck(
       LoadedSpec spec, PrintBuffer printed, Path directory, int workers, long fingerprintBytes) {
     this.spec = spec;
-    this.counterexamples = new Counterexamples(spec, printed);
+    this.counterexamples = new Counterexamples(spec, printed, () -> cancelled);
     this.directory = directory;
     this.workers = workers;
     // Callers who run several checks at a time ask for a part of the default.
@@ -192,8 +191,7 @@ final class CompiledCheck implements ModelChecker.Run {
         replay.run(found.run(), /* mayLeaveModel= */ found.kind() != Outcome.Kind.DEADLOCK);
     List<TLCState> states = Counterexamples.states(run);
     Violation violation = replay.violation(found, states);
-    new SafetyConjuncts(spec).confirm(states);
-    return counterexamples.violated(violation, run, OptionalInt.empty(), counts);
+    return counterexamples.violated(violation, run, counts);
   }
 
   private Result violated(TemporalCheck.Counterexample lasso, Replay replay) {

@@ -11,10 +11,10 @@ import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
-import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
 import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
 import dev.lockstep.tlc.engine.internal.evaluation.Alias;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +41,11 @@ final class Counterexamples {
 
   private final LoadedSpec spec;
   private final PrintBuffer printBuffer;
+  private final CounterexampleReview review;
   private volatile @Nullable Result unexplained;
 
-  Counterexamples(LoadedSpec spec, PrintBuffer printBuffer) {
+  Counterexamples(LoadedSpec spec, PrintBuffer printBuffer, BooleanSupplier isCancelled) {
+    this.review = CounterexampleReview.ofSearch(spec, isCancelled);
     this.spec = spec;
     this.printBuffer = printBuffer;
   }
@@ -50,6 +53,14 @@ final class Counterexamples {
   /** Returns the violation whose actions are being named; may be called by any thread. */
   Optional<Result> unexplained() {
     return Optional.ofNullable(unexplained);
+  }
+
+  /** Returns the verdict on a finite run, which the temporal conjuncts of the spec may rule out. */
+  Result violated(Violation violation, List<TLCStateInfo> run, Progress counts)
+      throws SpecException {
+    return review
+        .correction(violation, states(run), counts)
+        .orElseGet(() -> violated(violation, run, OptionalInt.empty(), counts));
   }
 
   Result violated(Violation violation, List<TLCStateInfo> run, OptionalInt loop, Progress counts) {
@@ -79,13 +90,11 @@ final class Counterexamples {
       throws SpecException {
     Optional<String> asserted = EvaluationFailure.asserted(errors);
     if (asserted.isPresent() && failure instanceof CheckException known) {
-      new SafetyConjuncts(spec).confirm(states(run));
       String place = new Place(known.file(), known.line(), known.column()).toString();
-      return result(
-          new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place),
-          known.run(),
-          OptionalInt.empty(),
-          counts);
+      Violation violation = new Violation(Kind.ASSERTION, "Assert", asserted.get() + ", " + place);
+      return review
+          .correction(violation, states(run), counts)
+          .orElseGet(() -> result(violation, known.run(), OptionalInt.empty(), counts));
     }
     throw failure;
   }

@@ -13,11 +13,11 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcExit;
+import dev.lockstep.tlc.engine.internal.behaviours.MachineClosure;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
 import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
-import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
@@ -75,7 +75,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     LivenessUnderReduction.prepare(spec);
     this.extensions = new SearchExtensions(spec, source, plan, workers, printed);
     this.tool = spec.tool();
-    this.counterexamples = new Counterexamples(spec, printed);
+    this.counterexamples = new Counterexamples(spec, printed, () -> cancelled);
     this.metaDirectory =
         extensions.checkpointer().map(Checkpointer::directory).orElse(metaDirectory);
     this.workers = extensions.checkpointer().map(Checkpointer::workers).orElse(workers);
@@ -217,7 +217,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         .or(() -> checked.errorState() == null ? Optional.empty() : assertion())
         .filter(
             violation ->
-                violation.kind() == Kind.TEMPORAL_PROPERTY || new SafetyConjuncts(spec).areAbsent())
+                violation.kind() == Kind.TEMPORAL_PROPERTY || MachineClosure.isEvident(tool))
         .map(
             violation ->
                 checked.hasPrintedError()
@@ -313,9 +313,6 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       shown.removeLast();
     }
     List<TLCState> states = shown.stream().map(TlcCompatibility::state).toList();
-    if (finding.code() != EC.TLC_TEMPORAL_PROPERTY_VIOLATED) {
-      new SafetyConjuncts(spec).confirm(states);
-    }
     Violation violation =
         switch (finding.code()) {
           case EC.TLC_INVARIANT_VIOLATED_INITIAL, EC.TLC_INVARIANT_VIOLATED_BEHAVIOR ->
@@ -342,7 +339,9 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
                   + " run that does goes on for ever, but closed the loop too early when it wrote"
                   + " one down");
     }
-    return counterexamples.violated(violation, shown, loop, progress());
+    return finding.code() == EC.TLC_TEMPORAL_PROPERTY_VIOLATED
+        ? counterexamples.violated(violation, shown, loop, progress())
+        : counterexamples.violated(violation, shown, progress());
   }
 
   private Result counts() {

@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.loading;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,9 @@ import util.Assert.TLCRuntimeException;
 
 /** What TLC finds wrong with a configuration, as sentences for a person and with a place. */
 final class ConfigErrors {
+
+  private static final List<String> IGNORED_KEYWORDS =
+      List.of("TYPE", "TYPE_CONSTRAINT", "_RL_REWARD");
 
   private static final String NO_KEYWORD = "It was expecting a keyword";
 
@@ -62,14 +66,28 @@ final class ConfigErrors {
     }
   }
 
-  /** Returns a sentence for each constant of which it is not clear which value is meant. */
+  /** Returns a sentence for each constant with an unclear value, and for each ignored keyword. */
   List<String> warnings() {
-    return text.ambiguous().stream()
-        .map(
-            name ->
-                "%s gives %s several values: TLC takes the last with <- or, without any, the last with ="
-                    .formatted(source.configName(), name))
-        .toList();
+    List<String> warnings = new ArrayList<>();
+    for (String name : text.ambiguous()) {
+      warnings.add(
+          "%s gives %s several values: TLC takes the last with <- or, without any, the last with ="
+              .formatted(source.configName(), name));
+    }
+    for (String keyword : IGNORED_KEYWORDS) {
+      if (TlcCompatibility.keywords().contains(keyword)
+          && text.section(Set.of(keyword)).isPresent()) {
+        warnings.add(
+            "%s has %s, which is not checked: TLC reads that keyword and ignores it%s"
+                .formatted(
+                    source.configName(),
+                    keyword,
+                    keyword.startsWith("TYPE")
+                        ? "; write INVARIANT or CONSTRAINT"
+                        : " outside of its own simulator"));
+      }
+    }
+    return warnings;
   }
 
   SpecException at(int line, int column, String message, @Nullable Throwable cause) {

@@ -11,6 +11,8 @@ import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
+import dev.lockstep.tlc.engine.internal.behaviours.MachineClosure;
 import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
@@ -151,6 +153,8 @@ public abstract class RandomSimulation implements ModelChecker.Run {
                     .warn(
                         "a simulation does not check %s, which is about all states"
                             .formatted(name)));
+    TlcCompatibility.names(spec.tool().getModelConfig(), "getPeriodic")
+        .forEach(name -> spec.diagnosis().warn("a simulation does not check _PERIODIC " + name));
   }
 
   @Override
@@ -247,12 +251,15 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     // What is evaluated from now on is evaluated to explain, not to check.
     TlcCompatibility.printTo(new PrintBuffer());
     depth.accumulateAndGet(finding.after(run).size(), Math::max);
-    return steps.result(
-        finding,
-        run,
-        index -> Optional.ofNullable(behaviour).map(known -> known.action(index)),
-        progress(),
-        printed());
+    Result unreviewed =
+        steps.result(
+            finding,
+            run,
+            index -> Optional.ofNullable(behaviour).map(known -> known.action(index)),
+            progress(),
+            printed());
+    return CounterexampleReview.ofSimulation(spec, () -> cancelled)
+        .of(unreviewed, finding.after(run), progress());
   }
 
   /** Goes through behaviours; returns whether it went on until there were no more. */
@@ -431,7 +438,8 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   @Override
   public Optional<Result> found() {
     return Optional.ofNullable(found)
-        .flatMap(first -> steps.withoutRun(first.finding(), progress()));
+        .flatMap(first -> steps.withoutRun(first.finding(), progress()))
+        .filter(result -> MachineClosure.isEvident(spec.tool()));
   }
 
   @Override

@@ -1,0 +1,284 @@
+package dev.lockstep.tlc.engine.internal.behaviours;
+
+import dev.lockstep.evaluator.internal.liveness.LabeledGraph;
+import dev.lockstep.evaluator.internal.liveness.LabeledGraph.Edge;
+import dev.lockstep.evaluator.internal.liveness.Temporal;
+import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker.Finding;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.Action;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
+import tlc2.util.FP64;
+import util.UniqueString;
+
+/**
+ * A growing part of the graph of states, in memory, with the labels that decide the temporal
+ * conjuncts of the specification. It uses TLC's evaluator, and neither a symmetry nor a view.
+ *
+ * <p>A node is a state, and whether the run to it has violated a safety property. Before a
+ * violation, steps are checked and constrained as in any search. After it, the only question is
+ * whether the run can go on to a behaviour, so nothing is checked and no constraint applies.
+ */
+final class BehaviourGraph {
+
+  /** A behaviour, with the index of its first state after a violation, or -1. */
+  record Behaviour(List<TLCState> states, int loopsBackTo, int violatesAt) {}
+
+  private static final class Node {
+    final long key;
+    final TLCState state;
+    final boolean isAfterViolation;
+    final int depth;
+
+    /** The stuttering step and then the others. Empty if its labels cannot be evaluated. */
+    @Nullable List<Edge> edges;
+
+    Node(long key, TLCState state, boolean isAfterViolation, int depth) {
+      this.key = key;
+      this.state = state;
+      this.isAfterViolation = isAfterViolation;
+      this.depth = depth;
+    }
+
+    boolean isExpanded() {
+      return edges != null && !edges.isEmpty();
+    }
+  }
+
+  private final LoadedSpec spec;
+  private final Tool tool;
+  private final StepChecker checker;
+  private final StepLabels labels;
+  private final Temporal conjuncts;
+  private final Map<Long, Node> nodes = new LinkedHashMap<>();
+  private final List<Node> initial = new ArrayList<>();
+  private final Queue<Node> queue = new ArrayDeque<>();
+  private final Random random = new Random(0);
+  private @Nullable Node walker;
+  private @Nullable Throwable failure;
+  private long generated;
+  private long distinct;
+  private long outsideOfConstraints;
+  private int depth;
+
+  /** Creates an empty graph for a specification with these temporal conjuncts. */
+  BehaviourGraph(LoadedSpec spec, StepLabels labels, Temporal conjuncts) {
+    this.spec = spec;
+    this.tool = spec.tool();
+    this.checker = new StepChecker(spec);
+    this.labels = labels;
+    this.conjuncts = conjuncts;
+  }
+
+  /** Adds an initial state of the specification. */
+  void addInitial(TLCState state) {
+    generated++;
+    try {
+      checker.initial(state, (same, isInside) -> {});
+      if (tool.isInModel(state)) {
+        initial.add(node(state, false, 1));
+      }
+    } catch (Finding finding) {
+      initial.add(node(state, true, 1));
+    }
+  }
+
+  /** Makes a counterexample the only way into the graph. */
+  void addCounterexample(List<TLCState> run) {
+    Node next = node(run.getLast(), true, run.size());
+    walker = next;
+    for (int i = run.size() - 2; i >= 0; i--) {
+      // A run may come to a state twice, so its position is the key.
+      Node before = new Node(i, run.get(i), false, i + 1);
+      BitSet label = labels.ofState(before.state);
+      before.edges = new ArrayList<>(List.of(edge(label, before, before)));
+      Edge step = edge(label, before, next);
+      if (conjuncts.excludes(step.label())) {
+        queue.clear();
+        walker = null;
+      }
+      before.edges.add(step);
+      nodes.put(before.key, before);
+      next = before;
+    }
+    initial.add(next);
+  }
+
+  /**
+   * Expands the node that has waited longest. After a counterexample, it also takes a random step.
+   */
+  void grow() {
+    Node oldest = queue.poll();
+    if (oldest != null) {
+      expand(oldest);
+    }
+    // A random walk reaches the end of a run, or closes a loop, where the whole graph is too large.
+    Node at = walker;
+    if (at != null) {
+      List<Edge> edges = expand(at);
+      walker =
+          edges.size() > 1
+              ? nodes.get(edges.get(1 + random.nextInt(edges.size() - 1)).target())
+              : queue.peek();
+    }
+  }
+
+  private List<Edge> expand(Node node) {
+    if (node.edges == null) {
+      try {
+        node.edges = edges(node);
+      } catch (RuntimeException | StackOverflowError e) {
+        failure = e;
+        node.edges = List.of();
+      }
+    }
+    return node.edges;
+  }
+
+  private List<Edge> edges(Node from) {
+    BitSet label = labels.ofState(from.state);
+    label.set(StepLabels.AFTER_VIOLATION, from.isAfterViolation);
+    Edge stuttering = edge(label, from, from);
+    List<Edge> edges = new ArrayList<>(List.of(stuttering));
+    if (conjuncts.excludes(stuttering.label())) {
+      return edges;
+    }
+    List<TLCState> successors = new ArrayList<>();
+    boolean isEvaluated = addSuccessors(from.state, successors);
+    if (!from.isAfterViolation
+        && (!isEvaluated || (successors.isEmpty() && tool.getModelConfig().getCheckDeadlock()))) {
+      // The state itself is the violation.
+      edges.add(new Edge(node(from.state, true, from.depth).key, stuttering.label()));
+      return edges;
+    }
+    for (TLCState to : successors) {
+      BitSet step = labels.ofStep(label, from.state, to);
+      Node target = conjuncts.excludes(step) ? null : target(from, to);
+      if (target != null) {
+        edges.add(new Edge(target.key, step));
+      }
+    }
+    return edges;
+  }
+
+  /** Returns whether all actions could be evaluated. */
+  private boolean addSuccessors(TLCState from, List<TLCState> successors) {
+    boolean isEvaluated = true;
+    for (Action action : tool.getActions()) {
+      try {
+        StateVec found = tool.getNextStates(action, from);
+        for (int i = 0; i < found.size(); i++) {
+          if (!found.elementAt(i).allAssigned()) {
+            throw Finding.of(spec.diagnosis().incomplete("a next state", found.elementAt(i)));
+          }
+          successors.add(found.elementAt(i));
+          generated++;
+        }
+      } catch (RuntimeException | StackOverflowError e) {
+        failure = e;
+        isEvaluated = false;
+      }
+    }
+    return isEvaluated;
+  }
+
+  private @Nullable Node target(Node from, TLCState to) {
+    try {
+      return from.isAfterViolation || checker.step(from.state, to, /* invariants= */ true)
+          ? node(to, from.isAfterViolation, from.depth + 1)
+          : null;
+    } catch (Finding finding) {
+      return node(to, true, from.depth + 1);
+    }
+  }
+
+  private Edge edge(BitSet label, Node from, Node to) {
+    return new Edge(to.key, labels.ofStep(label, from.state, to.state));
+  }
+
+  private Node node(TLCState state, boolean isAfterViolation, int distance) {
+    long fingerprint = FP64.New();
+    for (UniqueString variable : spec.slots()) {
+      fingerprint = state.lookup(variable).fingerPrint(fingerprint);
+    }
+    long key = isAfterViolation ? ~fingerprint : fingerprint;
+    Node node = nodes.get(key);
+    if (node == null) {
+      node = new Node(key, spec.settled(state).state(), isAfterViolation, distance);
+      distinct += nodes.containsKey(~key) ? 0 : 1;
+      outsideOfConstraints += isAfterViolation && !isInModel(state) ? 1 : 0;
+      depth = Math.max(depth, distance);
+      nodes.put(key, node);
+      queue.add(node);
+    }
+    return node;
+  }
+
+  private boolean isInModel(TLCState state) {
+    try {
+      return tool.isInModel(state);
+    } catch (RuntimeException e) {
+      return false;
+    }
+  }
+
+  /** Returns a behaviour of the specification, among the expanded nodes, that satisfies a goal. */
+  Optional<Behaviour> find(Temporal goal) {
+    LabeledGraph graph = new LabeledGraph(labels.size());
+    initial.stream().filter(Node::isExpanded).forEach(node -> graph.addInitial(node.key));
+    for (Node node : nodes.values()) {
+      if (node.edges != null && node.isExpanded()) {
+        graph.add(node.edges.stream().filter(edge -> get(edge.target()).isExpanded()).toList());
+      }
+    }
+    return graph.find(Temporal.and(List.of(conjuncts, goal))).map(this::behaviour);
+  }
+
+  private Behaviour behaviour(LabeledGraph.Run run) {
+    List<Node> path = run.states().stream().map(this::get).toList();
+    return new Behaviour(
+        path.stream().map(node -> node.state).toList(),
+        run.loopsBackTo(),
+        path.stream().map(node -> node.isAfterViolation).toList().indexOf(true));
+  }
+
+  private Node get(long key) {
+    return Objects.requireNonNull(nodes.get(key));
+  }
+
+  boolean isExhausted() {
+    return queue.isEmpty();
+  }
+
+  /** Returns an error of evaluation for which the graph lacks steps, if there was one. */
+  Optional<Throwable> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  int size() {
+    return nodes.size();
+  }
+
+  long outsideOfConstraints() {
+    return outsideOfConstraints;
+  }
+
+  Progress counts() {
+    return new Progress(generated, distinct, queue.size(), depth, false, Duration.ZERO);
+  }
+}

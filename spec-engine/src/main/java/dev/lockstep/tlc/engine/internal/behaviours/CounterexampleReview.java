@@ -1,0 +1,258 @@
+package dev.lockstep.tlc.engine.internal.behaviours;
+
+import dev.lockstep.evaluator.internal.liveness.Temporal;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Printed;
+import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.ModelChecker.Violation;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.behaviours.BehaviourGraph.Behaviour;
+import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
+import dev.lockstep.tlc.engine.internal.checking.Lasso;
+import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
+import dev.lockstep.tlc.engine.internal.checking.SafetyConjuncts;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker.Finding;
+import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
+import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import tlc2.tool.Action;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
+
+/**
+ * Makes sure that a finite counterexample is the beginning of a behaviour. All searches find it
+ * without the temporal conjuncts of the specification, which is right only if that is machine
+ * closed. If the conjuncts rule the counterexample out, the model is checked again with them.
+ */
+public final class CounterexampleReview {
+
+  /** The most states in which to look for the rest of a behaviour, where they may have no end. */
+  private static final int MAX_UNCONSTRAINED_STATES = 100_000;
+
+  private static final int BYTES_PER_STATE = 4_000;
+  private static final Temporal VIOLATES =
+      Temporal.proposition(StepLabels.AFTER_VIOLATION).eventually();
+
+  /** The search can neither find a behaviour nor show that there is none. */
+  private static final class Undecided extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    Undecided(String reason) {
+      super(reason, null, false, false);
+    }
+  }
+
+  private final LoadedSpec spec;
+  private final Tool tool;
+  private final boolean isExhaustive;
+  private final BooleanSupplier isCancelled;
+
+  private CounterexampleReview(LoadedSpec spec, boolean isExhaustive, BooleanSupplier isCancelled) {
+    this.spec = spec;
+    this.tool = spec.tool();
+    this.isExhaustive = isExhaustive;
+    this.isCancelled = isCancelled;
+  }
+
+  /** Returns the review for a search of all states. */
+  public static CounterexampleReview ofSearch(LoadedSpec spec, BooleanSupplier isCancelled) {
+    return new CounterexampleReview(spec, true, isCancelled);
+  }
+
+  /** Returns the review for a simulation, which never holds. */
+  public static CounterexampleReview ofSimulation(LoadedSpec spec, BooleanSupplier isCancelled) {
+    return new CounterexampleReview(spec, false, isCancelled);
+  }
+
+  /** Returns a result of a search, or its {@link #correction}. */
+  public Result of(Result found, List<TLCState> run, Progress counts) throws SpecException {
+    Optional<Violation> violation = found.violation();
+    return violation.isEmpty() ? found : correction(violation.get(), run, counts).orElse(found);
+  }
+
+  /**
+   * Returns the result that replaces a counterexample, or nothing if the counterexample stands.
+   *
+   * @param run from an initial state to the violation; empty if it is not known
+   */
+  public Optional<Result> correction(Violation violation, List<TLCState> run, Progress counts)
+      throws SpecException {
+    boolean isAboutRun =
+        violation.kind() != Kind.ASSUMPTION && violation.kind() != Kind.POSTCONDITION;
+    List<Action> doubtful = isAboutRun ? MachineClosure.otherConjuncts(tool) : List.of();
+    if (doubtful.isEmpty()) {
+      return Optional.empty();
+    }
+    String conjuncts =
+        doubtful.stream()
+            .map(conjunct -> SourceText.of(SafetyConjuncts.written(conjunct)))
+            .distinct()
+            .collect(Collectors.joining(" /\\ "));
+    String found =
+        "without the conjunct %s of the specification, a run %s"
+            .formatted(
+                conjuncts,
+                violation.kind() == Kind.DEADLOCK
+                    ? "ends in a deadlock"
+                    : "violates " + violation.property());
+    String reason;
+    try {
+      return decide(run, found);
+    } catch (Undecided e) {
+      reason = e.getMessage();
+    } catch (OutOfMemoryError e) {
+      reason = "memory ran out";
+    } catch (RuntimeException | StackOverflowError e) {
+      reason = isCancelled.getAsBoolean() ? "it was ended early" : failed(e).getMessage();
+    }
+    return Optional.of(
+        StepChecker.nothing(counts)
+            .inconclusive(
+                "%s, but it is not known whether a behaviour with the conjunct does: %s. To see the run, leave the conjunct out"
+                    .formatted(found, reason)));
+  }
+
+  private Optional<Result> decide(List<TLCState> run, String found)
+      throws Undecided, SpecException {
+    long limit = Runtime.getRuntime().maxMemory() / BYTES_PER_STATE;
+    long shortLimit = Math.min(limit, MAX_UNCONSTRAINED_STATES);
+    StepLabels labels = new StepLabels(tool);
+    Temporal conjuncts = labels.add(tool.getTemporals());
+    boolean isRuledOut = true;
+    try {
+      if (!run.isEmpty()) {
+        BehaviourGraph extensions = new BehaviourGraph(spec, labels, conjuncts);
+        extensions.addCounterexample(run);
+        if (search(extensions, shortLimit).isPresent()) {
+          return Optional.empty();
+        }
+      }
+    } catch (Undecided e) {
+      // Another counterexample may be easier to confirm.
+      isRuledOut = false;
+    }
+    SideEffects uses = new SideEffects(spec);
+    Optional<SideEffects.Use> effect =
+        uses.writes().or(uses::reads).or(uses::draws).or(uses::files);
+    if (effect.isPresent()) {
+      throw new Undecided("the search for one does not support " + effect.get().name());
+    }
+    Temporal properties = isExhaustive ? labels.add(tool.getImpliedTemporals()) : Temporal.TRUE;
+    BehaviourGraph graph = new BehaviourGraph(spec, labels, conjuncts);
+    tool.getInitStates(
+        state -> {
+          graph.addInitial(state);
+          return state;
+        });
+    Optional<Behaviour> violating = search(graph, isRuledOut && isExhaustive ? limit : shortLimit);
+    if (violating.isPresent()) {
+      return Optional.of(safetyViolation(violating.get(), graph.counts()));
+    }
+    Optional<Behaviour> looping = graph.find(properties.not());
+    return Optional.of(
+        looping.isPresent()
+            ? livenessViolation(looping.get(), graph.counts())
+            : clean(graph, found));
+  }
+
+  /** Returns a behaviour that violates a safety property, or nothing if there is none. */
+  private Optional<Behaviour> search(BehaviourGraph graph, long limit) throws Undecided {
+    for (long round = 1; ; round *= 2) {
+      boolean isFull = false;
+      for (long i = 0; i < round && !isFull && !graph.isExhausted(); i++) {
+        if (isCancelled.getAsBoolean()) {
+          throw new Undecided("it was ended early");
+        }
+        graph.grow();
+        isFull = graph.size() > limit || graph.outsideOfConstraints() > MAX_UNCONSTRAINED_STATES;
+      }
+      Optional<Behaviour> found = graph.find(VIOLATES);
+      if (found.isPresent() || (graph.isExhausted() && graph.failure().isEmpty())) {
+        return found;
+      } else if (graph.isExhausted()) {
+        throw failed(graph.failure().orElseThrow());
+      } else if (isFull) {
+        throw new Undecided(
+            String.format(Locale.ROOT, "there is none among the first %,d states", graph.size()));
+      }
+    }
+  }
+
+  private static Undecided failed(Throwable cause) {
+    return new Undecided(
+        "the search for one fails with \"%s\""
+            .formatted(EvaluationFailure.sentence(StepChecker.said(cause))));
+  }
+
+  private Result safetyViolation(Behaviour behaviour, Progress counts)
+      throws SpecException, Undecided {
+    List<TLCState> run = behaviour.states().subList(0, behaviour.violatesAt() + 1);
+    List<TLCState> before = run.subList(0, run.size() - 1);
+    StepChecker checker = new StepChecker(spec);
+    try {
+      if (before.isEmpty()) {
+        checker.initial(run.getFirst(), (state, isInside) -> {});
+      } else if (spec.settled(before.getLast())
+          .values()
+          .equals(spec.settled(run.getLast()).values())) {
+        // The graph marks a deadlock, or an action that fails, with a step that changes nothing.
+        checker.requireSteps(before.getLast());
+      }
+      if (!before.isEmpty()) {
+        checker.step(before.getLast(), run.getLast(), /* invariants= */ true);
+      }
+    } catch (RuntimeException | StackOverflowError e) {
+      return checker.result(Finding.of(e), before, actions(run), counts, Printed.NOTHING);
+    }
+    throw new Undecided("a property has different values when it is evaluated again");
+  }
+
+  private Result livenessViolation(Behaviour behaviour, Progress counts) {
+    List<TLCState> run = behaviour.states();
+    int loop = behaviour.loopsBackTo();
+    Violation violation =
+        new ViolatedProperties(tool).run(new Lasso(tool, run, loop, run.get(loop)));
+    return new StepChecker(spec).result(violation, run, loop, actions(run), counts);
+  }
+
+  private IntFunction<Optional<ActionCall>> actions(List<TLCState> run) {
+    ActionNames names = new ActionNames(spec);
+    return index ->
+        names.of(
+            spec.settled(run.get(index - 1)),
+            target -> target.values().equals(spec.settled(run.get(index)).values()));
+  }
+
+  private Result clean(BehaviourGraph graph, String found) {
+    String ruledOut = found + ", but no behaviour with the conjunct does";
+    if (!isExhaustive) {
+      return StepChecker.nothing(graph.counts())
+          .inconclusive(ruledOut + "; the simulation ended at that run");
+    }
+    spec.diagnosis()
+        .warn(
+            graph.find(Temporal.TRUE).isPresent()
+                ? "the specification is not machine closed: " + ruledOut
+                : "the specification allows no behaviour, so everything holds of it; " + found);
+    TlcCompatibility.names(
+            tool.getModelConfig(), "getPostCondition", "getPostConditions", "getPossible")
+        .forEach(
+            name ->
+                spec.diagnosis()
+                    .warn(name + " was not checked, since TLC's search ended at that run"));
+    LivenessUnderReduction.afterwards(spec);
+    return StepChecker.nothing(graph.counts());
+  }
+}

@@ -1,0 +1,111 @@
+package dev.lockstep.tlc.engine.internal.behaviours;
+
+import dev.lockstep.tlc.engine.internal.scoping.Contexts;
+import dev.lockstep.tlc.engine.internal.syntax.Formula;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.Action;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.LazyValue;
+
+/**
+ * Recognizes the conjuncts of a specification that rule out no finite run: weak and strong fairness
+ * of subactions of the next-state relation (Specifying Systems, section 8.9.2). It looks at no
+ * state.
+ */
+public final class MachineClosure {
+
+  /** A quantifier with more choices is looked at once, for an arbitrary element. */
+  private static final int MAX_INSTANCES = 1_000;
+
+  private final Tool tool;
+  private final FormulaComparison comparison;
+
+  private MachineClosure(Tool tool) {
+    this.tool = tool;
+    this.comparison = new FormulaComparison(tool);
+  }
+
+  /** Returns whether every finite run is known to be the beginning of a behaviour. */
+  public static boolean isEvident(Tool tool) {
+    return otherConjuncts(tool).isEmpty();
+  }
+
+  /** Returns the temporal conjuncts that may rule out a finite run. */
+  static List<Action> otherConjuncts(Tool tool) {
+    MachineClosure closure = new MachineClosure(tool);
+    return Arrays.stream(tool.getTemporals())
+        .filter(conjunct -> !closure.isFairness(new Formula(conjunct.pred, conjunct.con)))
+        .toList();
+  }
+
+  private boolean isFairness(Formula formula) {
+    if (formula.level(tool) < LevelConstants.TemporalLevel) {
+      return formula.constant(tool) instanceof BoolValue constant && constant.val;
+    }
+    Formula inner = formula.opcode() > 0 ? formula.branch(tool) : null;
+    if (formula.equals(inner)) {
+      return true;
+    }
+    inner = inner == null ? formula.expanded(tool) : inner;
+    if (inner != null) {
+      return formula.recursionDepth(tool) < Formula.MAX_RECURSION_DEPTH && isFairness(inner);
+    }
+    return switch (formula.opcode()) {
+      case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf ->
+          isSubstitutionHarmless(formula.context())
+              && new SubactionProof(tool, comparison).proves(formula.operands().getLast());
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
+          formula.operands().stream().allMatch(this::isFairness);
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->
+          formula.operands().stream().anyMatch(this::isFairness);
+      case ToolGlobals.OPCODE_implies -> isFairness(formula.operands().getLast());
+      case ToolGlobals.OPCODE_ite -> formula.operands().stream().skip(1).allMatch(this::isFairness);
+      case ToolGlobals.OPCODE_bf -> isFairnessForAll(formula);
+      default -> false;
+    };
+  }
+
+  private boolean isFairnessForAll(Formula quantifier) {
+    List<Formula> instances = quantifier.instances(tool, MAX_INSTANCES);
+    return instances == null
+        ? isFairness(ArbitraryElement.body(quantifier))
+        : instances.stream().allMatch(this::isFairness);
+  }
+
+  /**
+   * Returns whether the instances around a fairness condition only rename variables. Otherwise its
+   * action can be enabled in the instance, although no step of the specification can take it.
+   */
+  private boolean isSubstitutionHarmless(Context context) {
+    List<Context> substitutions = Contexts.enclosingSubstitutions(context);
+    if (substitutions.isEmpty()) {
+      return true;
+    }
+    for (Context at = context; at != Context.Empty; at = Contexts.next(at)) {
+      if (Contexts.value(at) instanceof LazyValue argument
+          && new Formula(argument.expr, argument.con).level(tool) > LevelConstants.VariableLevel) {
+        return false;
+      }
+    }
+    // Nested instances rename the same variable once each, with different contexts.
+    Set<List<Object>> renamed = new HashSet<>();
+    for (Context substitution : substitutions) {
+      if (!(Contexts.value(substitution) instanceof LazyValue by)) {
+        return false;
+      }
+      SymbolNode variable = tool.getVar(by.expr, by.con, false, tool.getId());
+      if (variable == null || !renamed.add(List.of(variable, by.con))) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,206 @@
+package dev.lockstep.tlc.engine.internal.behaviours;
+
+import dev.lockstep.tlc.engine.internal.scoping.Contexts;
+import dev.lockstep.tlc.engine.internal.syntax.Formula;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tlc2.tool.Action;
+import tlc2.tool.Specs;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.Value;
+
+/**
+ * Tries to prove that one action implies the next-state relation. It takes the action apart into
+ * facts, and looks for a disjunct of the relation that consists of these facts.
+ */
+final class SubactionProof {
+
+  private static final int MAX_STEPS = 100_000;
+  private static final int MAX_DEPTH = 100;
+  private static final int MAX_SUBSET_SIZE = 10_000;
+
+  private final Tool tool;
+  private final FormulaComparison comparison;
+
+  /** The formulas that are true of each step of the action, in the case at hand. */
+  private final List<Formula> facts = new ArrayList<>();
+
+  private int steps;
+
+  SubactionProof(Tool tool, FormulaComparison comparison) {
+    this.tool = tool;
+    this.comparison = comparison;
+  }
+
+  boolean proves(Formula action) {
+    return proves(action, 0);
+  }
+
+  private boolean proves(Formula action, int depth) {
+    int known = facts.size();
+    assume(action, depth);
+    List<Formula> added = List.copyOf(facts.subList(known, facts.size()));
+    Action next = tool.getNextStateSpec();
+    boolean isProved =
+        follows(new Formula(next.pred, next.con), elements(), 0)
+            || added.stream().anyMatch(fact -> provesEachCase(fact, depth + 1));
+    facts.subList(known, facts.size()).clear();
+    return isProved;
+  }
+
+  private boolean provesEachCase(Formula fact, int depth) {
+    if (fact.constant(tool) instanceof BoolValue constant) {
+      return !constant.val;
+    }
+    List<Formula> cases = isAction(fact) && mayGoOn(depth) ? cases(fact) : List.of();
+    return !cases.isEmpty() && cases.stream().allMatch(each -> proves(each, depth));
+  }
+
+  /** Returns formulas of which one is true if the given one is, or none. */
+  private List<Formula> cases(Formula formula) {
+    return switch (formula.opcode()) {
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> formula.operands();
+      case ToolGlobals.OPCODE_ite -> formula.operands().subList(1, 3);
+      case ToolGlobals.OPCODE_case ->
+          formula.operands().stream().map(arm -> arm.operands().getLast()).toList();
+      default -> List.of();
+    };
+  }
+
+  private void assume(Formula fact, int depth) {
+    facts.add(fact);
+    if (!isAction(fact) || !mayGoOn(depth)) {
+      return;
+    }
+    Formula inner = simplified(fact);
+    List<Formula> parts =
+        switch (fact.opcode()) {
+          case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> fact.operands();
+          case ToolGlobals.OPCODE_aa -> List.of(fact.operands().getFirst());
+          case ToolGlobals.OPCODE_be -> List.of(ArbitraryElement.body(fact));
+          default -> inner == null ? List.of() : List.of(inner);
+        };
+    parts.forEach(part -> assume(part, depth + 1));
+  }
+
+  /** Expands a definition, or selects the branch of a constant condition. */
+  private @Nullable Formula simplified(Formula formula) {
+    if (formula.opcode() == ToolGlobals.OPCODE_ite || formula.opcode() == ToolGlobals.OPCODE_case) {
+      return formula.branch(tool);
+    }
+    boolean isRecursive =
+        formula.meaning(tool) instanceof OpDefNode called && called.getInRecursive();
+    return isRecursive ? null : formula.expanded(tool);
+  }
+
+  /** Returns the values and arbitrary elements that the facts mention. */
+  private List<Object> elements() {
+    List<Object> elements = new ArrayList<>();
+    for (Formula fact : facts) {
+      for (Context at = fact.context(); at != Context.Empty; at = Contexts.next(at)) {
+        Object element =
+            Contexts.value(at) instanceof LazyValue argument
+                ? comparison.element(new Formula(argument.expr, argument.con))
+                : Contexts.value(at);
+        if ((element instanceof Value || element instanceof ArbitraryElement)
+            && elements.stream().noneMatch(known -> FormulaComparison.areEqual(known, element))) {
+          elements.add(element);
+        }
+      }
+    }
+    return elements;
+  }
+
+  private boolean follows(Formula goal, List<Object> elements, int depth) {
+    if (!mayGoOn(depth)) {
+      return false;
+    }
+    if (facts.stream().anyMatch(fact -> comparison.areSame(fact, goal))) {
+      return true;
+    }
+    if (!isAction(goal) && goal.constant(tool) instanceof BoolValue constant) {
+      return constant.val;
+    }
+    Formula inner = simplified(goal);
+    if (inner != null) {
+      return follows(inner, elements, depth + 1);
+    }
+    return switch (goal.opcode()) {
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->
+          goal.operands().stream().anyMatch(part -> follows(part, elements, depth + 1));
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
+          goal.operands().stream().allMatch(part -> follows(part, elements, depth + 1));
+      case ToolGlobals.OPCODE_be ->
+          witnessed(goal, elements).stream().anyMatch(body -> follows(body, elements, depth + 1));
+      default -> false;
+    };
+  }
+
+  /** Returns the body of {@code \E} for each way to give its names elements of their sets. */
+  private List<Formula> witnessed(Formula quantifier, List<Object> elements) {
+    OpApplNode node = (OpApplNode) quantifier.node();
+    List<Context> choices = List.of(quantifier.context());
+    for (int i = 0; i < node.getBdedQuantBounds().length; i++) {
+      Formula domain = new Formula(node.getBdedQuantBounds()[i], quantifier.context());
+      List<Object> members =
+          node.isBdedQuantATuple()[i]
+              ? List.of()
+              : elements.stream().filter(element -> isMember(element, domain)).toList();
+      for (FormalParamNode name : node.getBdedQuantSymbolLists()[i]) {
+        choices =
+            choices.stream()
+                .flatMap(choice -> members.stream().map(member -> choice.cons(name, member)))
+                .limit(MAX_STEPS)
+                .toList();
+      }
+    }
+    return choices.stream().map(choice -> new Formula(node.getArgs()[0], choice)).toList();
+  }
+
+  private boolean isMember(Object element, Formula set) {
+    for (Formula fact : facts) {
+      if (fact.opcode() == ToolGlobals.OPCODE_in
+          && FormulaComparison.areEqual(element, comparison.element(fact.operands().getFirst()))
+          && comparison.areSame(fact.operands().getLast(), set)) {
+        return true;
+      }
+    }
+    Formula domain = element instanceof ArbitraryElement arbitrary ? arbitrary.domain : null;
+    if (domain != null && comparison.areSame(domain, set)) {
+      return true;
+    }
+    try {
+      if (!(set.constant(tool) instanceof Value constant)) {
+        return false;
+      }
+      return element instanceof Value value
+          ? constant.member(value)
+          : domain != null
+              && domain.constant(tool) instanceof Enumerable subset
+              && ((Value) subset).size() <= MAX_SUBSET_SIZE
+              && subset.elements().all().stream().allMatch(constant::member);
+    } catch (RuntimeException incomparable) {
+      return false;
+    }
+  }
+
+  private static boolean isAction(Formula formula) {
+    return Specs.getLevel((LevelNode) formula.node(), formula.context())
+        >= LevelConstants.ActionLevel;
+  }
+
+  private boolean mayGoOn(int depth) {
+    return depth < MAX_DEPTH && ++steps < MAX_STEPS;
+  }
+}

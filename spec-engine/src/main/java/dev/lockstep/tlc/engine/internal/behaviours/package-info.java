@@ -1,0 +1,8 @@
+/**
+ * Takes account of specifications that are not machine closed: their temporal conjuncts can rule
+ * out a finite run that the initial predicate and the next-state relation allow.
+ */
+@NullMarked
+package dev.lockstep.tlc.engine.internal.behaviours;
+
+import org.jspecify.annotations.NullMarked;

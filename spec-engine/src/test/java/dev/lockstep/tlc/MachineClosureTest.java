@@ -1,0 +1,149 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.value.TlaValue;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A finite counterexample counts only if it is the beginning of a behaviour. */
+final class MachineClosureTest extends SmallModels {
+
+  /** From 0, a run can go to the deadlock 2, or round the loop through 1 and 3. */
+  private static final String TRAP =
+      """
+      VARIABLE x
+      Next == \\/ x = 0 /\\ x' \\in {1, 2}
+              \\/ x = 1 /\\ x' = 3
+              \\/ x = 3 /\\ x' = 0
+      Spec == x = 0 /\\ [][Next]_x /\\ %s
+      NotTwo == x # 2
+      Small == x < 2
+      NoJump == [][x' # 2]_x
+      Settles == <>[](x = 0)
+      """;
+
+  private Result trap(String conjunct, String config, Search search, Engine engine)
+      throws Exception {
+    String module =
+        "---- MODULE Trap ----\nEXTENDS Integers\n" + TRAP.replace("%s", conjunct) + "====";
+    SpecSource source = TestSpecs.source(directory, "Trap", module, "SPECIFICATION Spec " + config);
+    return ModelChecker.search(source, Options.deterministic(), search, engine).result();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void a_run_that_no_behaviour_begins_with_violates_nothing(Engine engine) throws Exception {
+    Result result = trap("[]<>(x = 1)", "INVARIANT NotTwo PROPERTY NoJump", Search.PLAIN, engine);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.distinct()).isEqualTo(4);
+    assertThat(result.warnings())
+        .singleElement()
+        .asString()
+        .contains("not machine closed", "[]<>(x = 1)");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void a_violation_behind_a_run_that_is_ruled_out_is_found(Engine engine) throws Exception {
+    Result result = trap("(x = 2 ~> x = 0)", "INVARIANT Small", Search.PLAIN, engine);
+
+    assertThat(result.property()).contains("Small");
+    assertThat(result.trace().stream().map(step -> step.state().get("x")))
+        .containsExactly(TlaValue.of(0), TlaValue.of(1), TlaValue.of(3));
+  }
+
+  @Test
+  void temporal_properties_are_checked_after_a_run_was_ruled_out() throws Exception {
+    Result result = trap("[]<>(x = 1)", "PROPERTY Settles", Search.PLAIN, Engine.AUTO);
+
+    assertThat(result.property()).contains("Settles");
+    assertThat(result.loopsBackTo()).isPresent();
+  }
+
+  @Test
+  void conjuncts_count_together_and_fairness_of_other_actions_counts_too() throws Exception {
+    for (String conjunct :
+        new String[] {
+          "WF_x(x = 2 /\\ x' = 0)", "<>[](x # 2)", "<>[](x # 1) /\\ SF_x(Next) /\\ <>[](x # 2)"
+        }) {
+      assertThat(trap(conjunct, "INVARIANT NotTwo", Search.PLAIN, Engine.AUTO).verdict())
+          .as(conjunct)
+          .isEqualTo(Verdict.HOLDS);
+    }
+  }
+
+  @Test
+  void a_simulation_shows_no_run_that_is_ruled_out() throws Exception {
+    Search simulation = new Search.Simulation(1, 10, OptionalLong.of(50), false);
+    Result result = trap("[]<>(x = 1)", "INVARIANT NotTwo", simulation, Engine.AUTO);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.reason()).contains("no behaviour with the conjunct does");
+  }
+
+  @Test
+  void a_behaviour_can_go_on_outside_of_the_constraints() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Spec == x = 0 /\\ [][x' = x + 1]_x /\\ <>(x = 50)
+        Bounded == x < 5
+        Small == x < 3
+        """;
+    Result result = check(model, "SPECIFICATION Spec CONSTRAINT Bounded INVARIANT Small");
+
+    assertThat(result.trace()).hasSize(4);
+    assertThat(result.warnings()).isEmpty();
+  }
+
+  @Test
+  void a_counterexample_that_cannot_be_confirmed_is_inconclusive() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Spec == x = 0 /\\ [][x' = x + 1 + 0 * (1 \\div (9 - x))]_x /\\ <>(x = 50)
+        Small == x < 3
+        """;
+    Result result = check(model, "SPECIFICATION Spec INVARIANT Small");
+
+    assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.reason()).contains("<>(x = 50)", "violates Small", "it is not known");
+  }
+
+  /** No run of this model has a loop, so no search could confirm the counterexample. */
+  @Test
+  void fairness_of_subactions_needs_no_search() throws Exception {
+    String model =
+        """
+        VARIABLES x, y
+        Node == 1 .. 3
+        Add(i, j) == x' = x + i + j /\\ UNCHANGED y
+        Take(m) == m \\in y /\\ x' = x + m /\\ UNCHANGED y
+        Both(i) == Add(i, i) \\/ Take(i)
+        Next == \\/ \\E i, j \\in Node : Add(i, j)
+                \\/ \\E m \\in y : Take(m) \\/ Add(m, 9)
+                \\/ x' = x + 7 /\\ UNCHANGED y
+        Fair(A) == SF_<<x, y>>(A)
+        RECURSIVE Each(_)
+        Each(n) == n > 0 => WF_x(Add(n, 1)) /\\ Each(n - 1)
+        Spec == /\\ x = 0 /\\ y = {1} /\\ [][Next]_<<x, y>>
+                /\\ WF_x(Next) /\\ Fair(Add(1, 2)) /\\ Each(3)
+                /\\ \\A i \\in Node : WF_x(Both(i)) /\\ WF_x(x > 0 /\\ Add(i, (i % 3) + 1))
+                /\\ \\A m \\in Nat : WF_x(Take(m))
+                /\\ WF_x(\\E m \\in y : m > 0 /\\ Add(m, 9))
+                /\\ WF_x(\\E i \\in {1, 2} : IF x > i THEN Add(i, 3) ELSE Add(3, i))
+                /\\ WF_x(UNCHANGED y /\\ x' = x + 7)
+        Small == x < 3
+        """;
+    Result result = check(model, "SPECIFICATION Spec INVARIANT Small");
+
+    assertThat(result.property()).as(result.reason()).contains("Small");
+    assertThat(result.warnings()).isEmpty();
+  }
+}
