@@ -16,6 +16,7 @@ import dev.lockstep.transactions.twophaselocking.State;
 import dev.lockstep.transactions.twophaselocking.TwoPhaseLocking;
 import dev.lockstep.transactions.twophaselocking.TwoPhaseLocking.Input;
 import dev.lockstep.transactions.twophaselocking.Txn;
+import dev.lockstep.waiting.Waiting;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +31,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,8 +53,10 @@ class LockManagerTest {
                 t.lock(key, mode);
                 return true;
               });
-      while (!call.task.isDone() && !t.isWaiting()) {
-        LockSupport.parkNanos(10_000);
+      try {
+        Waiting.until(() -> call.task.isDone() || t.isWaiting());
+      } catch (InterruptedException e) {
+        throw new AssertionError(e);
       }
       return call;
     }
@@ -203,9 +205,7 @@ class LockManagerTest {
     Transaction<String> holder = holding("x", EXCLUSIVE);
     Transaction<String> waiter = locks.begin();
     Call call = Call.start(() -> waiter.tryLock("x", SHARED, Duration.ofDays(1)));
-    while (!waiter.isWaiting()) {
-      LockSupport.parkNanos(10_000);
-    }
+    Waiting.until(waiter::isWaiting);
 
     holder.close();
 

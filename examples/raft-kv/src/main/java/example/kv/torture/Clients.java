@@ -13,10 +13,13 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
@@ -28,6 +31,13 @@ final class Clients implements Closeable {
 
   private static final int COUNT = 6;
   private static final int OPERATIONS_PER_KEY = 30;
+
+  /**
+   * The check of the history tries every order of the writes whose outcome is unknown. Timeouts on
+   * a busy machine would leave too many of them, so a key that has this many is only read.
+   */
+  private static final int MAX_OPEN_WRITES_PER_KEY = 5;
+
   private static final int MAX_PAUSE_MILLIS = 20;
   private static final int IDLE_MILLIS = 100;
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -39,6 +49,7 @@ final class Clients implements Closeable {
   private final AtomicInteger operations = new AtomicInteger();
   private final AtomicInteger acknowledged = new AtomicInteger();
   private final AtomicInteger processes = new AtomicInteger();
+  private final Map<String, Semaphore> openWrites = new ConcurrentHashMap<>();
   private volatile int writeLimit;
 
   Clients(Cluster cluster, Path historyFile) throws IOException {
@@ -92,11 +103,10 @@ final class Clients implements Closeable {
         do {
           int number = operations.getAndIncrement();
           String key = "k" + (number / OPERATIONS_PER_KEY + random.nextInt(2));
-          if (random.nextBoolean()) {
+          if (random.nextBoolean() || !permitsToWrite(key).tryAcquire()) {
             call(connection, process, "get", key);
           } else {
-            call(connection, process, "append", key, "(" + number + ")");
-            acknowledged.incrementAndGet();
+            append(connection, process, key, "(" + number + ")");
           }
         } while (pause(random));
       } catch (IOException e) {
@@ -104,6 +114,29 @@ final class Clients implements Closeable {
         sleep(IDLE_MILLIS);
       }
     }
+  }
+
+  private Semaphore permitsToWrite(String key) {
+    return openWrites.computeIfAbsent(key, unused -> new Semaphore(MAX_OPEN_WRITES_PER_KEY));
+  }
+
+  /** Gives the permit for the write back unless its outcome is unknown. */
+  private void append(Connection connection, int process, String key, String text)
+      throws IOException {
+    try {
+      call(connection, process, "append", key, text);
+    } catch (IOException e) {
+      if (isRejection(e)) {
+        permitsToWrite(key).release();
+      }
+      throw e;
+    }
+    permitsToWrite(key).release();
+    acknowledged.incrementAndGet();
+  }
+
+  private static boolean isRejection(IOException e) {
+    return e instanceof Resp.ErrorReply && String.valueOf(e.getMessage()).startsWith("REJECTED");
   }
 
   /** Waits a moment, and says whether to go on. */
@@ -134,9 +167,8 @@ final class Clients implements Closeable {
       history.println(
           event.put("type", "ok").put("value", isWrite ? words[2] : reply.orElse(null)));
     } catch (IOException e) {
-      boolean rejected =
-          e instanceof Resp.ErrorReply && String.valueOf(e.getMessage()).startsWith("REJECTED");
-      history.println(event.put("type", rejected ? "fail" : "info").put("error", e.getMessage()));
+      history.println(
+          event.put("type", isRejection(e) ? "fail" : "info").put("error", e.getMessage()));
       throw e;
     }
   }
