@@ -154,6 +154,31 @@ class SpecTestTest {
   @FollowsSpec(spec = "classpath:Light.tla", strict = true)
   static final class StrictDarkTestCase extends DarkTestCase {}
 
+  /** Shows its state only before the first step. */
+  @FollowsSpec(spec = "classpath:Lift.tla", moreSteps = 0)
+  static class SecretiveTestCase implements SpecTest {
+    private boolean hasMoved;
+
+    @Override
+    public void init(Setup setup) {
+      hasMoved = false;
+    }
+
+    @Override
+    public boolean step(String action, Arguments arguments) {
+      hasMoved = true;
+      return true;
+    }
+
+    @Override
+    public Map<String, ?> observe() {
+      return hasMoved ? Map.of() : Map.of("floor", 0);
+    }
+  }
+
+  @FollowsSpec(spec = "classpath:Lift.tla", moreSteps = 0, strict = true)
+  static final class StrictSecretiveTestCase extends SecretiveTestCase {}
+
   /** Goes up beyond the top floor, and never down. */
   @FollowsSpec(spec = "classpath:Lift.tla", keepGoing = true)
   static final class LiftTestCase implements SpecTest {
@@ -267,6 +292,17 @@ class SpecTestTest {
     assertThat(messages(run(StrictDarkTestCase.class)))
         .hasSize(2)
         .allMatch(message -> message.contains("the adapter shows no variable of the spec"));
+  }
+
+  @Test
+  void an_omitted_variable_fails_only_a_strict_test() {
+    Events events = run(SecretiveTestCase.class);
+    assertThat(messages(events)).isEmpty();
+    assertThat(events.aborted().count()).isZero();
+    assertThat(messages(run(StrictSecretiveTestCase.class)))
+        .singleElement()
+        .asString()
+        .contains("floor was left out after");
   }
 
   @Test

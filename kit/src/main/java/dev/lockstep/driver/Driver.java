@@ -43,7 +43,8 @@ public interface Driver extends AutoCloseable {
 
   /**
    * Returns what can be seen of the implementation: values of the spec's variables, or of places in
-   * them such as {@code rmState/rm1} or {@code length(log/n1)}. What is not there is not compared.
+   * them such as {@code rmState/rm1} or {@code length(log/n1)}. What is not there is not compared,
+   * and a warning counts it.
    */
   Map<String, ?> observe() throws Exception;
 

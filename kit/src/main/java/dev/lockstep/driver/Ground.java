@@ -12,6 +12,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.internal.evaluation.CrossChecked;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
@@ -42,6 +43,8 @@ final class Ground {
   private final Set<ActionCall> universe;
   private final Set<String> leftOutActions;
   private final Observations observations;
+  private final Omissions omissions;
+  private final RequirementCheck requirements;
   private final Map<Integer, Map<String, TlaValue>> values = remembering();
   private final Map<Integer, Set<ActionCall>> allowed = remembering();
   private final Map<ActionCall, ActionCall> aliases = new HashMap<>();
@@ -67,6 +70,14 @@ final class Ground {
     this.leftOutActions = new TreeSet<>(model.unbounded().actionLabels());
     universe.forEach(call -> leftOutActions.remove(call.name()));
     this.observations = Observations.of(model.spec(), model.spec().initialStates());
+    this.omissions = new Omissions(model.spec().variables());
+    this.requirements =
+        new RequirementCheck(
+            // The models of the catalog have been checked, and some are meant to be violated.
+            model.isOfCatalog()
+                ? new Requirements(List.of(), List.of())
+                : Requirements.of(model.spec()),
+            replay);
   }
 
   private static <T> Map<Integer, T> remembering() {
@@ -100,6 +111,27 @@ final class Ground {
   /** Says whether the code must not take a call where only {@code allowed} is. */
   boolean forbids(ActionCall call, Set<ActionCall> allowed) {
     return !allowed.contains(call) && !freedom.mayAccept().containsKey(call.name());
+  }
+
+  Omissions omissions() {
+    return omissions;
+  }
+
+  RequirementCheck requirements() {
+    return requirements;
+  }
+
+  /** Returns a sentence for each thing that the walks so far have left unchecked. */
+  List<String> unchecked() {
+    List<String> warnings = new ArrayList<>(omissions.warnings(observed));
+    leftOut.forEach(
+        (action, times) ->
+            warnings.add(
+                "%s was refused %s where the spec allows it, so these steps were not checked"
+                    .formatted(action, Omissions.count(times, "time"))));
+    warnings.addAll(requirements.warnings());
+    warnings.addAll(model.warnings());
+    return warnings;
   }
 
   SortedSet<String> observed() {
@@ -211,6 +243,14 @@ final class Ground {
         noteAlias(step);
         if (step.calls().size() == 1) {
           withoutName.add(step.action());
+        }
+      }
+      if (!spec.boundedActions().isEmpty()) {
+        // The bounds could not be taken off, and they forbid the code nothing.
+        for (ActionCall call : universe) {
+          if (!known.contains(call) && spec.isBeyondBounds(there, call)) {
+            known.add(call);
+          }
         }
       }
       allowed.put(state, known);

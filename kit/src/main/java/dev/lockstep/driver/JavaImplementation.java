@@ -236,13 +236,22 @@ final class JavaImplementation extends Implementation {
     }
   }
 
+  /** Most values have no floating-point number, and are not copied. */
+  private TlaValue encode(Object value) {
+    try {
+      return codec.encode(value);
+    } catch (CodecException refused) {
+      return codec.encode(PlainValues.withIntegers(value));
+    }
+  }
+
   private LoggedValue logged(String what, @Nullable Object value) throws DriverException {
     if (value == null) {
       throw new DriverException(
           what + " is null, which TLA+ does not have", "Leave out what cannot be seen.");
     }
     try {
-      return LoggedValue.of(codec.encode(value));
+      return LoggedValue.of(encode(value));
     } catch (CodecException e) {
       throw new DriverException(
           what + " is no value of TLA+: " + e.getMessage(),

@@ -1,12 +1,14 @@
 package dev.lockstep.driver;
 
 import dev.lockstep.value.TlaValue;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Values of TLA+ as plain Java ones, see {@link Setup}. */
 final class PlainValues {
@@ -32,6 +34,24 @@ final class PlainValues {
         function.mappings().forEach((key, image) -> mappings.put(of(key), of(image)));
         yield Collections.unmodifiableMap(mappings);
       }
+    };
+  }
+
+  /** Replaces numbers such as 2.0 by integers, also inside collections and maps. */
+  static Object withIntegers(Object value) {
+    return switch (value) {
+      case Double number when number == number.intValue() -> number.intValue();
+      case Float number -> withIntegers(number.doubleValue());
+      case BigDecimal number when number.compareTo(BigDecimal.valueOf(number.intValue())) == 0 ->
+          number.intValue();
+      case List<?> list -> list.stream().map(PlainValues::withIntegers).toList();
+      case Set<?> set -> set.stream().map(PlainValues::withIntegers).collect(Collectors.toSet());
+      case Map<?, ?> map -> {
+        Map<Object, Object> entries = new LinkedHashMap<>();
+        map.forEach((key, image) -> entries.put(withIntegers(key), withIntegers(image)));
+        yield entries;
+      }
+      case null, default -> value;
     };
   }
 

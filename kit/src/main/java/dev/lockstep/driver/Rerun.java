@@ -1,6 +1,7 @@
 package dev.lockstep.driver;
 
 import dev.lockstep.diagram.Changes;
+import dev.lockstep.driver.internal.Doubts;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Explorer;
 import dev.lockstep.paths.StateGraph;
@@ -10,6 +11,7 @@ import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.Scenario;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +55,8 @@ public final class Rerun {
    * What came of it.
    *
    * @param finding where code and spec part, if they do
-   * @param warnings if they do not: what makes that say next to nothing, a sentence each
+   * @param warnings if they do not: a sentence for each thing that was not checked, or that makes
+   *     the result say next to nothing
    */
   public record Result(Optional<Finding> finding, List<String> warnings) {
     /** Copies the warnings. */
@@ -94,6 +97,7 @@ public final class Rerun {
     Ground ground = new Ground(model, graph, universe, options.freedom());
     Walk walk = new Walk(ground, code);
     long taken = 0;
+    int replayed = 0;
     try {
       walk.start(start(scenario, ground));
       for (int i = 0; i < scenario.events().size() && !walk.isLeftOpen(); i++) {
@@ -101,6 +105,7 @@ public final class Rerun {
         boolean allowed = ground.allowed(walk.belief()).contains(call);
         Map<String, TlaValue> before = ground.values(walk.belief().first());
         Walk.Outcome outcome = walk.take(call);
+        replayed++;
         taken += outcome == Walk.Outcome.TAKEN ? 1 : 0;
         audience.show(
             new Shown(
@@ -111,9 +116,21 @@ public final class Rerun {
                 outcome.name().toLowerCase(Locale.ROOT).replace('_', ' '),
                 Changes.between(before, ground.values(walk.belief().first()))));
       }
-      walk.askEnabled();
+      if (!walk.isLeftOpen()) {
+        walk.askEnabled();
+      }
       code.finish();
-      return new Result(Optional.empty(), Doubts.of(taken, ground.observed()));
+      List<String> warnings = new ArrayList<>(Doubts.of(taken, ground.observed()));
+      warnings.addAll(ground.unchecked());
+      if (replayed < scenario.events().size()) {
+        warnings.add(
+            ("%s of the scenario could not be replayed, because step %d leaves the bounds of the"
+                    + " model or uses a declared freedom")
+                .formatted(
+                    Omissions.count((long) scenario.events().size() - replayed, "later step"),
+                    replayed));
+      }
+      return new Result(Optional.empty(), warnings);
     } catch (FindingException e) {
       code.finish();
       return new Result(Optional.of(e.finding()), List.of());

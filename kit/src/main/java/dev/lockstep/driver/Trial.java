@@ -508,7 +508,10 @@ public final class Trial {
       switch (walk.take(call)) {
         case WITHOUT_EFFECT -> withoutEffect++;
         case NOT_APPLICABLE -> notApplicable++;
-        case TAKEN, REFUSED, LEFT_OPEN -> {}
+        case TAKEN, REFUSED -> {}
+        case LEFT_OPEN -> {
+          return;
+        }
       }
     }
     covered.probed.set(state);
@@ -547,6 +550,19 @@ public final class Trial {
         otherWays,
         notApplicable,
         Duration.ofNanos(System.nanoTime() - start - notDriving),
-        findings.stream().skip(1).toList());
+        findings.stream().skip(1).toList(),
+        findings.isEmpty() ? unchecked() : List.of());
+  }
+
+  private List<String> unchecked() {
+    List<String> warnings = new ArrayList<>(ground.unchecked());
+    if (whole.edges() > graph.edges()) {
+      warnings.add(
+          "the adapter does not support %s, so %s of the model went unchecked"
+              .formatted(
+                  String.join(", ", new TreeMap<>(code.unsupported()).keySet()),
+                  Omissions.count((long) whole.edges() - graph.edges(), "step")));
+    }
+    return warnings;
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.driver;
 
+import dev.lockstep.driver.internal.Doubts;
 import dev.lockstep.tlc.Verdict;
 import java.time.Duration;
 import java.util.Collections;
@@ -45,6 +46,8 @@ import java.util.stream.Stream;
  * @param driving how much of that time the code was driven: without the exploration of the spec and
  *     the search for short runs
  * @param more further differences, if it went on after the first: one for each other action
+ * @param unchecked a sentence for each thing that was not checked, such as a variable that the
+ *     adapter left out or a temporal property; empty if there is a finding
  */
 public record TrialReport(
     String model,
@@ -74,7 +77,8 @@ public record TrialReport(
     OtherWaysTaken otherWays,
     long notApplicable,
     Duration driving,
-    List<Finding> more) {
+    List<Finding> more,
+    List<String> unchecked) {
 
   /**
    * How much of something was covered.
@@ -108,6 +112,68 @@ public record TrialReport(
 
     /** There was none. */
     public static final OtherWaysTaken NONE = new OtherWaysTaken(0, 0, 0);
+  }
+
+  /** Creates a report in which nothing was left unchecked. */
+  public TrialReport(
+      String model,
+      long states,
+      long allStates,
+      long edges,
+      long allEdges,
+      long notSupported,
+      SortedMap<String, Coverage> actions,
+      long paths,
+      long steps,
+      long forbiddenTried,
+      long forbiddenStates,
+      long withoutEffect,
+      long beyondTried,
+      long enabledAsked,
+      List<String> observed,
+      List<String> neverObserved,
+      SortedMap<String, String> unsupported,
+      Freedom freedom,
+      SortedMap<String, Long> leftOpen,
+      NotTaken notTaken,
+      Optional<Finding> finding,
+      boolean cut,
+      Optional<String> exhausted,
+      Duration elapsed,
+      OtherWaysTaken otherWays,
+      long notApplicable,
+      Duration driving,
+      List<Finding> more) {
+    this(
+        model,
+        states,
+        allStates,
+        edges,
+        allEdges,
+        notSupported,
+        actions,
+        paths,
+        steps,
+        forbiddenTried,
+        forbiddenStates,
+        withoutEffect,
+        beyondTried,
+        enabledAsked,
+        observed,
+        neverObserved,
+        unsupported,
+        freedom,
+        leftOpen,
+        notTaken,
+        finding,
+        cut,
+        exhausted,
+        elapsed,
+        otherWays,
+        notApplicable,
+        driving,
+        more,
+        List.of());
   }
 
   /** Creates a report without other ways, in which the code was asked to take every step. */
@@ -174,6 +240,7 @@ public record TrialReport(
     neverObserved = List.copyOf(neverObserved);
     unsupported = Collections.unmodifiableSortedMap(new TreeMap<>(unsupported));
     more = List.copyOf(more);
+    unchecked = List.copyOf(unchecked);
     leftOpen = Collections.unmodifiableSortedMap(new TreeMap<>(leftOpen));
   }
 
@@ -190,9 +257,13 @@ public record TrialReport(
     return exhausted.isPresent() ? Verdict.INCONCLUSIVE : Verdict.HOLDS;
   }
 
-  /** Returns what makes a good verdict say next to nothing, a sentence each; none with another. */
+  /**
+   * Returns a sentence for each thing that weakens the verdict: first whatever makes <i>holds</i>
+   * say next to nothing, and then all that is {@link #unchecked}.
+   */
   public List<String> warnings() {
-    return verdict() == Verdict.HOLDS ? Doubts.of(edges, observed) : List.of();
+    List<String> doubts = verdict() == Verdict.HOLDS ? Doubts.of(edges, observed) : List.of();
+    return Stream.concat(doubts.stream(), unchecked.stream()).toList();
   }
 
   /** Returns how many steps the code took in a second. */

@@ -34,6 +34,7 @@ public final class TrialText {
    */
   public static List<String> lines(TrialReport report, int width, StepNames names) {
     List<String> lines = new ArrayList<>();
+    report.warnings().forEach(warning -> lines.add("warning: " + warning));
     lines.add(
         String.format(
             Locale.ROOT,
@@ -55,10 +56,6 @@ public final class TrialText {
     lines.addAll(actions(report));
     lines.addAll(forbidden(report));
     lines.addAll(leftOut(report));
-    if (!report.neverObserved().isEmpty()) {
-      lines.add(
-          "never observed, so anything goes for: " + String.join(", ", report.neverObserved()));
-    }
     return lines;
   }
 

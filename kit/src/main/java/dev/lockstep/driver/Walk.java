@@ -12,6 +12,7 @@ import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
@@ -41,12 +42,21 @@ final class Walk {
   private static final String NOT_ASKED =
       "the adapter answered that it is not applicable, so the code was not asked";
 
+  private static final String SPEC_TOO = "; the spec has the same fault.";
+
+  private static final List<String> CUT =
+      List.of(
+          "The code may have left the bounds of the model unnoticed. Only "
+              + Omissions.count(UnboundedRun.MAX_STATES, "state")
+              + " outside them were tried; let the adapter show more variables.");
+
   private final Ground ground;
   private final Implementation code;
   private final StateGraph graph;
   private final List<ActionCall> calls = new ArrayList<>();
   private final List<Integer> states = new ArrayList<>();
   private final Set<Integer> refusals = new HashSet<>();
+  private final UnboundedRun unbounded;
   private SortedSet<Integer> belief = new TreeSet<>();
   private boolean leftOpen;
   private boolean refused;
@@ -55,6 +65,7 @@ final class Walk {
     this.ground = ground;
     this.code = code;
     this.graph = ground.graph();
+    this.unbounded = new UnboundedRun(ground);
   }
 
   /** What came of a step. */
@@ -108,22 +119,34 @@ final class Walk {
     }
     ground.noteObserved(answer.state().keySet());
     if (!fits(answer.state(), state)) {
-      throw new FindingException(
-          new Finding(
-              Kind.INITIAL_STATE,
-              run(),
-              Optional.empty(),
-              differences(answer.state(), Set.of(state)),
-              Optional.of(values(state)),
-              answer.state(),
-              Optional.empty(),
-              List.of(),
-              fitsAnotherStart(answer.state())
-                  ? "The spec has several initial states: the code has to start in the given one."
-                  : "",
-              List.of(),
-              true));
+      throw wrongStart(
+          answer,
+          fitsAnotherStart(answer.state())
+              ? "The spec has several initial states: the code has to start in the given one."
+              : "");
     }
+    ground.omissions().note(Optional.empty(), answer.state(), values(state));
+    Optional<String> violated = ground.requirements().violatedAtStart(state);
+    if (violated.isPresent()) {
+      throw wrongStart(
+          answer, "Init allows this state, but it violates " + violated.get() + SPEC_TOO);
+    }
+  }
+
+  private FindingException wrongStart(Answer answer, String message) throws SpecException {
+    return new FindingException(
+        new Finding(
+            Kind.INITIAL_STATE,
+            run(),
+            Optional.empty(),
+            differences(answer.state(), belief),
+            Optional.of(values(belief.first())),
+            answer.state(),
+            Optional.empty(),
+            List.of(),
+            message,
+            List.of(),
+            true));
   }
 
   private boolean fitsAnotherStart(SortedMap<Place, LoggedValue> observed) throws SpecException {
@@ -146,15 +169,62 @@ final class Walk {
       throw failed(e, Optional.of(call));
     }
     ground.noteObserved(answer.state().keySet());
-    return answer.reply() == Reply.TAKEN
-        ? accepted(call, targets, answer)
-        : refused(call, targets, mayStay, answer);
+    unbounded.add(belief, call, answer);
+    Outcome outcome =
+        answer.reply() == Reply.TAKEN
+            ? accepted(call, targets, answer)
+            : refused(call, targets, mayStay, answer);
+    if (outcome != Outcome.LEFT_OPEN) {
+      ground.omissions().note(Optional.of(call), answer.state(), values(belief.first()));
+    }
+    return outcome;
+  }
+
+  /** Throws a finding, unless the code is right and has only left the bounds of the model. */
+  private Outcome blame(Finding finding) throws FindingException, SpecException {
+    requireExplanation(finding, Set.of());
+    leftOpen = true;
+    return Outcome.LEFT_OPEN;
+  }
+
+  /** Checks the configuration's invariants and properties in a step that the spec allows. */
+  private void checkRequirements(ActionCall call, SortedSet<Integer> fitting, Answer answer)
+      throws FindingException, SpecException {
+    RequirementCheck check = ground.requirements();
+    if (check.isEmpty()) {
+      return;
+    }
+    List<Optional<String>> candidates = new ArrayList<>();
+    for (int state : belief) {
+      for (int edge = graph.firstEdge(state); edge < graph.endOfEdges(state); edge++) {
+        if (fitting.contains(graph.target(edge)) && graph.call(edge).equals(call)) {
+          candidates.add(check.violatedBy(edge));
+        }
+      }
+      // Like TLC, check a state outside the constraints, too.
+      if (fitting.isEmpty()) {
+        Spec spec = ground.model().spec();
+        for (SpecStep step : spec.successors(spec.state(values(state)), Replay.only(call))) {
+          if (step.action().equals(call)
+              && ground.differences(answer.state(), step.target()).isEmpty()) {
+            candidates.add(check.violatedBy(state, step.target()));
+          }
+        }
+      }
+    }
+    Optional<String> violated = check.certain(candidates);
+    if (violated.isPresent()) {
+      throw new FindingException(
+          finding(Kind.FORBIDDEN, call, fitting, answer.state(), Optional.empty())
+              .as(Kind.FORBIDDEN, "Next allows it, but it violates " + violated.get() + SPEC_TOO));
+    }
   }
 
   private Outcome accepted(ActionCall call, SortedSet<Integer> targets, Answer answer)
       throws FindingException, SpecException {
     SortedSet<Integer> fitting = fitting(targets, answer.state());
     if (!fitting.isEmpty()) {
+      checkRequirements(call, fitting, answer);
       move(call, fitting);
       return Outcome.TAKEN;
     }
@@ -172,17 +242,22 @@ final class Walk {
     for (SpecState target : everywhere) {
       if (ground.differences(answer.state(), target).isEmpty()) {
         // The step leads out of the bounds of the model.
+        checkRequirements(call, fitting, answer);
+        ground.omissions().note(Optional.of(call), answer.state(), ground.values(target));
         leftOpen = true;
         return Outcome.LEFT_OPEN;
       }
     }
+    if (everywhere.isEmpty() && ground.allowed(belief).contains(call)) {
+      // Only a bound of the model is against the step, so there is no state to compare with.
+      leftOpen = true;
+      return Outcome.LEFT_OPEN;
+    }
     if (everywhere.isEmpty()) {
-      throw new FindingException(
-          finding(Kind.FORBIDDEN, call, targets, answer.state(), falseConjunct(call)));
+      return blame(finding(Kind.FORBIDDEN, call, targets, answer.state(), falseConjunct(call)));
     }
     Finding other = finding(Kind.OTHER_STATE, call, targets, answer.state(), Optional.empty());
-    throw new FindingException(
-        targets.isEmpty() ? beyondBounds(other, answer.state(), everywhere) : other);
+    return blame(targets.isEmpty() ? beyondBounds(other, answer.state(), everywhere) : other);
   }
 
   private Finding beyondBounds(
@@ -201,7 +276,7 @@ final class Walk {
       throws FindingException, SpecException {
     SortedSet<Integer> same = fitting(belief, answer.state());
     if (same.isEmpty()) {
-      throw new FindingException(
+      return blame(
           finding(Kind.CHANGED_BY_REFUSAL, call, belief, answer.state(), Optional.empty()));
     }
     if (mayStay) {
@@ -228,8 +303,7 @@ final class Walk {
       return Outcome.LEFT_OPEN;
     }
     Finding finding = finding(Kind.REFUSED, call, targets, answer.state(), Optional.empty());
-    throw new FindingException(
-        answer.reply() == Reply.REFUSED ? finding : finding.as(Kind.REFUSED, NOT_ASKED));
+    return blame(answer.reply() == Reply.REFUSED ? finding : finding.as(Kind.REFUSED, NOT_ASKED));
   }
 
   /** Asks the code what it would accept, and compares that with the spec, both ways. */
@@ -247,7 +321,7 @@ final class Walk {
     for (LoggedCall offer : offers.get()) {
       if (allowed.stream().noneMatch(call -> Ground.matches(offer, call))
           && !ground.freedom().mayAccept().containsKey(offer.action())) {
-        throw new FindingException(offered(offer));
+        return blameOffers(offered(offer));
       }
     }
     for (ActionCall call : graphCalls()) {
@@ -256,11 +330,24 @@ final class Walk {
           && enabledEverywhere(call)
           && disjoint(targets(call), belief)
           && !ground.freedom().mayRefuse().containsKey(call.name())) {
-        throw new FindingException(
+        return blameOffers(
             finding(Kind.NOT_OFFERED, call, targets(call), new TreeMap<>(), Optional.empty()));
       }
     }
     return true;
+  }
+
+  /** Throws a finding, or returns false if the code may be outside the bounds of the model. */
+  private boolean blameOffers(Finding finding) throws FindingException, SpecException {
+    requireExplanation(finding, belief);
+    return false;
+  }
+
+  private void requireExplanation(Finding finding, Set<Integer> inside)
+      throws FindingException, SpecException {
+    if (!unbounded.explainsAnswers(inside)) {
+      throw new FindingException(unbounded.wasCut() ? finding.withDetails(CUT) : finding);
+    }
   }
 
   private Finding offered(LoggedCall offer) throws SpecException {
@@ -353,6 +440,11 @@ final class Walk {
   private FindingException failed(CodeFailure failure, Optional<ActionCall> call)
       throws SpecException {
     boolean mayRefuse = call.isPresent() && ground.targets(call.get(), belief).isEmpty();
+    List<String> details = new ArrayList<>(failure.details());
+    call.stream().flatMap(this::about).forEach(details::add);
+    if (failure.late()) {
+      details.add("If the code is only slow, raise --step-timeout, or stepTimeoutMillis in JUnit.");
+    }
     return new FindingException(
         new Finding(
             failure.late() ? Kind.TIMED_OUT : Kind.CODE_FAILED,
@@ -364,7 +456,7 @@ final class Walk {
             mayRefuse ? falseConjunct(call.get()) : Optional.empty(),
             mayRefuse ? List.copyOf(ground.allowed(belief)) : List.of(),
             String.valueOf(failure.getMessage()),
-            Stream.concat(failure.details().stream(), call.stream().flatMap(this::about)).toList(),
+            details,
             false,
             List.of(),
             ground.aliases(),

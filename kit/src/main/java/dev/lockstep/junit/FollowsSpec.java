@@ -70,8 +70,9 @@ public @interface FollowsSpec {
   String[] mayAccept() default {};
 
   /**
-   * Returns whether the tests fail if the result says next to nothing, for example because nothing
-   * is observed; otherwise they are aborted, which JUnit does not count as a failure.
+   * Returns whether a warning, such as that of an omitted variable, makes the test of the whole
+   * spec fail. Otherwise warnings are printed. If the result says next to nothing, for example
+   * because nothing is observed, all tests fail if this is set, and are aborted if it is not.
    */
   boolean strict() default false;
 

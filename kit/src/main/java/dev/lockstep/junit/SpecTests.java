@@ -15,6 +15,7 @@ import dev.lockstep.driver.TrialOptions;
 import dev.lockstep.driver.TrialReport;
 import dev.lockstep.driver.TrialReport.Coverage;
 import dev.lockstep.driver.TrialText;
+import dev.lockstep.driver.internal.Doubts;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
 import dev.lockstep.tlc.SpecException;
@@ -171,7 +172,7 @@ final class SpecTests {
 
   /** What says next to nothing must not look like a test that has passed. */
   private void doubt() {
-    if (!report.warnings().isEmpty()) {
+    if (Doubts.areAmong(report.warnings())) {
       String doubts = "this says next to nothing: " + String.join("; ", report.warnings());
       if (isStrict) {
         fail(doubts);
@@ -190,6 +191,9 @@ final class SpecTests {
     doubt();
     // Shown by IDEs and build tools beside the test.
     TrialText.lines(report, WIDTH).forEach(System.out::println);
+    if (isStrict && !report.warnings().isEmpty()) {
+      fail("inconclusive, because the test is strict: " + String.join("; ", report.warnings()));
+    }
   }
 
   private String why() {

@@ -6,6 +6,7 @@ import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.tlc.ConfigValue;
+import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -16,6 +17,7 @@ import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +58,7 @@ public final class BoundedModel implements AutoCloseable {
       throws SpecException {
     this.name = name;
     this.source = source;
-    this.spec = Spec.load(source);
+    this.spec = withoutSymmetry(source);
     this.protocol = protocol;
     this.unbounded = unbounded(source);
     this.files = files;
@@ -111,6 +113,11 @@ public final class BoundedModel implements AutoCloseable {
   /** Returns how people call it, for example {@code two-phase-commit small}. */
   public String name() {
     return name;
+  }
+
+  /** Returns whether it is a model of the catalog, and not one that the user's files describe. */
+  public boolean isOfCatalog() {
+    return protocol.isPresent();
   }
 
   /** Returns how to call steps in a text, as long as this is open. */
@@ -171,6 +178,43 @@ public final class BoundedModel implements AutoCloseable {
     files.ifPresent(SpecFiles::close);
   }
 
+  /**
+   * Loads a spec without its {@code SYMMETRY}. Code need not treat all names alike, and a path
+   * through one representative of each class of states is no behaviour.
+   */
+  private static Spec withoutSymmetry(SpecSource source) throws SpecException {
+    Spec loaded = Spec.load(source);
+    if (loaded.reduction().permutations().isEmpty()) {
+      return loaded;
+    }
+    loaded.close();
+    Configuration given = Configuration.of(source);
+    SortedMap<String, List<String>> sections = new TreeMap<>(given.sections());
+    sections.remove("SYMMETRY");
+    Configuration plain =
+        new Configuration(
+            given.constants(),
+            given.replacements(),
+            given.otherConstants(),
+            sections,
+            given.checksDeadlock());
+    return Spec.load(
+        new SpecSource(source.module(), source.directories(), source.configName(), plain.text()));
+  }
+
+  /**
+   * Returns the warnings about the user's files, and about a {@code VIEW}, under which the graph of
+   * states lacks some states of the model.
+   */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>(isOfCatalog() ? List.of() : spec.warnings());
+    if (spec.reduction().view()) {
+      warnings.add(
+          "the VIEW merges states, and only the steps from one state of each group are covered");
+    }
+    return warnings;
+  }
+
   /** {@code MCFoo} bounds {@code Foo}, if that is a module with the same variables. */
   private Optional<Spec> unbounded(SpecSource source) {
     if (!source.module().startsWith(BOUNDING)) {
@@ -210,8 +254,11 @@ public final class BoundedModel implements AutoCloseable {
       }
     }
     itself.ifPresent(known -> operators.putAll(known.substitutions()));
-    StringBuilder config = new StringBuilder("SPECIFICATION ");
-    config.append(itself.map(Protocol::specification).orElse("Spec")).append('\n');
+    StringBuilder config =
+        new StringBuilder(
+            itself.isPresent() || Pattern.compile("\\bSpec" + DEFINED).matcher(text).find()
+                ? "SPECIFICATION " + itself.map(Protocol::specification).orElse("Spec") + "\n"
+                : "INIT Init\nNEXT Next\n");
     config.append("CHECK_DEADLOCK FALSE\n");
     spec.constants()
         .forEach(

@@ -24,6 +24,7 @@ import dev.lockstep.driver.Trial;
 import dev.lockstep.driver.TrialOptions;
 import dev.lockstep.driver.TrialReport;
 import dev.lockstep.driver.TrialText;
+import dev.lockstep.driver.internal.Doubts;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
 import dev.lockstep.tlc.SpecException;
@@ -264,7 +265,9 @@ public final class DriveCommand implements Callable<Integer> {
     }
     output.line(output.style().strong(report.model()) + "  " + inWords(assessment));
     Warnings.print(output, "", report.warnings());
-    TrialText.lines(report, output.columns() - 2, model.stepNames())
+    TrialText.lines(report, output.columns() - 2, model.stepNames()).stream()
+        // The lines begin with the warnings, which were just printed in colour.
+        .skip(report.warnings().size())
         .forEach(line -> output.line(line.isEmpty() ? "" : "  " + line));
     output.line("  " + output.style().dim(TrialText.timing(report)));
     if (report.finding().isPresent()) {
@@ -298,7 +301,8 @@ public final class DriveCommand implements Callable<Integer> {
 
   /** Returns the verdict for the first line, which says so if warnings weaken it. */
   private String inWords(Assessment assessment) {
-    boolean weakened = assessment.verdict() == Verdict.HOLDS && !assessment.warnings().isEmpty();
+    boolean weakened =
+        assessment.verdict() == Verdict.HOLDS && Doubts.areAmong(assessment.warnings());
     return assessment.inWords(output.style()) + (weakened ? ", but this says next to nothing" : "");
   }
 

@@ -2,11 +2,15 @@ package dev.lockstep.cli.internal.drive;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.option.OutputFile;
 import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.cli.internal.output.Phases;
 import dev.lockstep.cli.internal.output.Progress;
+import dev.lockstep.cli.internal.output.Warnings;
 import dev.lockstep.cli.internal.shutdown.Interruption;
+import dev.lockstep.cli.internal.verdict.Assessment;
+import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
 import dev.lockstep.paths.Covering;
@@ -15,12 +19,14 @@ import dev.lockstep.paths.PathFile;
 import dev.lockstep.paths.StateGraph;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -81,6 +87,8 @@ public final class PathsCommand implements Callable<Integer> {
   @Option(names = "--out", paramLabel = "FILE", description = "Write the runs to FILE.")
   Optional<Path> out = Optional.empty();
 
+  @Mixin VerdictRule rule = new VerdictRule();
+
   private boolean isWritten;
 
   @Override
@@ -118,10 +126,31 @@ public final class PathsCommand implements Callable<Integer> {
               output.save(out.get(), () -> PathFile.write(out.get(), model, covering, seed));
         }
       }
-      Verdict verdict = graph.exhausted().isPresent() ? Verdict.INCONCLUSIVE : Verdict.HOLDS;
-      show(model, covering, verdict);
-      return verdict.exitCode();
+      Assessment assessment =
+          rule.assess(
+              graph.exhausted().isPresent() ? Verdict.INCONCLUSIVE : Verdict.HOLDS,
+              warnings(model));
+      show(model, covering, assessment);
+      return assessment.verdict().exitCode();
     }
+  }
+
+  /** Returns the warnings about a model, and names the formulas of the user's configuration. */
+  private static List<String> warnings(BoundedModel model) {
+    Requirements requirements = Requirements.of(model.spec());
+    List<String> formulas =
+        Stream.concat(
+                requirements.conditions().stream().map(Requirements.Condition::description),
+                requirements.unchecked().stream())
+            .distinct()
+            .toList();
+    List<String> warnings = new ArrayList<>(model.warnings());
+    if (!formulas.isEmpty() && !model.isOfCatalog()) {
+      warnings.add(
+          ProgramName.in("not checked on these paths, so use `lockstep check`: ")
+              + String.join(", ", formulas));
+    }
+    return warnings;
   }
 
   private Covering covering(StateGraph graph) throws InputException {
@@ -132,12 +161,12 @@ public final class PathsCommand implements Callable<Integer> {
     }
   }
 
-  private void show(BoundedModel model, Covering covering, Verdict verdict) {
+  private void show(BoundedModel model, Covering covering, Assessment assessment) {
     StateGraph graph = covering.graph();
     if (output.isJson()) {
       ObjectNode document =
-          output
-              .document(verdict)
+          assessment
+              .addTo(output.document())
               .put("model", model.name())
               .put("states", graph.states())
               .put("edges", graph.edges())
@@ -157,14 +186,14 @@ public final class PathsCommand implements Callable<Integer> {
         output.style().strong(model.name())
             + "  %s states, %s steps"
                 .formatted(Output.number(graph.states()), Output.number(graph.edges())));
+    Warnings.print(output, "", assessment.warnings());
     lines(covering).forEach(line -> output.line("  " + line));
     written().ifPresent(file -> output.line("  written to " + file));
-    if (verdict == Verdict.INCONCLUSIVE) {
+    if (assessment.verdict() == Verdict.INCONCLUSIVE) {
       output.line("");
       output.line(
-          output.style().verdict(verdict)
-              + ": only a part of the spec is covered: "
-              + graph.exhausted().orElse(""));
+          assessment.inWords(output.style())
+              + graph.exhausted().map(": only a part of the spec is covered: "::concat).orElse(""));
     }
   }
 

@@ -167,6 +167,43 @@ class DriveCommandTest {
   }
 
   @Test
+  void an_omitted_variable_is_a_warning_in_text_json_and_replays() throws Exception {
+    String forgetful =
+        CODE.formatted(
+            "if $on; then on=false; echo '{\"accepted\":true,\"state\":{}}'; else answer false;"
+                + " fi");
+    String warning = "on was left out after \\d+ steps?, first after TurnOff";
+
+    CommandRun text = drive(forgetful, "--more-steps=0");
+    assertThat(text.exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(text.out()).startsWith("Switch  holds\n").containsPattern(warning);
+    assertThat(text.out()).containsOnlyOnce("was left out");
+
+    CommandRun strict = drive(forgetful, "--more-steps=0", "--strict", "--format=json");
+    assertThat(strict.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(new ObjectMapper().readTree(strict.out()).at("/warnings/0").asText())
+        .matches(warning);
+
+    Path scenario = directory.resolve("bug.ndjson");
+    drive(WRONG, "--scenario", scenario.toString());
+    CommandRun replayed = drive(forgetful, "--replay", scenario.toString(), "--strict");
+    assertThat(replayed.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(replayed.out()).containsPattern(warning);
+  }
+
+  @Test
+  void paths_names_the_invariants_that_it_does_not_check() throws Exception {
+    Path config =
+        Files.writeString(directory.resolve("Off.cfg"), "INIT Init NEXT Next INVARIANT Init");
+    CommandRun run =
+        CommandRun.of(
+            "paths", "--spec=" + directory.resolve("Switch.tla"), "--config=" + config, "--strict");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(run.out()).containsPattern("warning: not checked.*the invariant Init");
+  }
+
+  @Test
   void code_that_takes_no_step_is_no_support_either() {
     CommandRun run =
         drive(

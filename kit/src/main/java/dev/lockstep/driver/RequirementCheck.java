@@ -1,0 +1,128 @@
+package dev.lockstep.driver;
+
+import dev.lockstep.paths.Replay;
+import dev.lockstep.paths.StateGraph;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
+import dev.lockstep.tlc.internal.evaluation.Requirements.Condition;
+import dev.lockstep.tlc.internal.evaluation.Requirements.Scope;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks the invariants and safety properties of the user's configuration in the states and steps
+ * that the code reaches. A state or step that meets them is evaluated only once.
+ */
+final class RequirementCheck {
+
+  private final Requirements requirements;
+  private final Replay replay;
+  private final StateGraph graph;
+  private final boolean hasStepConditions;
+  private final BitSet goodStates = new BitSet();
+  private final BitSet goodEdges = new BitSet();
+
+  /** The first warning about each condition, by its description. */
+  private final Map<String, String> undecided = new LinkedHashMap<>();
+
+  RequirementCheck(Requirements requirements, Replay replay) {
+    this.requirements = requirements;
+    this.replay = replay;
+    this.graph = replay.graph();
+    this.hasStepConditions =
+        requirements.conditions().stream().anyMatch(each -> each.scope() == Scope.EVERY_STEP);
+  }
+
+  boolean isEmpty() {
+    return requirements.conditions().isEmpty();
+  }
+
+  /** Returns the description of a condition that an initial state violates. */
+  Optional<String> violatedAtStart(int state) throws SpecException {
+    if (isEmpty()) {
+      return Optional.empty();
+    }
+    SpecState start = replay.state(state);
+    return violatedIn(state).or(() -> violated(Scope.INITIAL_STATE, start, start));
+  }
+
+  /** Returns the description of a condition that a step of the graph, or its target, violates. */
+  Optional<String> violatedBy(int edge) throws SpecException {
+    if (goodEdges.get(edge)) {
+      return Optional.empty();
+    }
+    Optional<String> found = violatedIn(graph.target(edge));
+    if (found.isEmpty() && hasStepConditions) {
+      found = violated(Scope.EVERY_STEP, replay.state(graph.source(edge)), replay.after(edge));
+    }
+    goodEdges.set(edge, found.isEmpty());
+    return found;
+  }
+
+  /** Returns the description of a condition that a step out of the graph violates. */
+  Optional<String> violatedBy(int state, SpecState target) throws SpecException {
+    SpecState from = replay.state(state);
+    return violated(Scope.EVERY_STATE, target, target)
+        .or(() -> violated(Scope.EVERY_STEP, from, target));
+  }
+
+  private Optional<String> violatedIn(int state) throws SpecException {
+    if (goodStates.get(state)) {
+      return Optional.empty();
+    }
+    Optional<String> found = violated(Scope.EVERY_STATE, replay.state(state), replay.state(state));
+    goodStates.set(state, found.isEmpty());
+    return found;
+  }
+
+  private Optional<String> violated(Scope scope, SpecState from, SpecState to) {
+    for (Condition condition : requirements.conditions()) {
+      try {
+        if (condition.scope() == scope && !condition.test().holds(from, to)) {
+          return Optional.of(condition.description());
+        }
+      } catch (SpecException e) {
+        noteUndecided(
+            condition.description(),
+            "it cannot be evaluated: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the violated condition if every step that the code may have taken violates one. If only
+   * some do, the result is a warning.
+   *
+   * @param candidates the result for each step that fits what was observed
+   */
+  Optional<String> certain(List<Optional<String>> candidates) {
+    List<String> violated = candidates.stream().flatMap(Optional::stream).toList();
+    if (violated.size() == candidates.size()) {
+      return violated.stream().findFirst();
+    }
+    violated.forEach(
+        condition ->
+            noteUndecided(
+                condition,
+                "the spec can violate it, and the adapter shows too little to tell whether the"
+                    + " code does"));
+    return Optional.empty();
+  }
+
+  private void noteUndecided(String condition, String reason) {
+    undecided.putIfAbsent(condition, condition + " was not checked everywhere: " + reason);
+  }
+
+  /** Returns a warning for each formula that was not checked, or not everywhere. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>(undecided.values());
+    requirements.unchecked().forEach(formula -> warnings.add(formula + " was not checked"));
+    return warnings;
+  }
+}

@@ -1,0 +1,104 @@
+package dev.lockstep.driver;
+
+import dev.lockstep.driver.Implementation.Answer;
+import dev.lockstep.driver.Implementation.Reply;
+import dev.lockstep.paths.Replay;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+
+/**
+ * Repeats a walk in the spec without the bounds of its model, before the code is blamed. If the
+ * adapter omits variables, the code may have left the bounds unnoticed some steps ago, and what it
+ * does afterwards need not fit any state of the model.
+ */
+final class UnboundedRun {
+
+  /**
+   * One step of a walk.
+   *
+   * @param before the states of the model in which the spec could be before it
+   */
+  private record Attempt(SortedSet<Integer> before, ActionCall call, Answer answer) {}
+
+  /** The most states outside the bounds that are followed at a time. */
+  static final int MAX_STATES = 10_000;
+
+  private final Ground ground;
+  private final List<Attempt> attempts = new ArrayList<>();
+  private boolean wasCut;
+
+  UnboundedRun(Ground ground) {
+    this.ground = ground;
+  }
+
+  /** Records a step; {@code before} must not change afterwards. */
+  void add(SortedSet<Integer> before, ActionCall call, Answer answer) {
+    attempts.add(new Attempt(before, call, answer));
+  }
+
+  /**
+   * Returns whether a run that leaves the bounds of the model explains all recorded answers.
+   *
+   * @param inside the states of the model that fit the last answer
+   */
+  boolean explainsAnswers(Set<Integer> inside) throws SpecException {
+    List<Map<String, TlaValue>> outside = List.of();
+    wasCut = false;
+    for (int index = 0; index < attempts.size(); index++) {
+      Attempt attempt = attempts.get(index);
+      Set<Map<String, TlaValue>> next = new LinkedHashSet<>();
+      for (Map<String, TlaValue> state : outside) {
+        next.addAll(after(state, attempt));
+      }
+      if (attempt.answer().reply() == Reply.TAKEN) {
+        next.addAll(fitting(ground.targets(attempt.call(), attempt.before()), attempt));
+      }
+      for (int state : index + 1 < attempts.size() ? attempts.get(index + 1).before() : inside) {
+        next.remove(ground.values(state));
+      }
+      wasCut |= next.size() > MAX_STATES;
+      outside = next.stream().limit(MAX_STATES).toList();
+    }
+    return !outside.isEmpty();
+  }
+
+  /** Returns whether the last search left out some states. */
+  boolean wasCut() {
+    return wasCut;
+  }
+
+  private List<Map<String, TlaValue>> after(Map<String, TlaValue> values, Attempt attempt)
+      throws SpecException {
+    Spec spec = ground.model().unbounded();
+    SpecState state = spec.state(values);
+    List<SpecState> targets =
+        spec.successors(state, Replay.only(attempt.call())).stream()
+            .filter(step -> step.action().equals(attempt.call()))
+            .map(SpecStep::target)
+            .toList();
+    if (targets.isEmpty()) {
+      return fitting(List.of(state), attempt);
+    }
+    List<Map<String, TlaValue>> fitting = fitting(targets, attempt);
+    return attempt.answer().reply() == Reply.TAKEN
+        ? fitting
+        : fitting.stream().filter(values::equals).toList();
+  }
+
+  private List<Map<String, TlaValue>> fitting(List<SpecState> states, Attempt attempt) {
+    return states.stream()
+        .filter(state -> ground.differences(attempt.answer().state(), state).isEmpty())
+        .map(ground::values)
+        .toList();
+  }
+}

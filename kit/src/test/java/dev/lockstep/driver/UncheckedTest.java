@@ -1,0 +1,354 @@
+package dev.lockstep.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.driver.Finding.Kind;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.tlc.Verdict;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A trial checks what the user's files ask for, or names it, and blames no bound on the code. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class UncheckedTest {
+
+  private static final TrialOptions OPTIONS = TrialOptions.ALL.withMoreSteps(100);
+
+  private static final String SHELF =
+      """
+      ---- MODULE Shelf ----
+      EXTENDS Integers
+      VARIABLES stock, got
+      Init == stock = [a |-> 1, b |-> 1] /\\ got = 0
+      Take(k) == stock[k] > 0 /\\ stock' = [stock EXCEPT ![k] = 0] /\\ got' = 0
+      Count == got' = stock.a + stock.b /\\ UNCHANGED stock
+      Next == Count \\/ \\E k \\in {"a", "b"} : Take(k)
+      Typed == got \\in 0..2
+      NeverEmpty == stock.a + stock.b > 0
+      CountStays == [][got' >= got]_got
+      OnlyStock == stock
+      SoldOut == <>(stock.a = 0)
+      ====
+      """;
+
+  /** The length of a jump is the code's secret until it lands. */
+  private static final String JUMP =
+      """
+      ---- MODULE Jump ----
+      EXTENDS Naturals
+      VARIABLES length, landed
+      Init == length = 0 /\\ landed = 0
+      Leap == length = 0 /\\ length' \\in 1..5 /\\ UNCHANGED landed
+      Land == length > 0 /\\ landed' = length /\\ UNCHANGED length
+      Next == Leap \\/ Land
+      Short == length <= 2
+      NotTwo == length # 2
+      ====
+      """;
+
+  private Path directory = Path.of("");
+  private final Map<String, BoundedModel> models = new HashMap<>();
+
+  @BeforeAll
+  void writeSpecs(@TempDir Path folder) throws Exception {
+    directory = folder;
+    Files.writeString(folder.resolve("Shelf.tla"), SHELF);
+    Files.writeString(folder.resolve("Jump.tla"), JUMP);
+  }
+
+  @AfterAll
+  void closeModels() {
+    models.values().forEach(BoundedModel::close);
+  }
+
+  /** A right shelf, whose view is changed before it is handed out. */
+  private static class Shelf implements Driver {
+    final Map<String, Integer> stock = new HashMap<>();
+    final BiConsumer<String, Map<String, Object>> view;
+    int got;
+    String last = "";
+
+    Shelf(BiConsumer<String, Map<String, Object>> view) {
+      this.view = view;
+    }
+
+    @Override
+    public void init(Setup setup) {
+      stock.putAll(Map.of("a", 1, "b", 1));
+      got = 0;
+      last = "";
+    }
+
+    @Override
+    public boolean step(String action, Arguments arguments) {
+      last = action;
+      if (action.equals("Count")) {
+        got = stock.values().stream().mapToInt(count -> count).sum();
+        return true;
+      }
+      boolean isThere = stock.replace(arguments.text(0), 1, 0);
+      got = isThere ? 0 : got;
+      return isThere;
+    }
+
+    @Override
+    public Map<String, ?> observe() {
+      Map<String, Object> seen = new HashMap<>(Map.of("stock", stock, "got", got));
+      view.accept(last, seen);
+      return seen;
+    }
+  }
+
+  private static final class Jump implements Driver {
+    final int distance;
+    int length;
+    int landed;
+
+    Jump(int distance) {
+      this.distance = distance;
+    }
+
+    @Override
+    public void init(Setup setup) {
+      length = 0;
+      landed = 0;
+    }
+
+    @Override
+    public boolean step(String action, Arguments arguments) {
+      if (action.equals("Leap") != (length == 0)) {
+        return false;
+      }
+      landed = length;
+      length = distance;
+      return true;
+    }
+
+    @Override
+    public Map<String, ?> observe() {
+      return Map.of("landed", landed);
+    }
+  }
+
+  private TrialReport run(
+      String module, String config, Supplier<Driver> driver, TrialOptions options)
+      throws Exception {
+    BoundedModel model = models.get(module + config);
+    if (model == null) {
+      Path file = Files.writeString(directory.resolve("My.cfg"), "INIT Init NEXT Next " + config);
+      model = BoundedModel.ofFiles(directory.resolve(module + ".tla"), file, List.of());
+      models.put(module + config, model);
+    }
+    try (Implementation code = Implementation.of(driver, Duration.ofMinutes(5))) {
+      return Trial.run(model, code, options, progress -> {});
+    }
+  }
+
+  private TrialReport shelf(BiConsumer<String, Map<String, Object>> view) throws Exception {
+    return run("Shelf", "INVARIANT Typed", () -> new Shelf(view), OPTIONS);
+  }
+
+  private TrialReport rightShelf(String config) throws Exception {
+    return run("Shelf", config, () -> new Shelf((last, seen) -> {}), OPTIONS);
+  }
+
+  private TrialReport shelfInParts(String... keys) throws Exception {
+    return shelf(
+        (last, seen) -> {
+          Map<?, ?> stock = (Map<?, ?>) Objects.requireNonNull(seen.remove("stock"));
+          for (String key : keys) {
+            seen.put("stock/" + key, Objects.requireNonNull(stock.get(key)));
+          }
+        });
+  }
+
+  private static void assertHoldsWith(TrialReport report, String... warnings) {
+    assertThat(report.verdict()).as("%s", report.finding()).isEqualTo(Verdict.HOLDS);
+    assertThat(report.warnings()).hasSameSizeAs(warnings);
+    for (int i = 0; i < warnings.length; i++) {
+      assertThat(report.warnings().get(i)).matches(warnings[i]);
+    }
+  }
+
+  @Test
+  void a_complete_adapter_gets_no_warning_even_if_it_shows_a_variable_in_parts() throws Exception {
+    assertHoldsWith(shelf((last, seen) -> {}));
+    assertHoldsWith(shelfInParts("a", "b"));
+  }
+
+  @Test
+  void omitted_variables_and_parts_are_counted() throws Exception {
+    assertHoldsWith(
+        shelf((last, seen) -> seen.remove(last.equals("Count") ? "got" : "")),
+        "got was left out after \\d+ steps, first after Count");
+    assertHoldsWith(
+        shelf((last, seen) -> seen.remove(last.isEmpty() ? "got" : "")),
+        "got was left out at the start of \\d+ paths");
+    assertHoldsWith(
+        shelf((last, seen) -> seen.remove("got")), "never observed, so anything goes for: got");
+    assertHoldsWith(shelfInParts("a"), "a part of stock was left out .*; stock/b was missing");
+  }
+
+  @Test
+  void a_field_that_is_missing_inside_a_value_is_a_difference() throws Exception {
+    assertThat(shelf((last, seen) -> seen.put("stock", Map.of("a", 1))).verdict())
+        .isEqualTo(Verdict.VIOLATED);
+  }
+
+  @Test
+  void whole_numbers_of_any_type_are_integers() throws Exception {
+    assertHoldsWith(
+        shelf(
+            (last, seen) -> {
+              seen.computeIfPresent("got", (name, got) -> new BigDecimal(got + ".0"));
+              Map<Object, Double> stock = new HashMap<>();
+              ((Map<?, ?>) Objects.requireNonNull(seen.put("stock", stock)))
+                  .forEach((key, count) -> stock.put(key, Double.valueOf(count.toString())));
+            }));
+  }
+
+  @Test
+  void unsupported_and_refused_actions_are_named() throws Exception {
+    Supplier<Driver> withoutCount =
+        () ->
+            new Shelf((last, seen) -> {}) {
+              @Override
+              public Map<String, String> unsupported() {
+                return Map.of("Count", "not yet");
+              }
+            };
+    assertHoldsWith(
+        run("Shelf", "INVARIANT Typed", withoutCount, OPTIONS),
+        "the adapter does not support Count, so \\d+ steps of the model went unchecked");
+    Supplier<Driver> refusing =
+        () ->
+            new Shelf((last, seen) -> {}) {
+              @Override
+              public boolean step(String action, Arguments arguments) {
+                return !action.equals("Count") && super.step(action, arguments);
+              }
+            };
+    Freedom freedom = Freedom.of(Map.of("Count", "busy"), Map.of());
+    assertHoldsWith(
+        run("Shelf", "INVARIANT Typed", refusing, OPTIONS.with(freedom)),
+        "Count was refused \\d+ times .*");
+  }
+
+  @Test
+  void code_that_follows_its_spec_into_a_violation_is_violated() throws Exception {
+    Finding invariant = rightShelf("INVARIANT NeverEmpty").finding().orElseThrow();
+    assertThat(invariant.kind()).isEqualTo(Kind.FORBIDDEN);
+    assertThat(invariant.message()).contains("the invariant NeverEmpty");
+    assertThat(invariant.length()).isEqualTo(2);
+    assertThat(invariant.shortest()).isTrue();
+    assertThat(rightShelf("PROPERTY CountStays").finding().orElseThrow().message())
+        .contains("the property CountStays");
+  }
+
+  @Test
+  void a_liveness_property_is_named_as_not_checked() throws Exception {
+    assertHoldsWith(rightShelf("PROPERTY SoldOut"), ".* SoldOut was not checked");
+  }
+
+  @Test
+  void an_invariant_that_depends_on_an_omitted_variable_is_not_blamed_on_a_guess()
+      throws Exception {
+    TrialReport right = run("Jump", "INVARIANT NotTwo", () -> new Jump(1), OPTIONS);
+    assertThat(right.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(right.warnings()).anyMatch(text -> text.contains("NotTwo was not checked"));
+    assertThat(run("Jump", "INVARIANT NotTwo", () -> new Jump(2), OPTIONS).verdict())
+        .isEqualTo(Verdict.VIOLATED);
+  }
+
+  @Test
+  void code_that_leaves_the_constraint_unnoticed_is_not_blamed_later() throws Exception {
+    assertThat(run("Jump", "CONSTRAINT Short", () -> new Jump(4), OPTIONS).finding()).isEmpty();
+    assertThat(run("Jump", "CONSTRAINT Short", () -> new Jump(6), OPTIONS).finding()).isPresent();
+  }
+
+  @Test
+  void a_view_is_named_because_it_hides_states() throws Exception {
+    assertHoldsWith(rightShelf("VIEW OnlyStock"), "the VIEW merges states.*");
+  }
+
+  @Test
+  void a_symmetry_does_not_hide_a_bug_that_only_one_name_shows() throws Exception {
+    Files.writeString(
+        directory.resolve("Lock.tla"),
+        """
+        ---- MODULE Lock ----
+        EXTENDS TLC
+        CONSTANT User
+        VARIABLE owner
+        Init == owner = "none"
+        Acquire(u) == owner = "none" /\\ owner' = u
+        Release == owner # "none" /\\ owner' = "none"
+        Next == Release \\/ \\E u \\in User : Acquire(u)
+        Alike == Permutations(User)
+        ====
+        """);
+    Driver keepsBob =
+        new Driver() {
+          private String owner = "none";
+
+          @Override
+          public void init(Setup setup) {
+            owner = "none";
+          }
+
+          @Override
+          public boolean step(String action, Arguments arguments) {
+            if (!owner.equals(action.equals("Acquire") ? "none" : "ann")) {
+              return false;
+            }
+            owner = action.equals("Acquire") ? arguments.text(0) : "none";
+            return true;
+          }
+
+          @Override
+          public Map<String, ?> observe() {
+            return Map.of("owner", owner);
+          }
+        };
+    TrialReport report =
+        run("Lock", "CONSTANT User = {ann, bob} SYMMETRY Alike", () -> keepsBob, OPTIONS);
+    assertThat(report.finding().orElseThrow().kind()).isEqualTo(Kind.REFUSED);
+  }
+
+  @Test
+  void a_bound_in_a_module_around_the_spec_forbids_the_code_nothing() throws Exception {
+    Files.writeString(directory.resolve("Lamp.tla"), Specs.LAMP);
+    for (String module : List.of("MCLamp", "SmallLamp")) {
+      Files.writeString(
+          directory.resolve(module + ".tla"),
+          """
+          ---- MODULE %s ----
+          EXTENDS Lamp
+          MCTurnOn == pressed < Max /\\ TurnOn
+          MCNext == MCTurnOn \\/ TurnOff
+          ====
+          """
+              .formatted(module));
+      Path config =
+          Files.writeString(directory.resolve("My.cfg"), "INIT Init NEXT MCNext CONSTANT Max = 2");
+      try (BoundedModel model =
+              BoundedModel.ofFiles(directory.resolve(module + ".tla"), config, List.of());
+          Implementation code = Implementation.of(TrialTest.Lamp::new, Duration.ofMinutes(5))) {
+        assertHoldsWith(Trial.run(model, code, OPTIONS, progress -> {}));
+      }
+    }
+  }
+}
