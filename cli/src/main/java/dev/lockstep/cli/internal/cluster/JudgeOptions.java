@@ -44,6 +44,13 @@ final class JudgeOptions {
   Optional<Path> constants = Optional.empty();
 
   @Option(
+      names = "--no-invariants",
+      description =
+          "Do not check the invariants and properties of the spec's configuration. A warning names"
+              + " them.")
+  boolean noInvariants;
+
+  @Option(
       names = "--consistency-models",
       paramLabel = "LEVEL",
       split = ",",
@@ -92,6 +99,9 @@ final class JudgeOptions {
     List<String> options = files();
     if (mapping.isEmpty()) {
       options.add("--mapping=" + DEFAULT_MAPPING);
+    }
+    if (noInvariants) {
+      options.add("--no-invariants");
     }
     options.add("--budget-seconds=" + budget.toSeconds());
     options.add("--max-line-bytes=" + RunFolder.MAX_LINE_BYTES);

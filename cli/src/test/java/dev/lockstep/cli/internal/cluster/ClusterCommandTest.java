@@ -148,6 +148,7 @@ final class ClusterCommandTest {
     "Count Count, holds: Twice.tla allows all 2 events",
     "Count Count Count, violated: Twice.tla does not allow the message at line",
     "Count Other, inconclusive",
+    "Jump, violated",
     "'', inconclusive"
   })
   void messages_are_checked_against_a_spec_of_the_user(
@@ -161,10 +162,12 @@ final class ClusterCommandTest {
             VARIABLE n
             Init == n = 0
             Count == n < 2 /\\ n' = n + 1
-            Next == Count
+            Jump == n' = 7
+            Next == Count \\/ Jump
+            Small == n <= 2
             ====
             """);
-    Files.writeString(files.resolve("Twice.cfg"), "INIT Init NEXT Next");
+    Files.writeString(files.resolve("Twice.cfg"), "INIT Init NEXT Next INVARIANT Small");
     Path mapping =
         Files.writeString(
             files.resolve("mapping.json"),
@@ -181,6 +184,11 @@ final class ClusterCommandTest {
 
     assertThat(run.out()).as(run.err()).contains("history: holds", "messages: " + verdict);
     assertThat(judge("--spec=" + spec).out()).as("keeps the mapping").isEqualTo(run.out());
+    if (types.equals("Jump")) {
+      assertThat(judge("--no-invariants").out())
+          .contains("messages: holds")
+          .containsPattern("warning: messages: .*Small");
+    }
   }
 
   @ParameterizedTest

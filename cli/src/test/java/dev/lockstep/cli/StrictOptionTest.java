@@ -1,0 +1,43 @@
+package dev.lockstep.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.internal.verdict.VerdictRule;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Makes sure that no verb, including a future one, decides by itself how lenient to be. */
+class StrictOptionTest {
+
+  private static final Set<String> WITHOUT_VERDICT =
+      Set.of("list", "new", "site", "warm", "worker");
+
+  /** Its own {@code --strict} is older than the rule: a mutant that survives is a violation. */
+  private static final String MUTANTS = "mutants";
+
+  @Test
+  void every_verb_with_a_verdict_takes_strict_from_the_shared_rule() {
+    Map<String, CommandLine> verbs = CommandRun.verbs().getSubcommands();
+
+    assertThat(verbs).containsKeys("check", MUTANTS);
+    assertThat(verbs.values())
+        .filteredOn(verb -> !WITHOUT_VERDICT.contains(verb.getCommandName()))
+        .allSatisfy(
+            command -> {
+              CommandSpec verb = command.getCommandSpec();
+              String name = verb.name();
+              assertThat(verb.optionsMap()).as("the options of %s", name).containsKey("--strict");
+              assertThat(name.equals(MUTANTS) || usesRule(verb))
+                  .as("%s has the mixin VerdictRule", name)
+                  .isTrue();
+            });
+  }
+
+  private static boolean usesRule(CommandSpec command) {
+    return command.userObject() instanceof VerdictRule
+        || command.mixins().values().stream().anyMatch(StrictOptionTest::usesRule);
+  }
+}
