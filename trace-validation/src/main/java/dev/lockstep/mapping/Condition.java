@@ -88,6 +88,12 @@ record Condition(FieldPath path, List<Reference> oneOf) {
     if (other instanceof Json.Atom(LoggedValue.Truth truth, Position ignored)) {
       return value.text().equalsIgnoreCase(truth.toString());
     }
+    if (other instanceof Json.Untyped untyped && !untyped.text().equals(value.text())) {
+      return JsonValues.isPlainNumber(value.text())
+          && JsonValues.isPlainNumber(untyped.text())
+          && value.integer().isPresent()
+          && value.integer().equals(other.integer());
+    }
     return number(other).isPresent()
         ? number(other).equals(number(new Json.Numeral(value.text(), value.position())))
         : value.written().equals(other.written());

@@ -4,6 +4,7 @@ import dev.lockstep.catalog.Nearest;
 import dev.lockstep.formats.internal.Json;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.internal.Integers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,12 @@ import java.util.regex.Pattern;
  */
 final class JsonValues {
 
-  private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,9}");
+  /**
+   * A number as JSON writes it, except for one such as 1.000, whose point may separate thousands.
+   */
+  private static final Pattern PLAIN_NUMBER =
+      Pattern.compile(
+          "(?!-?[1-9]\\d{0,2}\\.000$)-?(?:0|[1-9]\\d*+)(?:\\.\\d++)?(?:[eE][-+]?\\d++)?");
 
   private static final Pattern NUMBER =
       Pattern.compile(
@@ -125,7 +131,8 @@ final class JsonValues {
     try {
       return new LoggedValue.Whole(Integer.parseInt(text));
     } catch (NumberFormatException e) {
-      throw noInteger(number, what);
+      return new LoggedValue.Whole(
+          Integers.exactInt(text).orElseThrow(() -> noInteger(number, what)));
     }
   }
 
@@ -162,7 +169,7 @@ final class JsonValues {
     if (text.equals("null")) {
       return new LoggedValue.Nothing();
     }
-    if (INTEGER.matcher(text).matches()) {
+    if (isPlainNumber(text)) {
       return whole(value, what);
     }
     if (text.startsWith("[") || text.startsWith("{")) {
@@ -173,6 +180,13 @@ final class JsonValues {
               + " say \"string\"");
     }
     throw noInteger(value, what);
+  }
+
+  /**
+   * Returns whether {@code text}, from a format without types, has only one reading as a number.
+   */
+  static boolean isPlainNumber(String text) {
+    return PLAIN_NUMBER.matcher(text).matches();
   }
 
   private boolean mayBeString(String text) {
@@ -206,6 +220,9 @@ final class JsonValues {
     Optional<String> text = value.written();
     if (text.isEmpty()) {
       throw mustBe(value, "\"" + what + "\" must be a string or a number");
+    }
+    if (value instanceof Json.Numeral && text.get().indexOf('.') >= 0) {
+      return value.integer().map(String::valueOf).orElse(text.get());
     }
     return checked(text.get(), value);
   }

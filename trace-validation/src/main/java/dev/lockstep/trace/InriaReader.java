@@ -1,5 +1,6 @@
 package dev.lockstep.trace;
 
+import dev.lockstep.trace.internal.Integers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -260,11 +261,9 @@ public final class InriaReader implements TraceSource {
       return json.value(field);
     }
     String number = json.number(field);
-    try {
-      return new LoggedValue.Whole(Integer.parseInt(number));
-    } catch (NumberFormatException e) {
-      return new LoggedValue.Text(number);
-    }
+    return Integers.exactInt(number)
+        .<LoggedValue>map(LoggedValue.Whole::new)
+        .orElse(new LoggedValue.Text(number));
   }
 
   @Override

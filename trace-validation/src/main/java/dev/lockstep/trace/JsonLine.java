@@ -11,6 +11,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import dev.lockstep.catalog.Nearest;
+import dev.lockstep.trace.internal.Integers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,6 +167,7 @@ public final class JsonLine implements AutoCloseable {
     String text =
         switch (token()) {
           case VALUE_STRING, VALUE_NUMBER_INT -> textOfToken();
+          case VALUE_NUMBER_FLOAT -> Long.toString(exact(what));
           case VALUE_TRUE -> "TRUE";
           case VALUE_FALSE -> "FALSE";
           default -> throw unexpected(what, "a string or a number");
@@ -176,6 +178,11 @@ public final class JsonLine implements AutoCloseable {
 
   /** Reads an integer of 64 bits. */
   public long integer(String what) throws TraceException {
+    if (token() == JsonToken.VALUE_NUMBER_FLOAT) {
+      long value = exact(what);
+      advance();
+      return value;
+    }
     if (token() != JsonToken.VALUE_NUMBER_INT) {
       throw unexpected(what, "an integer");
     }
@@ -212,13 +219,7 @@ public final class JsonLine implements AutoCloseable {
       case VALUE_FALSE -> value = new LoggedValue.Truth(false);
       case VALUE_NULL -> value = new LoggedValue.Nothing();
       case VALUE_NUMBER_INT -> value = whole(what);
-      case VALUE_NUMBER_FLOAT ->
-          throw fail(
-              "\""
-                  + Nearest.shortened(what)
-                  + "\" has a number with a fraction or an exponent; TLC has integers only: log an"
-                  + " integer or a string",
-              null);
+      case VALUE_NUMBER_FLOAT -> value = wholeWithFraction(what);
       default -> throw unexpected(what, "a value");
     }
     advance();
@@ -313,6 +314,26 @@ public final class JsonLine implements AutoCloseable {
       throw tooLarge(what, e);
     }
     throw tooLarge(what, null);
+  }
+
+  private long exact(String what) throws TraceException {
+    Optional<Long> value = Integers.exact(textOfToken());
+    if (value.isEmpty()) {
+      throw unexpected(what, "an integer");
+    }
+    return value.get();
+  }
+
+  private LoggedValue wholeWithFraction(String what) throws TraceException {
+    String written = textOfToken();
+    return new LoggedValue.Whole(
+        Integers.exactInt(written)
+            .orElseThrow(
+                () ->
+                    fail(
+                        "\"%s\" has the number %s, which is no integer of TLC's 32 bits; log an integer or a string"
+                            .formatted(Nearest.shortened(what), Nearest.shortened(written)),
+                        null)));
   }
 
   private TraceException tooLarge(String what, @Nullable IOException cause) {

@@ -24,6 +24,7 @@ import java.util.function.BooleanSupplier;
 public final class LineReader implements Closeable {
 
   private static final int BUFFER_BYTES = 1 << 16;
+  private static final int MAX_PEEK_BYTES = 256;
   private static final char BAD_BYTE = '\udcff';
 
   private final String name;
@@ -92,6 +93,17 @@ public final class LineReader implements Closeable {
   public LineReader rotated(BooleanSupplier nextFile) {
     goesOn = nextFile;
     return this;
+  }
+
+  /**
+   * Returns the first characters of a text of which nothing was read yet, without consuming them.
+   */
+  public String peek() throws TraceException {
+    if (!begun) {
+      fill();
+    }
+    return new String(
+        buffer, position, Math.min(limit - position, MAX_PEEK_BYTES), StandardCharsets.UTF_8);
   }
 
   /** Returns the longest line that is read. */

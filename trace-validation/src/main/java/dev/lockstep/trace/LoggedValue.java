@@ -1,5 +1,6 @@
 package dev.lockstep.trace;
 
+import dev.lockstep.trace.internal.KeyText;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -171,7 +172,8 @@ public sealed interface LoggedValue {
               && function.mappings().entrySet().stream()
                   .allMatch(
                       mapping ->
-                          fieldMatches(logged, keyText(mapping.getKey()), mapping.getValue()));
+                          fieldMatches(
+                              logged, loggedKey(logged, mapping.getKey()), mapping.getValue()));
       case TlaValue.SequenceOf sequence -> {
         if (logged.size() != sequence.elements().size()) {
           yield false;
@@ -186,6 +188,12 @@ public sealed interface LoggedValue {
       }
       default -> false;
     };
+  }
+
+  /** A compound argument that was read from ITF is in a normal form, and not in TLA+ syntax. */
+  private static String loggedKey(SortedMap<String, LoggedValue> logged, TlaValue key) {
+    String text = keyText(key);
+    return isCompoundKey(text) && !logged.containsKey(text) ? KeyText.of(key) : text;
   }
 
   private static boolean fieldMatches(

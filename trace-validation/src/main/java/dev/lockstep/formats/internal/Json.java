@@ -2,7 +2,7 @@ package dev.lockstep.formats.internal;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.trace.LoggedValue;
-import java.math.BigDecimal;
+import dev.lockstep.trace.internal.Integers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,13 +109,7 @@ public sealed interface Json {
    * Returns the integer of 64 bits that this is written for: {@code 1}, {@code "1"}, {@code 1.0}.
    */
   default Optional<Long> integer() {
-    // No such integer needs more characters, and BigDecimal takes quadratic time.
-    Optional<String> text = written().filter(written -> written.length() <= 100);
-    try {
-      return text.map(written -> new BigDecimal(written.strip()).longValueExact());
-    } catch (NumberFormatException | ArithmeticException e) {
-      return Optional.empty();
-    }
+    return written().map(String::strip).flatMap(Integers::exact);
   }
 
   /** Says whether this is {@code null}. */

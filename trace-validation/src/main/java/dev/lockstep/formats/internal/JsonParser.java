@@ -45,12 +45,19 @@ final class JsonParser {
   private int lineBreaks;
   private int lineStart;
   private int values;
+  private int maxValues = MAX_VALUES;
 
   /** Starts at the index {@code from} of {@code line}, whose text may have line breaks. */
   JsonParser(Line line, int from) {
     this.line = line;
     this.text = line.text();
     this.at = from;
+  }
+
+  /** Lifts the limit on the number of values, for a text that is a whole run. */
+  JsonParser withoutLimit() {
+    maxValues = Integer.MAX_VALUE;
+    return this;
   }
 
   /** Returns the index behind what was read. */
@@ -115,7 +122,7 @@ final class JsonParser {
   private Optional<Json> object(int depth, Position position) throws Broken {
     Json.Fields fields = Json.Fields.empty(position);
     for (boolean more = opens('}'); more; more = goesOn('}')) {
-      if (values > MAX_VALUES) {
+      if (values > maxValues) {
         return Optional.empty();
       }
       if (peek() != '"') {
@@ -136,7 +143,7 @@ final class JsonParser {
   private Optional<Json> array(int depth, Position position) throws Broken {
     List<Json> items = new ArrayList<>();
     for (boolean more = opens(']'); more; more = goesOn(']')) {
-      if (values > MAX_VALUES) {
+      if (values > maxValues) {
         return Optional.empty();
       }
       items.add(value(depth + 1));

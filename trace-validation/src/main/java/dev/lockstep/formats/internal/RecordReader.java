@@ -75,6 +75,9 @@ public final class RecordReader {
   }
 
   private void split(LogRecord batch, Collection<LogRecord> into) throws TraceException {
+    if (Itf.isTrace(batch.fields())) {
+      Itf.decodeStates(batch.fields(), reading.notes());
+    }
     boolean isOtlp = otlp.isPresent() && otlp.get().isBatch(batch);
     for (LogRecord record : isOtlp ? otlp.get().records(batch) : List.of(batch)) {
       reading.shape().apply(record.fields());

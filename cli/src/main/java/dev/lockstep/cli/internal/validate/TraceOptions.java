@@ -6,6 +6,7 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.UsageHints;
 import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.mapping.ItfReader;
 import dev.lockstep.mapping.Mapping;
 import dev.lockstep.search.Hidden;
 import dev.lockstep.search.SearchOptions;
@@ -19,6 +20,7 @@ import dev.lockstep.trace.TraceReader;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.trace.internal.LogTail;
 import dev.lockstep.validation.RunSpecs;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +45,8 @@ final class TraceOptions {
     INRIA,
     /** The traces of etcd's raft library. */
     ETCD,
+    /** The Informal Trace Format of Apalache and Quint. */
+    ITF,
     /** Any other log, by the layout in a mapping file, which also says if it is no JSON. */
     JSON
   }
@@ -60,9 +64,10 @@ final class TraceOptions {
 
   @Option(
       names = "--input-format",
-      paramLabel = "lockstep|inria|etcd|json",
+      paramLabel = "lockstep|inria|etcd|itf|json",
       description =
           "The format of the logs (default: json if the mapping has a layout, otherwise lockstep)."
+              + " An ITF trace is recognized by its beginning."
               + " A layout also reads logfmt, CSV, lines of text, and the logs of Docker,"
               + " Kubernetes and OpenTelemetry. --format inria is a short form of --input-format"
               + " inria.")
@@ -257,9 +262,23 @@ final class TraceOptions {
   private TraceSource read(LineReader all, Mapping names) throws TraceException {
     LineReader lines = onlyEvents ? all.onlyObjects() : all;
     return switch (inputFormat) {
-      case LOCKSTEP -> names.hasLayout() ? names.open(lines) : TraceReader.of(lines);
+      case LOCKSTEP -> names.hasLayout() ? names.open(lines) : withoutLayout(lines);
+      case ITF -> names.hasLayout() ? names.open(lines) : ItfReader.of(lines);
       case INRIA -> InriaReader.of(lines);
       case ETCD, JSON -> names.open(lines);
     };
+  }
+
+  private static TraceSource withoutLayout(LineReader lines) throws TraceException {
+    try {
+      return ItfReader.recognizes(lines) ? ItfReader.of(lines) : TraceReader.of(lines);
+    } catch (TraceException e) {
+      try {
+        lines.close();
+      } catch (IOException closing) {
+        e.addSuppressed(closing);
+      }
+      throw e;
+    }
   }
 }

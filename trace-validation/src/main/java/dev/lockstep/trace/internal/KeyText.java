@@ -1,0 +1,69 @@
+package dev.lockstep.trace.internal;
+
+import dev.lockstep.value.TlaValue;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Writes an argument of a function in a normal form that can be derived from ITF alone. Unlike the
+ * syntax of TLA+, it does not depend on which strings are model values, or on TLC's order of
+ * values.
+ */
+public final class KeyText {
+
+  private KeyText() {}
+
+  /** Returns the normal form of {@code value}. */
+  public static String of(TlaValue value) {
+    return switch (value) {
+      case TlaValue.ModelValue model -> new TlaValue.Str(model.name()).toString();
+      case TlaValue.SetOf set -> set(set.elements().stream().map(KeyText::of).toList());
+      case TlaValue.SequenceOf sequence ->
+          sequence(sequence.elements().stream().map(KeyText::of).toList());
+      case TlaValue.RecordOf record -> {
+        Map<String, String> pairs = new HashMap<>();
+        record.fields().forEach((name, field) -> pairs.put(string(name), of(field)));
+        yield function(pairs);
+      }
+      case TlaValue.FunctionOf function -> {
+        Map<String, String> pairs = new HashMap<>();
+        function.mappings().forEach((key, image) -> pairs.put(of(key), of(image)));
+        yield function(pairs);
+      }
+      default -> value.toString();
+    };
+  }
+
+  /** Returns the normal form of a string or a model value. */
+  public static String string(String text) {
+    return new TlaValue.Str(text).toString();
+  }
+
+  /** Returns the normal form of a set, given those of its elements. */
+  public static String set(List<String> elements) {
+    return "{" + String.join(", ", new TreeSet<>(elements)) + "}";
+  }
+
+  /** Returns the normal form of a sequence, given those of its elements. */
+  public static String sequence(List<String> elements) {
+    return "<<" + String.join(", ", elements) + ">>";
+  }
+
+  /** Returns the normal form of a function or a record, given those of its arguments and values. */
+  public static String function(Map<String, String> pairs) {
+    List<String> positions =
+        IntStream.rangeClosed(1, pairs.size()).mapToObj(Integer::toString).toList();
+    if (pairs.keySet().containsAll(positions)) {
+      return sequence(positions.stream().map(pairs::get).toList());
+    }
+    return new TreeMap<>(pairs)
+        .entrySet().stream()
+            .map(pair -> pair.getKey() + " :> " + pair.getValue())
+            .collect(Collectors.joining(" @@ ", "(", ")"));
+  }
+}
