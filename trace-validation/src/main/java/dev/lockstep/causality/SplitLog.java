@@ -4,6 +4,8 @@ import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
+import dev.lockstep.trace.internal.Doubt;
+import dev.lockstep.trace.internal.GuessingSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -16,7 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /** The events of one node in a log of several. */
-final class SplitLog implements TraceSource {
+final class SplitLog implements TraceSource, GuessingSource {
 
   private final TraceSource whole;
   private final Iterator<TraceEvent> events;
@@ -103,6 +105,11 @@ final class SplitLog implements TraceSource {
   @Override
   public SortedSet<String> missingFields() {
     return whole.missingFields();
+  }
+
+  @Override
+  public Optional<Doubt> doubt() {
+    return GuessingSource.doubtOf(whole);
   }
 
   @Override

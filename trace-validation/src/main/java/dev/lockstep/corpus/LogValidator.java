@@ -102,7 +102,9 @@ public final class LogValidator {
         Spec spec = prepare(header.get(), name, names);
         boolean more;
         try {
-          Validation validation = validate(spec, mapped, header.get());
+          Validation found = validate(spec, mapped, header.get());
+int current = number;
+Validation validation = SecondReading.confirm(spec, found, List.of(mapped), List.of(log), again -> mapping.apply(again, () -> names[0]), again -> validateAgain(spec, new MergedRuns(again, Order.AUTO, false), current));
           RunReport run =
               new RunReport(number, header.get(), validation, specs.warnings(header.get(), spec));
           more = listener.goesOn(run);
@@ -177,7 +179,8 @@ public final class LogValidator {
         try {
           MissingCauses causes = new MissingCauses(header.get(), sources);
           Validation found = validator(spec).validate(runs.logs(), header.get(), runs::schedule);
-          Validation validation = causes.judge(found, runs.order());
+          int current = number;
+Validation validation = SecondReading.confirm(spec, causes.judge(found, runs.order()), mapped, logs.values(), again -> mapping.apply(again, () -> names[0]), again -> validateAgain(spec, new MergedRuns(again, order, byNode), current));
           List<String> warnings = new ArrayList<>(specs.warnings(header.get(), spec));
           warnings.addAll(runs.warnings());
           RunReport run =
@@ -262,6 +265,18 @@ public final class LogValidator {
     return coverage.isPresent()
         ? coverage.get().validate(spec, options, source, header)
         : validator(spec).validate(source, header);
+  }
+
+  /** Validates the run with this number, counted from 1, of logs that were just opened. */
+  private Optional<Validation> validateAgain(Spec spec, MergedRuns runs, int number)
+      throws TraceException, SpecException {
+    Optional<TraceHeader> header = runs.nextRun();
+    for (int skipped = 1; skipped < number && header.isPresent(); skipped++) {
+      header = runs.nextRun();
+    }
+    return header.isEmpty()
+        ? Optional.empty()
+        : Optional.of(validator(spec).validate(runs.logs(), header.get(), runs::schedule));
   }
 
   private Validator validator(Spec spec) throws SpecException {

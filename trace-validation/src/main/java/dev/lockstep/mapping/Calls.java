@@ -62,6 +62,7 @@ final class Calls {
     if (logged.isPresent()) {
       List<LoggedValue> listed = new ArrayList<>();
       for (LoggedValue value : logged.get()) {
+        noteNull(value, action);
         listed.add(translator.values().argument(value, fields.origin()));
       }
       return LoggedCall.of(action, listed);
@@ -78,6 +79,9 @@ final class Calls {
     }
     if (!any && !parameters.isEmpty()) {
       translator.lackedArguments();
+      if (fields instanceof EventFields) {
+        translator.anyValue("the arguments of " + action + " are missing", fields.origin());
+      }
     }
     return any ? LoggedCall.of(action, arguments) : LoggedCall.of(action);
   }
@@ -95,6 +99,8 @@ final class Calls {
       if (value.isAny() && filling.lacking().isPresent()) {
         translator.anyValue(
             "\"" + filling.lacking().get() + "\", " + what + ", is missing", fields.origin());
+      } else if (filling.lacking().isPresent()) {
+        filling.noteLacking();
       }
       if (at >= 0 && value instanceof ValuePattern.Is known) {
         arguments.set(at, known.value());
@@ -123,10 +129,19 @@ final class Calls {
     for (int index = 0; index < given.size(); index++) {
       int at = given.get(index).map(word -> parameters.indexOf(word.text())).orElse(-1);
       if (at >= 0) {
+        noteNull(logged.get(index), call.action().text());
         arguments.set(at, translator.values().argument(logged.get(index), fields.origin()));
       }
     }
     return arguments;
+  }
+
+  private void noteNull(LoggedValue argument, String action) throws TraceException {
+    // The name goes into a note, so it must be one of the spec's, which are few.
+    if (argument instanceof LoggedValue.Nothing
+        && translator.spec().actions().containsKey(action)) {
+      translator.anyValue("an argument of " + action + " is null", fields.origin());
+    }
   }
 
   private static List<LoggedValue> unknown(List<String> parameters) {

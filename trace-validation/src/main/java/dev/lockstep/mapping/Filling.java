@@ -49,6 +49,17 @@ final class Filling {
     return lacking;
   }
 
+  /** Counts the field that the event lacks, if there is one, as an omission. */
+  void noteLacking() {
+    lacking.ifPresent(
+        field ->
+            translator
+                .notes()
+                .add(
+                    "\"" + field + "\", for " + what + ", is missing, so any value is accepted",
+                    fields.origin().line()));
+  }
+
   /** Returns an argument of an action: a field that is null was not logged, whatever nil is. */
   ValuePattern argument(Template template) throws TraceException {
     boolean isNull =

@@ -4,9 +4,12 @@ import dev.lockstep.catalog.Nearest;
 import dev.lockstep.formats.internal.Json;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.internal.Doubt;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +18,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Joins the answers of one name to their requests, in one run of one log. */
 final class Join {
@@ -25,13 +30,30 @@ final class Join {
     Optional<Meaning> of(LoggedFields joined) throws TraceException;
   }
 
+  /** A request with the key of an answer, and that answer with the fields of this request. */
+  private record Candidate(Requests.Request request, LoggedFields joined) {}
+
+  /** Beyond this number, the first doubt stays open for good, so that memory is bounded. */
+  private static final int MAX_DOUBTS = 10_000;
+
   private final JoinRule rule;
+  private final List<Condition> links;
+  private final List<FieldPath> linkFields;
   private final Translator translator;
   private final Requests requests = new Requests();
   private final Map<String, Integer> restarts = new HashMap<>();
 
+  /**
+   * For unanswered requests, the first answer that may be theirs but was joined to an earlier one.
+   */
+  private final IdentityHashMap<Requests.Request, Doubt> passedOver = new IdentityHashMap<>();
+
+  private Optional<Doubt> lasting = Optional.empty();
+
   Join(JoinRule rule, Translator translator) {
     this.rule = rule;
+    this.links = rule.links();
+    this.linkFields = rule.linkFields();
     this.translator = translator;
   }
 
@@ -65,17 +87,116 @@ final class Join {
     Optional<String> key = key(rule.key().values(), answer);
     List<Requests.Request> possible = key.map(requests::withKey).orElse(List.of());
     if (possible.isEmpty()) {
-      return translation.of(
-          joined(
-              answer,
-              status(key.filter(requests::isForgotten).isPresent(), false),
-              () -> {
-                throw answer.inconclusive(whyNoRequest(key));
-              }));
+      return withoutRequest(
+          answer,
+          key.filter(requests::isForgotten).isPresent(),
+          () -> whyNoRequest(key),
+          translation);
     }
+    List<Candidate> all = new ArrayList<>();
+    for (Requests.Request request : possible) {
+      Json fields = fields(request);
+      boolean restarted = restarts.getOrDefault(request.sender(), 0) > request.restarts();
+      all.add(new Candidate(request, joined(answer, status(true, restarted), () -> fields)));
+    }
+    List<Candidate> preferred = narrowed(all, rule.prefer());
+    Optional<Meaning> meaning = common(answer, key.orElseThrow(), preferred, translation);
+    if (links.isEmpty()) {
+      return meaning;
+    }
+    String link = key(linkFields, answer).orElse("");
+    List<Candidate> linked = narrowed(preferred, links);
+    if (meaning.isPresent()
+        && linked.stream()
+            .allMatch(
+                one ->
+                    requests
+                        .answer(one.request())
+                        .filter(earlier -> !earlier.equals(link))
+                        .isPresent())) {
+      return withoutRequest(
+          answer,
+          true,
+          () ->
+              "the event "
+                  + described(key.get())
+                  + " was already answered with another value of "
+                  + linkFields
+                  + ", so its id may have been used again, and the request that this line answers"
+                  + " may be missing or another one",
+          translation);
+    }
+    for (Candidate later : all.subList(all.indexOf(preferred.getLast()) + 1, all.size())) {
+      if (requests.answer(later.request()).isEmpty() && differs(meaning, later, translation)) {
+        passOver(later.request(), answer, key.get());
+      }
+    }
+    if (linked.size() == 1) {
+      meaning.ifPresent(step -> requests.answered(linked.getFirst().request(), link));
+      passedOver.remove(linked.getFirst().request());
+    }
+    return meaning;
+  }
+
+  /** Returns the first answer that may belong to a later request which has no answer of its own. */
+  Optional<Doubt> doubt() {
+    return Stream.concat(lasting.stream(), passedOver.values().stream())
+        .min(Comparator.comparingInt(doubt -> doubt.origin().line()));
+  }
+
+  private void passOver(Requests.Request request, LoggedFields answer, String key) {
+    passedOver.putIfAbsent(
+        request,
+        new Doubt(
+            answer.origin(),
+            "this line may answer an earlier event "
+                + described(key)
+                + ", or the latest one, which has no other answer"));
+    if (passedOver.size() > MAX_DOUBTS) {
+      lasting = doubt();
+      passedOver.clear();
+    }
+  }
+
+  /**
+   * Returns whether the answer would mean something else, or nothing, with the request {@code
+   * other}.
+   */
+  private static boolean differs(
+      Optional<Meaning> meaning, Candidate other, Translation translation) throws TraceException {
+    try {
+      return !translation.of(other.joined()).equals(meaning);
+    } catch (TraceException e) {
+      if (!e.isInconclusive()) {
+        throw e;
+      }
+      return true;
+    }
+  }
+
+  /**
+   * Translates an answer whose request is not known. The run ends if a field of the request is
+   * needed.
+   */
+  private Optional<Meaning> withoutRequest(
+      LoggedFields answer, boolean found, Supplier<String> reason, Translation translation)
+      throws TraceException {
+    return translation.of(
+        joined(
+            answer,
+            status(found, false),
+            () -> {
+              throw answer.inconclusive(reason.get());
+            }));
+  }
+
+  /** Returns the meaning that the answer has with all of {@code candidates}. */
+  private Optional<Meaning> common(
+      LoggedFields answer, String key, List<Candidate> candidates, Translation translation)
+      throws TraceException {
     Set<Optional<Meaning>> meanings = new LinkedHashSet<>();
-    for (LoggedFields joined : preferred(answer, possible)) {
-      meanings.add(translation.of(joined));
+    for (Candidate candidate : candidates) {
+      meanings.add(translation.of(candidate.joined()));
     }
     if (meanings.size() == 1) {
       return meanings.iterator().next();
@@ -88,24 +209,20 @@ final class Join {
     }
     throw answer.inconclusive(
         "several events "
-            + described(key.orElseThrow())
+            + described(key)
             + " came before, and it matters which of them this line answers");
   }
 
-  private List<LoggedFields> preferred(LoggedFields answer, List<Requests.Request> possible)
+  /** Returns the candidates for which {@code conditions} hold, or all if they hold for none. */
+  private List<Candidate> narrowed(List<Candidate> all, List<Condition> conditions)
       throws TraceException {
-    List<LoggedFields> all = new ArrayList<>();
-    List<LoggedFields> preferred = new ArrayList<>();
-    for (Requests.Request request : possible) {
-      Json fields = fields(request);
-      boolean restarted = restarts.getOrDefault(request.sender(), 0) > request.restarts();
-      LoggedFields joined = joined(answer, status(true, restarted), () -> fields);
-      all.add(joined);
-      if (translator.applies(rule.prefer(), joined)) {
-        preferred.add(joined);
+    List<Candidate> fitting = new ArrayList<>();
+    for (Candidate candidate : all) {
+      if (translator.applies(conditions, candidate.joined())) {
+        fitting.add(candidate);
       }
     }
-    return preferred.isEmpty() ? all : preferred;
+    return fitting.isEmpty() ? all : fitting;
   }
 
   private Json fields(Requests.Request request) {

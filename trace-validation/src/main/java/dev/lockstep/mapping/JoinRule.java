@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * How the answers of one name find their requests.
@@ -94,6 +95,33 @@ record JoinRule(
       throws TraceException {
     json.object(
         "key", name -> key.put(MappingFile.parsedPath(json, name), MappingFile.path(json, name)));
+  }
+
+  /**
+   * Returns the conditions of {@link #prefer} that compare a field of the request with one of the
+   * answer.
+   */
+  List<Condition> links() {
+    return prefer.stream()
+        .filter(
+            link -> fieldsOf(link).anyMatch(this::gives) && !fieldsOf(link).allMatch(this::gives))
+        .toList();
+  }
+
+  /** Returns the fields of the answer that the {@link #links} compare. */
+  List<FieldPath> linkFields() {
+    return links().stream().flatMap(JoinRule::fieldsOf).filter(path -> !gives(path)).toList();
+  }
+
+  private static Stream<FieldPath> fieldsOf(Condition condition) {
+    return Stream.concat(
+        Stream.of(condition.path()),
+        condition.oneOf().stream()
+            .flatMap(
+                value ->
+                    value instanceof Reference.Field field
+                        ? Stream.of(field.path())
+                        : Stream.empty()));
   }
 
   /** Says whether {@code path} is what the join itself knows, with or without a request. */

@@ -4,6 +4,7 @@ import dev.lockstep.catalog.Nearest;
 import dev.lockstep.formats.internal.FieldType;
 import dev.lockstep.formats.internal.Format;
 import dev.lockstep.formats.internal.Shape;
+import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
  * @param runs which lines start a run; if none do, the file is one run
  * @param format how the log is written
  * @param types what fields are, however they are written
+ * @param defaults what absent fields stand for
  * @param unnamed what a line without a name is, if the mapping says so
  * @param oneOfBatch whether the other elements of an array that the name is in are no events
  * @param preset whether it is built in, so that a log may lack some of its fields
@@ -36,6 +38,7 @@ record Layout(
     Optional<Runs> runs,
     Format format,
     List<Typed> types,
+    List<Default> defaults,
     Optional<UnnamedLines.Rule> unnamed,
     boolean oneOfBatch,
     boolean preset) {
@@ -55,6 +58,9 @@ record Layout(
   /** The type of a field, whose path stands in the mapping file as {@code word}. */
   record Typed(FieldPath field, Word word, FieldType type) {}
 
+  /** The value of an absent field, whose path stands in the mapping file as {@code word}. */
+  record Default(FieldPath field, Word word, LoggedValue value) {}
+
   Layout {
     where = List.copyOf(where);
     at = Collections.unmodifiableSortedMap(new TreeMap<>(at));
@@ -63,7 +69,8 @@ record Layout(
   }
 
   Layout asPreset() {
-    return new Layout(where, at, arguments, state, runs, format, types, unnamed, oneOfBatch, true);
+    return new Layout(
+        where, at, arguments, state, runs, format, types, defaults, unnamed, oneOfBatch, true);
   }
 
   boolean hasState() {
@@ -126,36 +133,57 @@ record Layout(
           });
     }
     Map<List<String>, FieldType> byPath = new LinkedHashMap<>();
-    types.forEach(typed -> byPath.put(typedField(typed).keys(), typed.type()));
+    types.forEach(typed -> byPath.put(field(typed.field(), typed.word()).keys(), typed.type()));
     return new Shape(
         anchors.stream().map(FieldPath::keys).toList(),
         paths(translator).stream().map(FieldPath::keys).toList(),
         byPath);
   }
 
-  private FieldPath typedField(Typed typed) {
+  /** Returns where the field is that {@code types} or {@code defaults} names as {@code word}. */
+  FieldPath field(FieldPath path, Word word) {
     FieldPath node = at.get("node");
-    return node != null && typed.word().text().equals(Reference.NODE)
-        ? node
-        : resolve(typed.field());
+    return node != null && word.text().equals(Reference.NODE) ? node : resolve(path);
   }
 
-  /** Checks that every type is of a field that is used, since a slip would go unnoticed. */
-  void checkTypes(String file, Translator translator) throws TraceException {
+  /** Returns the fields that decide whether a line is an event or starts a run. */
+  List<FieldPath> selectingFields() {
+    List<FieldPath> fields = new ArrayList<>();
+    Optional.ofNullable(at.get("name")).ifPresent(fields::add);
+    where.forEach(condition -> fields.add(condition.path()));
+    runs.ifPresent(
+        starts -> {
+          starts.where().forEach(condition -> fields.add(condition.path()));
+          fields.addAll(starts.constants().values());
+        });
+    return fields;
+  }
+
+  /**
+   * Checks that every type and default is of a field that is used, since a slip would go unnoticed.
+   */
+  void checkFields(String file, Translator translator) throws TraceException {
     List<FieldPath> paths = paths(translator);
     for (Typed typed : types) {
-      if (paths.stream().noneMatch(typedField(typed)::overlaps)) {
-        Word word = typed.word();
-        throw new TraceException(
-            file,
-            word.line(),
-            word.column(),
-            "the mapping uses no field "
-                + Nearest.shortened(word.text())
-                + Nearest.hint(
-                    word.text(), paths.stream().map(FieldPath::toString).distinct().toList()),
-            null);
-      }
+      checkUsed(typed.field(), typed.word(), paths, file);
+    }
+    for (Default given : defaults) {
+      checkUsed(given.field(), given.word(), paths, file);
+    }
+  }
+
+  private void checkUsed(FieldPath path, Word word, List<FieldPath> used, String file)
+      throws TraceException {
+    if (used.stream().noneMatch(field(path, word)::overlaps)) {
+      throw new TraceException(
+          file,
+          word.line(),
+          word.column(),
+          "the mapping uses no field "
+              + Nearest.shortened(word.text())
+              + Nearest.hint(
+                  word.text(), used.stream().map(FieldPath::toString).distinct().toList()),
+          null);
     }
   }
 

@@ -24,6 +24,7 @@ final class LayoutFile {
   private Optional<Layout.Runs> runs = Optional.empty();
   private Format format = Format.UNKNOWN;
   private final List<Layout.Typed> types = new ArrayList<>();
+  private final List<Layout.Default> defaults = new ArrayList<>();
   private Optional<UnnamedLines.Rule> unnamed = Optional.empty();
   private boolean oneOfBatch;
 
@@ -46,6 +47,7 @@ final class LayoutFile {
         file.runs,
         file.format,
         file.types,
+        file.defaults,
         file.unnamed,
         file.oneOfBatch,
         false);
@@ -57,6 +59,7 @@ final class LayoutFile {
       case "runs" -> runs = Optional.of(runs());
       case "format" -> format = new FormatFile(json).format();
       case "types" -> json.object(field, name -> types.add(typed(name)));
+      case "defaults" -> json.object(field, name -> defaults.add(defaultOf(name)));
       case "unnamed" ->
           unnamed = Optional.of(MappingFile.choice(json, field, UnnamedLines.Rule.values()));
       case "oneOfBatch" -> oneOfBatch = json.truth(field);
@@ -77,7 +80,8 @@ final class LayoutFile {
       default -> {
         if (!Layout.PARTS.contains(field)) {
           List<String> known = new ArrayList<>(Layout.PARTS);
-          known.addAll(List.of("where", "runs", "format", "types", "unnamed", "oneOfBatch"));
+          known.addAll(
+              List.of("where", "runs", "format", "types", "defaults", "unnamed", "oneOfBatch"));
           throw MappingFile.unknown(json, field, known);
         }
         at.put(field, MappingFile.path(json, field));
@@ -106,6 +110,11 @@ final class LayoutFile {
     } catch (IllegalArgumentException e) {
       throw json.failAtLast(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  private Layout.Default defaultOf(String name) throws TraceException {
+    Word word = new Word(name, json.lastLine(), json.lastColumn());
+    return new Layout.Default(MappingFile.parsedPath(json, name), word, json.value(name));
   }
 
   private Layout.Runs runs() throws TraceException {

@@ -1,5 +1,6 @@
 package dev.lockstep.mapping;
 
+import dev.lockstep.formats.internal.Guesses;
 import dev.lockstep.formats.internal.LogRecord;
 import dev.lockstep.formats.internal.RecordReader;
 import dev.lockstep.trace.Causality;
@@ -12,9 +13,12 @@ import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceReader;
 import dev.lockstep.trace.TraceSource;
+import dev.lockstep.trace.internal.Doubt;
+import dev.lockstep.trace.internal.GuessingSource;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +35,15 @@ import java.util.stream.Stream;
  * Reads a log that others write, by a {@link Layout}. A header of trace format v1 may stand before
  * a run; without any, and without lines that the layout says start a run, the file is one run.
  */
-final class LayoutSource implements TraceSource {
+final class LayoutSource implements TraceSource, GuessingSource {
+
+  /**
+   * A line that is an event.
+   *
+   * @param damage the damage in it, and in the lines between it and the event before
+   */
+  private record Entry(
+      LineFields line, List<Guesses.Damage> damage, Optional<Guesses.Unended> unended) {}
 
   private final LineReader lines;
   private final Layout layout;
@@ -42,8 +54,11 @@ final class LayoutSource implements TraceSource {
   private final UsedFields used;
   private final StateFields state;
   private final EventNames names;
+  private final Defaults defaults;
+  private final CutCheck cuts;
+  private final Guesses guesses;
   private Optional<TraceHeader> pendingRun = Optional.empty();
-  private final Deque<LineFields> pendingEvents = new ArrayDeque<>();
+  private final Deque<Entry> pendingEvents = new ArrayDeque<>();
   private final Set<String> loggedArguments = new HashSet<>();
   private boolean started;
   private boolean hadStep;
@@ -59,6 +74,9 @@ final class LayoutSource implements TraceSource {
     this.names = new EventNames(layout);
     this.state = new StateFields(layout, translator, values);
     this.unnamed = new UnnamedLines(layout, translator, used, names, state, lines.leavesOutText());
+    this.defaults = new Defaults(layout);
+    this.cuts = new CutCheck(layout, translator, used);
+    this.guesses = new Guesses(lines.name(), cuts::isComplete);
     FieldPath name = layout.oneOfBatch() ? null : layout.at().get("name");
     this.records =
         new RecordReader(
@@ -67,7 +85,8 @@ final class LayoutSource implements TraceSource {
             layout.shape(translator),
             name == null ? List.of() : name.keys(),
             this::isEvent,
-            translator.notes());
+            translator.notes(),
+            guesses);
   }
 
   /** Reads {@code lines} without translating anything. */
@@ -121,6 +140,29 @@ final class LayoutSource implements TraceSource {
   }
 
   @Override
+  public Optional<Doubt> doubt() {
+    return Stream.of(
+            guesses.doubt(), translator.uncertainJoin(), cuts.doubtful().map(LastLine::doubt))
+        .flatMap(Optional::stream)
+        .min(Comparator.comparingInt(doubt -> doubt.origin().line()));
+  }
+
+  @Override
+  public Optional<LastLine> lastLine() {
+    return cuts.doubtful();
+  }
+
+  @Override
+  public boolean isRegularFile() {
+    return lines.isRegularFile();
+  }
+
+  @Override
+  public void omitUncertainValue() {
+    guesses.omitUncertainValue();
+  }
+
+  @Override
   public Optional<String> whyNameless() {
     return names.problem(translator.hasActions());
   }
@@ -141,20 +183,24 @@ final class LayoutSource implements TraceSource {
     Optional<TraceHeader> header = nextHeader();
     if (header.isPresent()) {
       translator.beginRun();
+      guesses.beginRun(header.get().line());
       header = Optional.of(withConstants(header.get()));
     }
     Optional<Prologue> prologue = translator.prologue();
     if (header.isEmpty() || prologue.isEmpty()) {
       return header;
     }
-    List<LineFields> steps = new ArrayList<>();
+    List<Entry> steps = new ArrayList<>();
     while (prologue.get().goesOn()) {
-      LineFields line = advance().orElse(null);
-      if (line == null) {
+      Entry entry = advance().orElse(null);
+      if (entry == null) {
         break;
       }
-      if (!prologue.get().takes(line.text("name"), line.text("node"), line)) {
-        steps.add(line);
+      LineFields line = withDefaults(entry);
+      if (prologue.get().takes(line.text("name"), line.text("node"), line)) {
+        guesses.putBack(entry.damage());
+      } else {
+        steps.add(entry);
       }
     }
     steps.reversed().forEach(pendingEvents::addFirst);
@@ -163,14 +209,15 @@ final class LayoutSource implements TraceSource {
 
   private TraceHeader withConstants(TraceHeader header) throws TraceException {
     LoggedConstants constants = translator.constants(header);
-    List<LineFields> read = new ArrayList<>();
+    List<Entry> read = new ArrayList<>();
     while (constants.goesOn()) {
-      LineFields line = advance().orElse(null);
-      if (line == null) {
+      Entry entry = advance().orElse(null);
+      if (entry == null) {
         break;
       }
+      LineFields line = withDefaults(entry);
       constants.read(line.text("name").orElse(""), line);
-      read.add(line);
+      read.add(entry);
     }
     read.reversed().forEach(pendingEvents::addFirst);
     return constants.header(name());
@@ -184,12 +231,18 @@ final class LayoutSource implements TraceSource {
           break;
         }
       }
+      guesses.takeDamage();
       return takeRun();
     }
     started = true;
-    Optional<LineFields> first = advance();
+    Optional<Entry> first = advance();
     if (first.isEmpty()) {
       if (pendingRun.isEmpty()) {
+        List<Guesses.Damage> damage = guesses.takeDamage();
+        if (damage.stream().anyMatch(found -> found.event().isEmpty())) {
+          guesses.putBack(damage);
+          return Optional.of(header(1, new TreeMap<>()));
+        }
         throw new TraceException(name(), 0, 0, nothingFound(), null);
       }
       return takeRun();
@@ -197,6 +250,7 @@ final class LayoutSource implements TraceSource {
     if (layout.runs().isPresent()) {
       throw first
           .get()
+          .line()
           .fail(
               "this event is before the first line that starts a run, see \"runs\" in the mapping");
     }
@@ -232,7 +286,16 @@ final class LayoutSource implements TraceSource {
             : "a JSON object with " + names.field() + instead);
   }
 
+  /** Returns the line with all its defaults, unless a cut may have taken its fields away. */
+  private LineFields withDefaults(Entry entry) {
+    if (entry.unended().isEmpty()) {
+      defaults.addOthers(entry.line().line());
+    }
+    return entry.line();
+  }
+
   private LineFields fields(LogRecord record) {
+    defaults.addSelecting(record.fields());
     return new LineFields(
         new Origin(name(), record.line()), record.fields(), layout, translator, values);
   }
@@ -282,7 +345,7 @@ final class LayoutSource implements TraceSource {
   }
 
   /** Reads up to the next event or the start of the next run. */
-  private Optional<LineFields> advance() throws TraceException {
+  private Optional<Entry> advance() throws TraceException {
     if (!pendingEvents.isEmpty()) {
       return Optional.of(pendingEvents.remove());
     }
@@ -311,7 +374,8 @@ final class LayoutSource implements TraceSource {
       } else if (!Condition.all(layout.where(), fields.raw())) {
         notSelected++;
       } else if (fields.hasPart("name") || endsAtUnnamed() || unnamedSteps(fields).isPresent()) {
-        return Optional.of(fields);
+        return Optional.of(
+            new Entry(fields, guesses.takeDamage(), guesses.unended(record.get().line())));
       }
     }
     return Optional.empty();
@@ -367,15 +431,18 @@ final class LayoutSource implements TraceSource {
     }
     values.checkEarlier();
     while (true) {
-      Optional<LineFields> line = advance();
-      if (line.isEmpty()) {
+      Optional<Entry> entry = advance();
+      endAt(entry.map(Entry::damage).orElseGet(guesses::takeDamage));
+      if (entry.isEmpty()) {
+        translator.endRun();
         return Optional.empty();
       }
-      Optional<TraceEvent> event = event(line.get());
-      used.report(line.get().line(), translator);
+      LineFields line = entry.get().line();
+      Optional<TraceEvent> event = translate(entry.get());
+      used.report(line.line(), translator);
       for (Map.Entry<String, FieldPath> argument : layout.arguments().entrySet()) {
         if (!loggedArguments.contains(argument.getKey())
-            && line.get().line().at(argument.getValue().keys()).isPresent()) {
+            && line.line().at(argument.getValue().keys()).isPresent()) {
           loggedArguments.add(argument.getKey());
         }
       }
@@ -384,6 +451,25 @@ final class LayoutSource implements TraceSource {
         return event;
       }
     }
+  }
+
+  /** Ends the run as inconclusive at the first damage that may hide or change an event. */
+  private void endAt(List<Guesses.Damage> damage) throws TraceException {
+    for (Guesses.Damage found : damage) {
+      if (found.event().map(translator::isAction).orElse(true)) {
+        throw TraceException.inconclusive(new Origin(name(), found.line()), found.problem());
+      }
+    }
+  }
+
+  private Optional<TraceEvent> translate(Entry entry) throws TraceException {
+    if (entry.unended().isEmpty()) {
+      cuts.whole(entry.line());
+      return event(withDefaults(entry));
+    }
+    return guesses.omitsUncertainValue()
+        ? cuts.certainPart(entry.line(), this::event)
+        : cuts.asWritten(entry.line(), entry.unended().get(), defaults, this::event);
   }
 
   private Optional<TraceEvent> event(LineFields line) throws TraceException {

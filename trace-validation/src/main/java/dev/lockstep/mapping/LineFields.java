@@ -20,6 +20,7 @@ final class LineFields implements LoggedFields {
   private final Json.Fields line;
   private final Layout layout;
   private final Translator translator;
+  private boolean wasAbsenceUsed;
 
   LineFields(
       Origin origin, Json.Fields line, Layout layout, Translator translator, JsonValues values) {
@@ -56,11 +57,19 @@ final class LineFields implements LoggedFields {
 
   @Override
   public Optional<Json> written(Reference reference) throws TraceException {
-    return switch (reference) {
-      case Reference.Node ignored -> part("node");
-      case Reference.Field field -> written(field.path());
-      case Reference.Constant constant -> LoggedFields.super.written(constant);
-    };
+    Optional<Json> value =
+        switch (reference) {
+          case Reference.Node ignored -> part("node");
+          case Reference.Field field -> written(field.path());
+          case Reference.Constant constant -> LoggedFields.super.written(constant);
+        };
+    wasAbsenceUsed |= value.isEmpty();
+    return value;
+  }
+
+  /** Returns whether a condition, a join or a pattern has asked for a field that the line lacks. */
+  boolean wasAbsenceUsed() {
+    return wasAbsenceUsed;
   }
 
   private Optional<Json> written(FieldPath path) {
@@ -108,6 +117,7 @@ final class LineFields implements LoggedFields {
     if (named != null) {
       Optional<LoggedValue> value = find(named, named);
       if (value.isEmpty() && !layout.preset()) {
+        translator.countMissingField();
         translator.anyValue(
             "\"" + named + "\", the argument " + parameter + ", is missing", origin);
       } else if (value.orElse(null) instanceof LoggedValue.Nothing) {

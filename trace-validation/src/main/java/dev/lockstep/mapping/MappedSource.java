@@ -10,6 +10,8 @@ import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
+import dev.lockstep.trace.internal.Doubt;
+import dev.lockstep.trace.internal.GuessingSource;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,7 +26,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** A log in the words of the spec: another source with a {@link Mapping} applied. */
-final class MappedSource implements TraceSource {
+final class MappedSource implements TraceSource, GuessingSource {
 
   private final TraceSource source;
   private final Translator translator;
@@ -68,6 +70,11 @@ final class MappedSource implements TraceSource {
   public List<String> warnings() {
     return Stream.concat(source.warnings().stream(), translator.notes().warnings().stream())
         .toList();
+  }
+
+  @Override
+  public Optional<Doubt> doubt() {
+    return translator.uncertainJoin();
   }
 
   @Override
@@ -150,6 +157,7 @@ final class MappedSource implements TraceSource {
     while (true) {
       Optional<TraceEvent> event = advance();
       if (event.isEmpty()) {
+        translator.endRun();
         return event;
       }
       Optional<TraceEvent> translated = translate(event.get());

@@ -60,7 +60,7 @@ final class MappingFile {
       templates.checkNames(file);
     }
     if (parts.layout.isPresent()) {
-      parts.layout.get().checkTypes(file, new Translator(parts, () -> SpecNames.NONE));
+      parts.layout.get().checkFields(file, new Translator(parts, () -> SpecNames.NONE));
     }
     return parts;
   }

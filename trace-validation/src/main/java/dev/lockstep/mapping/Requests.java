@@ -1,8 +1,11 @@
 package dev.lockstep.mapping;
 
 import dev.lockstep.trace.LoggedValue;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
@@ -30,12 +33,26 @@ final class Requests {
 
   private final SequencedMap<String, List<Request>> byKey = new LinkedHashMap<>();
   private final ForgottenKeys forgotten = new ForgottenKeys();
+
+  /** For each request that was answered, the values by which its first answer was linked to it. */
+  private final IdentityHashMap<Request, String> answers = new IdentityHashMap<>();
+
   private int count;
   private long characters;
 
   void add(String key, Request request) {
     List<Request> earlier = withKey(key);
-    if (earlier.contains(request) || isForgotten(key)) {
+    int same = earlier.indexOf(request);
+    if (same >= 0) {
+      // A request that is sent again is the latest with its key, and awaits another answer.
+      List<Request> reordered = new ArrayList<>(earlier);
+      Request again = reordered.remove(same);
+      reordered.add(again);
+      answers.remove(again);
+      byKey.put(key, List.copyOf(reordered));
+      return;
+    }
+    if (isForgotten(key)) {
       return;
     }
     if (earlier.size() == MAX_OF_ONE_KEY) {
@@ -50,9 +67,22 @@ final class Requests {
     }
   }
 
-  /** Returns all different requests with this key, or none if it {@link #isForgotten}. */
+  /**
+   * Returns all different requests with this key, the latest last, or none if it {@link
+   * #isForgotten}.
+   */
   List<Request> withKey(String key) {
     return byKey.getOrDefault(key, List.of());
+  }
+
+  /** Notes an answer to {@code request}, which {@link #withKey} has returned. */
+  void answered(Request request, String link) {
+    answers.putIfAbsent(request, link);
+  }
+
+  /** Returns the link of the first answer to {@code request}, if it was answered. */
+  Optional<String> answer(Request request) {
+    return Optional.ofNullable(answers.get(request));
   }
 
   boolean isForgotten(String key) {
@@ -62,6 +92,7 @@ final class Requests {
   private void forget(String key) {
     for (Request request : withKey(key)) {
       count--;
+      answers.remove(request);
       characters -= characters(key, request);
     }
     byKey.remove(key);

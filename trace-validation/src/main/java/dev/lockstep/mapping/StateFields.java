@@ -22,8 +22,13 @@ final class StateFields {
   private final JsonValues values;
   private final Optional<FieldPath> object;
   private final List<FieldPath> byPath;
+  private final List<FieldPath> nested;
   private final Set<FieldPath> inObject = new HashSet<>();
   private final Set<FieldPath> besideObject = new HashSet<>();
+  private final Omissions omissions = new Omissions();
+
+  /** The compared fields that the current line has. */
+  private final Set<String> present = new HashSet<>();
 
   StateFields(Layout layout, Translator translator, JsonValues values) {
     this.layout = layout;
@@ -31,6 +36,8 @@ final class StateFields {
     this.values = values;
     this.object = Optional.ofNullable(layout.at().get("state"));
     this.byPath = layout.mappedByPath(translator);
+    this.nested =
+        translator.rules().mapped().stream().filter(path -> path.keys().size() > 1).toList();
   }
 
   /**
@@ -56,10 +63,18 @@ final class StateFields {
 
   /** Adds the values that {@code line} shows. */
   void observe(LineFields line, Observed observed) throws TraceException {
+    present.clear();
     if (object.isPresent()) {
       observeObject(line, object.get(), observed);
-      return;
+    } else {
+      observeFields(line, observed);
     }
+    if (!layout.preset()) {
+      omissions.add(line.origin().line(), present);
+    }
+  }
+
+  private void observeFields(LineFields line, Observed observed) throws TraceException {
     for (Map.Entry<String, FieldPath> field : layout.state().entrySet()) {
       Optional<Json> value = line.at(field.getValue(), field.getValue());
       if (value.isPresent()) {
@@ -75,6 +90,7 @@ final class StateFields {
         }
         Json wanted = wanted(value.get(), translator.rules().at(path), false, place.toString());
         observed.add(place, values.logged(wanted, path.toString()), true);
+        present.add(path.toString());
       }
     }
   }
@@ -107,9 +123,9 @@ final class StateFields {
     }
   }
 
-  /** Returns a sentence for each mapped field that lines had only outside of their state. */
+  /** Returns a sentence for each field that some lines lack, or had only outside of their state. */
   List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(omissions.warnings());
     for (FieldPath path : byPath) {
       if (besideObject.contains(path) && !inObject.contains(path)) {
         warnings.add(
@@ -130,6 +146,17 @@ final class StateFields {
     Optional<RuleTree> rules = translator.rules().inner(name);
     Json wanted = rules.isPresent() ? wanted(value, rules.get(), false, name) : value;
     observed.add(Place.of(name), values.logged(wanted, path), true);
+    // Only a whole variable is expected in every event: the keys of a part differ from node to
+    // node.
+    if (name.indexOf('/') < 0 || object.isEmpty()) {
+      present.add(path);
+    }
+    for (FieldPath inner : nested) {
+      if (inner.keys().getFirst().equals(name)
+          && value.at(inner.keys().subList(1, inner.keys().size())).isPresent()) {
+        present.add(path + "." + String.join(".", inner.keys().subList(1, inner.keys().size())));
+      }
+    }
   }
 
   /** Drops what is not mapped to any place, which may be anything. */

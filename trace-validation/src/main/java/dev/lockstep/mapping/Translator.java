@@ -12,8 +12,11 @@ import dev.lockstep.trace.TiedSteps;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.ValuePattern;
+import dev.lockstep.trace.internal.Doubt;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Translates the events of one log by a mapping, and counts what has no part in it. */
 final class Translator {
@@ -40,6 +44,7 @@ final class Translator {
   private final SortedSet<String> unmapped = new TreeSet<>();
   private final Notes notes = new Notes();
   private final SortedMap<String, Join> joins = new TreeMap<>();
+  private long missingFieldCount;
   private boolean hadStep;
   private boolean lacksNode;
   private boolean lacksArguments;
@@ -252,6 +257,7 @@ final class Translator {
 
   /** Keeps in mind that an event did not have what the mapping takes {@code what} from. */
   void lacks(Reference reference, String what) {
+    countMissingField();
     if (reference instanceof Reference.Field field) {
       lacking.putIfAbsent(field.path(), what);
     } else {
@@ -265,6 +271,35 @@ final class Translator {
    */
   void lackedArguments() {
     lacksArguments = true;
+  }
+
+  /** Counts a field that an event needed for an argument or a pattern, and did not have. */
+  void countMissingField() {
+    missingFieldCount++;
+  }
+
+  long missingFieldCount() {
+    return missingFieldCount;
+  }
+
+  /** Returns the texts that a value or the name of an event is known to be. */
+  Stream<String> knownTexts() {
+    return Stream.of(
+            spec().words().orElse(Set.of()),
+            spec().actions().keySet(),
+            parts.actions.keySet(),
+            parts.values.keySet(),
+            parts.variables.stream().flatMap(rule -> rule.values().keySet().stream()).toList())
+        .flatMap(Collection::stream);
+  }
+
+  /**
+   * Returns the first answer of this run that may belong to another request than it was joined to.
+   */
+  Optional<Doubt> uncertainJoin() {
+    return joins.values().stream()
+        .flatMap(join -> join.doubt().stream())
+        .min(Comparator.comparingInt(doubt -> doubt.origin().line()));
   }
 
   /** Ends the run for the reason {@code lack}, if the mapping accepts no missing field. */
@@ -299,6 +334,14 @@ final class Translator {
   void beginRun() {
     hadStep = false;
     parts.joins.forEach((answer, rule) -> joins.put(answer, new Join(rule, this)));
+  }
+
+  /** Ends a run. It is inconclusive if the request of an answer has remained uncertain. */
+  void endRun() throws TraceException {
+    Optional<Doubt> doubt = uncertainJoin();
+    if (doubt.isPresent()) {
+      throw TraceException.inconclusive(doubt.get().origin(), doubt.get().reason());
+    }
   }
 
   /** Returns what reads the constants that {@code header} lacks. */
@@ -388,6 +431,7 @@ final class Translator {
                 + " would count other elements; if it may be absent, tell such events apart with"
                 + " \"cases\"");
       }
+      filling.noteLacking();
       claims.add(new Claim(claimed.kind(), place, pattern));
     }
     TiedSteps tied = new TiedSteps(calls.of(rule.tied().calls()), rule.tied().max());

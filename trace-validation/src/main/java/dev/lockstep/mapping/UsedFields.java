@@ -39,6 +39,15 @@ final class UsedFields {
     return inner.keySet().containsAll(line.values().keySet());
   }
 
+  /** Returns how many of the fields at the top of {@code line} are used and not empty. */
+  int count(Json.Fields line) {
+    int count = 0;
+    for (Map.Entry<String, Json> field : line.values().entrySet()) {
+      count += inner.containsKey(field.getKey()) && !JsonValues.isNothing(field.getValue()) ? 1 : 0;
+    }
+    return count;
+  }
+
   void report(Json.Fields line, Translator translator) {
     report(line, List.of(), translator);
   }

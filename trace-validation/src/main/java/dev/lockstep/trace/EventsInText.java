@@ -108,6 +108,12 @@ final class EventsInText {
         .anyMatch(object -> isObject(object) && isEvent(object, test));
   }
 
+  /** Returns whether the first object in {@code line} is not closed. */
+  static boolean endsInsideObject(String line) {
+    int start = line.indexOf('{');
+    return start >= 0 && end(line, start) < 0;
+  }
+
   /** Returns where the object that starts at {@code start} has ended, or -1 if it does not. */
   private static int end(String line, int start) {
     int depth = 0;

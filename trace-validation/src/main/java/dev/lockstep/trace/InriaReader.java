@@ -94,9 +94,16 @@ public final class InriaReader implements TraceSource {
   @Override
   public Optional<TraceHeader> nextRun() throws TraceException {
     if (started) {
-      Optional<TraceEvent> skipped = nextEvent();
-      while (skipped.isPresent()) {
-        skipped = nextEvent();
+      try {
+        Optional<TraceEvent> skipped = nextEvent();
+        while (skipped.isPresent()) {
+          skipped = nextEvent();
+        }
+      } catch (TraceException e) {
+        // The run has its verdict already, so a cut behind it changes nothing.
+        if (!e.isInconclusive()) {
+          throw e;
+        }
       }
       return Optional.empty();
     }

@@ -331,7 +331,7 @@ public final class JsonLine implements AutoCloseable {
             .orElseThrow(
                 () ->
                     fail(
-                        "\"%s\" has the number %s, which is no integer of TLC's 32 bits; log an integer or a string"
+                        "\"%s\" has the number %s, but TLC has integers only, of 32 bits: log an integer or a string"
                             .formatted(Nearest.shortened(what), Nearest.shortened(written)),
                         null)));
   }

@@ -40,6 +40,9 @@ public final class LineReader implements Closeable {
   private boolean begun;
   private boolean lineEnded;
   private boolean isUtf8;
+  private boolean isRegularFile;
+  private boolean isCutOff;
+  private boolean endsInsideLine;
   private BooleanSupplier goesOn = () -> false;
   private Optional<EventsInText> events = Optional.empty();
 
@@ -61,7 +64,9 @@ public final class LineReader implements Closeable {
       throw new TraceException(name, 0, 0, "this is a directory; name the log file inside", null);
     }
     try {
-      return new LineReader(name, Files.newInputStream(file), maxLineBytes);
+      LineReader reader = new LineReader(name, Files.newInputStream(file), maxLineBytes);
+      reader.isRegularFile = Files.isRegularFile(file);
+      return reader;
     } catch (NoSuchFileException e) {
       throw new TraceException(name, 0, 0, "there is no such file; check the path", e);
     } catch (AccessDeniedException e) {
@@ -141,6 +146,19 @@ public final class LineReader implements Closeable {
     return lineEnded;
   }
 
+  /**
+   * Returns whether the text was read to its end, which is neither a line end nor the end of a JSON
+   * object.
+   */
+  public boolean endsInsideLine() {
+    return endsInsideLine;
+  }
+
+  /** Returns whether the text is a regular file, which can be read a second time. */
+  public boolean isRegularFile() {
+    return isRegularFile;
+  }
+
   /** Returns the next line that is not blank, without its end. */
   public Optional<String> next() throws TraceException {
     return next(object -> true);
@@ -171,6 +189,11 @@ public final class LineReader implements Closeable {
       if (found.isEmpty()) {
         continue;
       }
+      if (!lineEnded && lineNumber > 1 && EventsInText.endsInsideObject(found.getFirst())) {
+        throw TraceException.inconclusive(
+            new Origin(name, lineNumber),
+            "the line ends inside a JSON object, so the log was cut off");
+      }
       int bad = isUtf8 ? -1 : firstBadByte(found.getFirst());
       if (bad < 0) {
         return Optional.of(found.getFirst());
@@ -197,7 +220,10 @@ public final class LineReader implements Closeable {
       return Optional.empty();
     }
     lineNumber++;
-    return Optional.of(lineEnded ? decode() + "\n" : decode());
+    String text = decode();
+    endsInsideLine =
+        !lineEnded && (!text.stripTrailing().endsWith("}") || EventsInText.endsInsideObject(text));
+    return Optional.of(lineEnded ? text + "\n" : text);
   }
 
   private static int firstBadByte(String text) {
@@ -287,6 +313,9 @@ public final class LineReader implements Closeable {
   }
 
   private boolean fill() throws TraceException {
+    if (isCutOff) {
+      return false;
+    }
     try {
       position = 0;
       limit = Math.max(0, input.read(buffer));
@@ -296,15 +325,15 @@ public final class LineReader implements Closeable {
       return limit > 0;
     } catch (SavedText.PackedException e) {
       throw new TraceException(name, 0, 0, String.valueOf(e.getMessage()), e);
+    } catch (EOFException e) {
+      isCutOff = true;
+      limit = 0;
+      throw TraceException.inconclusive(
+          new Origin(name, lineNumber + 1),
+          "the compressed file ends here too early; it was not written to its end");
     } catch (IOException e) {
       throw new TraceException(
-          name,
-          lineNumber + 1,
-          0,
-          e instanceof EOFException
-              ? "the compressed file ends here too early; it was not written to its end"
-              : "reading failed here: " + e.getMessage(),
-          e);
+          name, lineNumber + 1, 0, "reading failed here: " + e.getMessage(), e);
     }
   }
 

@@ -177,7 +177,7 @@ public final class Validator {
                   ? result(Verdict.INCONCLUSIVE, outcome, Optional.empty(), decision.doubt())
                   : validation(outcome, stops);
       checkMapping(validation.verdict());
-      return validation;
+      return Doubts.judge(validation, sources, options.lookAhead());
     }
 
     private static boolean holds(Outcome outcome) {
@@ -229,7 +229,8 @@ public final class Validator {
           && sources.stream().allMatch(source -> source.whyNameless().isEmpty())) {
         Validation unexplained =
             result(Verdict.VIOLATED, outcome, stops.withoutReason(outcome, schedule, names()));
-        Activity.note(activity -> activity.keep(unexplained));
+        Activity.note(
+            activity -> activity.keep(Doubts.judge(unexplained, sources, options.lookAhead())));
       }
       Activity.enter("the result was explained");
       return switch (outcome.ending()) {

@@ -264,7 +264,8 @@ class FormatsTest {
 
   @Test
   void a_type_is_never_guessed_where_the_guess_may_be_wrong() throws Exception {
-    assertRefused("log:1:20", "'types': {'job': 'integer'}", PARTS, "{'op':'Take','job':1.0}");
+    assertRefused("log:1:20", "no integer", PARTS, "{'op':'Take','job':1.5}");
+    assertRefused("log:1:13", "'types': {'job': 'integer'}", PARTS, "op=Take job=1.000");
     assertRefused("log:1:13", "'types': {'job': 'integer'}", PARTS, "op=Take job=007");
     assertRefused("log:1:13", "'types': {'job': 'json'}", PARTS, "op=Take job=[1]");
     assertRefused(
@@ -297,9 +298,8 @@ class FormatsTest {
         .containsExactly("1 " + TAKE);
     mixed = true;
     assertThat(read(PARTS, "café", take + " data={'a':1}", "bye")).containsExactly("2 " + TAKE);
-    assertThat(read(PARTS, TAKE_JSON, take)).containsExactly("1 " + TAKE);
-    assertThat(warnings)
-        .containsExactly("line 2: left out, though it looks like an event in logfmt");
+    assertRefused("log:2:", "looks like an event in logfmt", PARTS, TAKE_JSON, take);
+    assertThat(read("'format':'json'," + PARTS, TAKE_JSON, take)).containsExactly("1 " + TAKE);
   }
 
   @Test
@@ -319,7 +319,7 @@ class FormatsTest {
     assertThat(read("'format':{'csv':{'columns':['op','who','job']}}," + PARTS, "Take,ann,1"))
         .containsExactly("1 " + TAKE);
     assertRefused("log:2:", "2 cells, but the table has 3", PARTS, "op,who,job", "Take,ann");
-    assertRefused("log:2:6", "never closed", PARTS, "op,x", "Take,'a", "Finish,b");
+    assertRefused("log:2:", "never closed", PARTS, "op,x", "Take,'a", "and,b");
     assertRefused("log:2:6", "behind its quotes", PARTS, "op,x", "Take,'a", "Finish,'b'");
     assertRefused("log:2:", "there twice", PARTS, "op,job,job", "Take,1,2");
   }
@@ -403,7 +403,7 @@ class FormatsTest {
                 "  }",
                 "]"))
         .containsExactly("2 " + TAKE, "3 " + FINISH);
-    assertRefused("log:1:", "never closed", PARTS, "[", TAKE_JSON + ",");
+    assertRefused("log:2:", "line 1 is never closed", PARTS, "[", TAKE_JSON + ",");
     assertRefused("log:1:", "ends inside", PARTS, "{'op':'Take',", TAKE_JSON);
   }
 
@@ -498,8 +498,13 @@ class FormatsTest {
     assertRefused("log:2:", "read as", PARTS, "op,who,job", "50%\rTake,ann,1");
     assertThat(read(PARTS, "| op | who | job |", "|:--|--|--|", "| Take | ann | 1 |"))
         .containsExactly("3 " + TAKE);
-    read(PARTS, "op,who,job,note", "Take,ann,1,'big", "Finish,ann,1,5 inch'");
-    assertThat(warnings).singleElement().asString().startsWith("line 3: looks like a row");
+    assertRefused(
+        "log:2:",
+        "line 3 looks like a row",
+        PARTS,
+        "op,who,job,note",
+        "Take,ann,1,'big",
+        "Finish,ann,1,5 inch'");
   }
 
   @Test
@@ -509,8 +514,7 @@ class FormatsTest {
     assertRefused("log:2:", "zero bytes", PARTS, cri, "\0\0" + cri);
     mixed = true;
 
-    assertThat(read(PARTS, cri, "\0\0" + cri)).containsExactly("1 " + TAKE, "2 " + TAKE);
-    assertThat(warnings).singleElement().asString().startsWith("line 2: zero bytes");
+    assertRefused("log:2:", "zero bytes", PARTS, cri, "\0\0" + cri);
     assertRefused("log:2:", "mend or remove", PARTS, cri, "50%\r" + cri);
     assertRefused("log:2:", "ends inside", PARTS, TAKE_JSON, "{'who':'ann','job':1,'o");
     assertRefused("log:2:", "UTF-16", PARTS, TAKE_JSON, TAKE_JSON.replaceAll("(.)", "$1\0"));
@@ -524,8 +528,7 @@ class FormatsTest {
         .containsExactly("1 Take {}");
     read(PARTS, TAKE_JSON, "{'Op':'Finish'}");
     assertThat(warnings).singleElement().asString().contains("has the name of an event");
-    read(PARTS, "[", TAKE_JSON + ",");
-    assertThat(warnings).singleElement().asString().contains("never closed");
+    assertRefused("log:2:", "never closed", PARTS, "[", TAKE_JSON + ",");
   }
 
   @Test

@@ -55,7 +55,8 @@ class PatternsInMappingsTest {
     assertThat(validation.warnings())
         .containsExactly(
             "the run begins in a state that is no initial state of the spec, with the log's values"
-                + " for log, term; whether the spec can get there was not checked");
+                + " for log, term; whether the spec can get there was not checked",
+            "line 5: \"msg.prev\", for \"after\" of net, is missing, so any value is accepted");
   }
 
   @ParameterizedTest

@@ -38,6 +38,7 @@ final class ContainerLines implements Source<Line> {
   private final Format.Named runtime;
   private final Reading reading;
   private final SequencedMap<Boolean, Begun> begunByIsError = new LinkedHashMap<>();
+  private boolean endsWithFinalPart;
 
   ContainerLines(Source<Line> lines, Format.Named runtime, Reading reading) {
     this.lines = lines;
@@ -63,11 +64,22 @@ final class ContainerLines implements Source<Line> {
   @Override
   public Optional<Line> next() throws TraceException {
     for (Optional<Line> line = lines.next(); line.isPresent(); line = lines.next()) {
+      endsWithFinalPart = !line.get().ended() && isFinalPart(line.get());
       Optional<Line> part = part(line.get());
       Optional<Line> whole = part.isPresent() ? join(part.get()) : part;
       if (whole.isPresent()) {
         return whole;
       }
+    }
+    // Without a line end, the last line of the file looks like a part even if it is marked as
+    // final.
+    if (runtime == Format.Named.CRI && !begunByIsError.isEmpty() && !endsWithFinalPart) {
+      reading
+          .guesses()
+          .damaged(
+              begunByIsError.firstEntry().getValue().first().number(),
+              "this is the first part of a long line, and its last part is missing");
+      begunByIsError.clear();
     }
     return Optional.ofNullable(begunByIsError.pollFirstEntry())
         .map(begun -> begun.getValue().first().with(begun.getValue().text().toString(), -1));
@@ -110,6 +122,11 @@ final class ContainerLines implements Source<Line> {
     begunByIsError.remove(isError);
     return Optional.of(
         new Line(begun.first().number(), begun.text().toString(), -1, part.around(), true));
+  }
+
+  private static boolean isFinalPart(Line line) {
+    Matcher head = CRI.matcher(line.text());
+    return head.lookingAt() && head.group("tag").equals("F");
   }
 
   private static boolean isObject(Line line) {

@@ -1,5 +1,6 @@
 package dev.lockstep.formats.internal;
 
+import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -71,7 +72,8 @@ final class CsvRecords implements Source<LogRecord> {
     if (separator == '\0') {
       separator = mostFrequentSeparator(line);
     }
-    List<Json.Untyped> cells = new Row(line).cells();
+    Row row = new Row(line);
+    List<Json.Untyped> cells = row.cells();
     List<String> texts = cells.stream().map(Json.Untyped::text).toList();
     boolean isRule = isBelowHeader && RULE.matcher(line.text()).matches();
     isBelowHeader = false;
@@ -98,6 +100,12 @@ final class CsvRecords implements Source<LogRecord> {
           line,
           new Position(line.number(), 0),
           "this is no row of the table; " + Reading.ONLY_EVENTS);
+      reading
+          .guesses()
+          .damagedIfEvent(
+              line.number(),
+              "this line is the name of an event without the rest of its row",
+              Optional.of(texts.getFirst()));
       return Optional.empty();
     }
     Json.Fields fields = Json.Fields.empty(line.position(0));
@@ -105,6 +113,12 @@ final class CsvRecords implements Source<LogRecord> {
       if (!columns.get(column).isEmpty() || !texts.get(column).isEmpty()) {
         fields.add(columns.get(column), cells.get(column));
       }
+    }
+    if (!row.line.ended()) {
+      reading.unended(
+          line.number(),
+          fields.values(),
+          row.line.text().endsWith("\"") ? List.of() : List.of(columns.getLast()));
     }
     return Optional.of(line.record(fields, ""));
   }
@@ -170,7 +184,6 @@ final class CsvRecords implements Source<LogRecord> {
         cells.add(
             new Json.Untyped(line.text().startsWith("\"", at) ? quoted() : plain(), position));
       } while (at++ < line.text().length());
-      reading.checkEnded(line);
       return cells;
     }
 
@@ -190,7 +203,15 @@ final class CsvRecords implements Source<LogRecord> {
           content.append(line.text(), at, line.text().length()).append('\n');
           length += line.text().length() + 1;
           reading.checkLength(first, length);
-          line = lines.next().orElseThrow(() -> reading.fail(start, "this quote is never closed"));
+          line =
+              lines
+                  .next()
+                  .orElseThrow(
+                      () ->
+                          TraceException.inconclusive(
+                              new Origin(reading.file().name(), start.line()),
+                              "this quote is never closed; the log was cut off, or a quote in a"
+                                  + " cell is not written twice"));
           at = 0;
           checkNoRow();
           continue;
@@ -214,14 +235,27 @@ final class CsvRecords implements Source<LogRecord> {
 
     /** Two quotes that a program did not escape make one cell of all rows between them. */
     private void checkNoRow() {
-      long cells = line.text().chars().filter(c -> c == separator).count() + 1;
-      if (cells > 1 && cells == columns.size()) {
+      List<String> cells = asPlainRow(line);
+      int name = columns.indexOf(String.join(".", reading.name()));
+      boolean mayBeRow = name < 0 ? cells.size() == columns.size() : cells.size() >= columns.size();
+      // Had the quote been an ordinary character, the first line would be a whole row, too.
+      if (mayBeRow && cells.size() > 1 && asPlainRow(first).size() >= columns.size()) {
         reading
-            .notes()
-            .add(
-                "looks like a row, but is part of a cell, whose quote opens on an earlier line",
-                line.number());
+            .guesses()
+            .damagedIfEvent(
+                first.number(),
+                "line "
+                    + line.number()
+                    + " looks like a row, but is part of a cell whose quote opens here; put a cell"
+                    + " that contains a quote in quotes, and write that quote twice",
+                name < 0 ? Optional.empty() : Optional.of(cells.get(name)));
       }
+    }
+
+    private List<String> asPlainRow(Line text) {
+      return Arrays.stream(text.text().split(Pattern.quote(String.valueOf(separator)), -1))
+          .map(cell -> cell.replace("\"", "").strip())
+          .toList();
     }
 
     private void skipSpaces() {

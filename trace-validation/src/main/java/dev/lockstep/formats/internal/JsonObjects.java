@@ -48,15 +48,17 @@ final class JsonObjects {
   }
 
   /** Checks that the log may end here. */
-  void end() throws TraceException {
+  void end() {
     if (openArray.isEmpty()) {
       return;
     }
-    String problem = "this array is never closed; the log was cut off";
-    if (!reading.isMixed()) {
-      throw reading.fail(openArray.get(), problem);
-    }
-    reading.notes().add(problem, openArray.get().line());
+    reading
+        .guesses()
+        .damaged(
+            reading.file().lineNumber(),
+            "the array that begins on line "
+                + openArray.get().line()
+                + " is never closed; the log was cut off");
     openArray = Optional.empty();
   }
 

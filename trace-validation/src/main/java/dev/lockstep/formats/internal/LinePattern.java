@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A regular expression whose named groups are fields. A name may have underscores and dots, may be
@@ -98,6 +99,18 @@ public final class LinePattern {
       }
     }
     return fields;
+  }
+
+  /** Returns the names of the groups of {@code match} that end at the index {@code end}. */
+  List<String> namesEndingAt(int end, MatchResult match) {
+    return IntStream.range(0, names.size())
+        .filter(
+            index -> {
+              int group = match.namedGroups().getOrDefault("g" + index, 0);
+              return group > 0 && match.end(group) == end;
+            })
+        .mapToObj(names::get)
+        .toList();
   }
 
   private static final class TooSlow extends RuntimeException {

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -152,7 +153,14 @@ final class LineRecords implements Source<LogRecord> {
     boolean isEvent = logfmt.pairs() > 0 && reading.shape().hasAnchor(logfmt.fields());
     if (syntax == Format.Named.JSON) {
       if (isEvent && logfmt.isPlain()) {
-        reading.notes().add("left out, though it looks like an event in logfmt", line.number());
+        reading
+            .guesses()
+            .damagedIfEvent(
+                line.number(),
+                "this line looks like an event in logfmt, and those before it were JSON; if it is"
+                    + " none, write \"format\": \"json\" in the layout",
+                Optional.ofNullable(logfmt.fields().values().get(String.join(".", reading.name())))
+                    .flatMap(Json::written));
       }
       text(line);
       return;
@@ -177,8 +185,29 @@ final class LineRecords implements Source<LogRecord> {
             .anyMatch(anchor -> line.text().contains(String.join(".", anchor) + "="))) {
       throw reading.fail(logfmt.broken().get(), Logfmt.BROKEN);
     }
-    reading.checkEnded(line);
+    if (!line.ended()) {
+      unended(line, logfmt);
+    }
     ready.add(line.record(logfmt.fields(), ""));
+  }
+
+  private void unended(Line line, Logfmt logfmt) {
+    Map<String, Json> fields = logfmt.fields().values();
+    Optional<String> key = logfmt.last();
+    boolean lacksValue =
+        key.map(fields::get).filter(value -> value.written().orElse("").isEmpty()).isPresent();
+    if (lacksValue
+        && (line.text().endsWith("=")
+            ? reading.shape().asksFor(key.orElseThrow())
+            : reading.shape().asksForLonger(key.orElseThrow()))) {
+      reading
+          .guesses()
+          .damaged(
+              line.number(),
+              "the log seems to be cut off in its last line, which ends before the value of a"
+                  + " field");
+    }
+    reading.unended(line.number(), fields, key.stream().toList());
   }
 
   /** Says whether a pattern before this stage has found the name, so that no field need follow. */

@@ -11,8 +11,10 @@ import java.util.Optional;
  * @param pairs how many keys have a value
  * @param leading how many words stand before the first of them
  * @param broken where a quote is not closed, or more follows it
+ * @param last the last key, unless its value ends with a quote or a space follows it
  */
-record Logfmt(Json.Fields fields, int pairs, int leading, Optional<Position> broken) {
+record Logfmt(
+    Json.Fields fields, int pairs, int leading, Optional<Position> broken, Optional<String> last) {
 
   static final String BROKEN =
       "the quotes of this value are not closed where it ends; if the log was cut off while it was"
@@ -46,6 +48,7 @@ record Logfmt(Json.Fields fields, int pairs, int leading, Optional<Position> bro
     Logfmt read() {
       int pairs = 0;
       int leading = 0;
+      Optional<String> last = Optional.empty();
       while (at < text.length()) {
         if (text.charAt(at) <= ' ') {
           at++;
@@ -61,10 +64,13 @@ record Logfmt(Json.Fields fields, int pairs, int leading, Optional<Position> bro
           bare.put(key, new Json.Atom(new LoggedValue.Truth(true), line.position(start)));
           leading += pairs == 0 ? 1 : 0;
         }
+        if (at == text.length() && !text.endsWith("\"")) {
+          last = Optional.of(key);
+        }
       }
       // A word of a message without quotes is no second value of a key.
       bare.forEach(fields.values()::putIfAbsent);
-      return new Logfmt(fields, pairs, leading, broken);
+      return new Logfmt(fields, pairs, leading, broken, last);
     }
 
     private String key() {

@@ -9,11 +9,13 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,9 +32,14 @@ final class Otlp {
   private static final List<String> LEVELS = List.of("resourceLogs", "scopeLogs", "logRecords");
   private static final Set<String> BESIDES = Set.of("resource", "scope", "schemaUrl");
   private static final String ATTRIBUTES = "attributes";
+  private static final int MAX_BATCHES = 10_000;
 
   /** A record with what is around it: the batch, the logs of a resource, those of a scope. */
-  private record Entry(List<Json.Fields> way, Optional<Long> time) {}
+  private record Entry(List<Json.Fields> way, Optional<Long> time) {
+    int line() {
+      return way.getLast().position().line();
+    }
+  }
 
   /** What is left of the records of one scope. */
   private record Group(int number, Deque<Entry> entries) {
@@ -44,6 +51,9 @@ final class Otlp {
   private final Reading reading;
   private final List<String> spelledOut;
   private long latest = Long.MIN_VALUE;
+
+  /** The lines of recent batches, by the latest time in them. */
+  private final NavigableMap<Long, Integer> batchesByLatestTime = new TreeMap<>();
 
   Otlp(Reading reading) {
     this.reading = reading;
@@ -95,40 +105,58 @@ final class Otlp {
     while (!next.isEmpty()) {
       Group group = next.remove();
       Entry entry = group.entries().remove();
-      int line = entry.way().getLast().position().line();
+      int line = entry.line();
       checkOrder(entry, line, groups.size());
       if (entry.time().isPresent()
           && !next.isEmpty()
           && next.element().time() == entry.time().get()) {
-        reading
-            .notes()
-            .add(
-                "records of different resources or scopes have the same time, so their order is"
-                    + " taken from the file",
-                line);
+        guessOrder(
+            "records of different resources or scopes have the same time, so their order is taken"
+                + " from the file",
+            line,
+            Math.min(line, next.element().entries().element().line()));
       }
       records.add(new LogRecord(line, spelledOut.isEmpty() ? plain(entry) : alone(entry), ""));
       if (!group.entries().isEmpty()) {
         next.add(group);
       }
     }
+    batchesByLatestTime.putIfAbsent(latest, batch.line());
+    if (batchesByLatestTime.size() > MAX_BATCHES) {
+      // The oldest batch that is kept stands for all before it.
+      int line = batchesByLatestTime.pollFirstEntry().getValue();
+      batchesByLatestTime.put(batchesByLatestTime.firstKey(), line);
+    }
     return records;
   }
 
   private void checkOrder(Entry entry, int line, int groups) {
     if (entry.time().isEmpty() && groups > 1) {
-      reading
-          .notes()
-          .add(
-              "a record has no time, so its order among those of other resources and scopes is"
-                  + " taken from the file",
-              line);
+      guessOrder(
+          "a record has no time, so its order among those of other resources and scopes is taken"
+              + " from the file",
+          line,
+          entry.way().getFirst().position().line());
     } else if (entry.time().filter(time -> time < latest).isPresent()) {
-      reading
-          .notes()
-          .add("a record is older than one before it, and is taken where the file has it", line);
+      Map.Entry<Long, Integer> overtaken =
+          batchesByLatestTime.higherEntry(entry.time().orElseThrow());
+      guessOrder(
+          "a record is older than one before it, and is taken where the file has it",
+          line,
+          overtaken == null ? entry.way().getFirst().position().line() : overtaken.getValue());
     }
     latest = Math.max(latest, entry.time().orElse(latest));
+  }
+
+  /**
+   * Notes a guess about the record on {@code line}, which affects the order from line {@code from}
+   * on.
+   */
+  private void guessOrder(String guess, int line, int from) {
+    reading.notes().add(guess, line);
+    reading
+        .guesses()
+        .doubt(from, "the order of the records is not certain from here on, because " + guess);
   }
 
   private List<Json.Fields> inner(Json.Fields outer, int level) throws TraceException {

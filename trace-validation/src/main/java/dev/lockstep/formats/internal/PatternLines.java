@@ -1,6 +1,8 @@
 package dev.lockstep.formats.internal;
 
 import dev.lockstep.trace.TraceException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -76,8 +78,14 @@ final class PatternLines implements Source<Line> {
   private Line matched(Line line, LinePattern pattern, MatchResult match) throws TraceException {
     Map<String, Json> fields = pattern.fields(line, match).values();
     int length = line.text().length();
+    if (!line.ended() && (isLast || match.end() == length) && !line.text().endsWith("}")) {
+      List<String> last = new ArrayList<>(pattern.namesEndingAt(length, match));
+      if (!isLast) {
+        last.remove(MESSAGE);
+      }
+      reading.unended(line.number(), fields, last);
+    }
     if (isLast) {
-      reading.checkEnded(line);
       if (pattern.matchesBeside(match, line, reading)) {
         throw reading.fail(
             line.position(match.end()),

@@ -2,6 +2,7 @@ package dev.lockstep.formats.internal;
 
 import dev.lockstep.trace.LineReader;
 import dev.lockstep.trace.TraceException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param name the path of an event's name, which has to reach every record; empty for none
  */
-record Reading(LineReader file, Shape shape, List<String> name, Notes notes) {
+record Reading(LineReader file, Shape shape, List<String> name, Notes notes, Guesses guesses) {
 
   /** A word in UTF-16 or UTF-32, read byte by byte. */
   private static final Pattern WIDE = Pattern.compile("(?:[ -~]\\x00{1,3}+){6}");
@@ -52,10 +53,7 @@ record Reading(LineReader file, Shape shape, List<String> name, Notes notes) {
       return line;
     }
     String cause = "zero bytes stand here, as after a crash or a truncation, so lines may be lost";
-    if (!isMixed()) {
-      throw fail(line.position(0), cause + "; --only-events reads on behind them");
-    }
-    notes.add(cause, line.number());
+    guesses.damaged(line.number(), cause);
     return line.part(start, text.length(), Map.of());
   }
 
@@ -70,7 +68,11 @@ record Reading(LineReader file, Shape shape, List<String> name, Notes notes) {
       throw fail(position, problem);
     }
     file.leaveOut();
-    if (!line.ended()) {
+    if (!line.ended()
+        && line.text().stripLeading().startsWith("{")
+        && Quoted.openBrackets(line.text()) > 0) {
+      guesses.damaged(line.number(), "the line ends inside a JSON object, so the log was cut off");
+    } else if (!line.ended()) {
       notes.add(
           "left out, but has no line end, so it may be an event that was cut off", line.number());
     }
@@ -91,11 +93,14 @@ record Reading(LineReader file, Shape shape, List<String> name, Notes notes) {
     }
   }
 
-  /** Unlike JSON, other formats do not show whether a line is whole. */
-  void checkEnded(Line line) {
-    if (!line.ended()) {
-      notes.add("no line end, so the last value may have been cut off", line.number());
-    }
+  /**
+   * Notes a record without a line end. Unlike JSON, other formats do not show whether it is whole.
+   *
+   * @param line the line on which the record begins
+   * @param last the names of the fields whose values reach the end of the line
+   */
+  void unended(int line, Map<String, Json> fields, Collection<String> last) {
+    guesses.unended(line, fields, last.stream().filter(shape::asksFor).toList());
   }
 
   /** Refuses a file of which all would be taken for one line. */

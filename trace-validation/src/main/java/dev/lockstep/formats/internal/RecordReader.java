@@ -34,6 +34,8 @@ public final class RecordReader {
   private final Optional<Otlp> otlp;
   private final Deque<LogRecord> ready = new ArrayDeque<>();
   private @Nullable Source<LogRecord> records;
+  private boolean hadRecord;
+  private boolean isCutOff;
 
   /**
    * Creates the reader, which reads nothing yet.
@@ -41,6 +43,7 @@ public final class RecordReader {
    * @param name the path that has to reach every record of a batch; empty for none
    * @param events tells which of several objects in a line of text is meant
    * @param notes takes what was left out or assumed
+   * @param guesses takes what is damaged or ambiguous
    */
   public RecordReader(
       LineReader lines,
@@ -48,9 +51,10 @@ public final class RecordReader {
       Shape shape,
       List<String> name,
       EventTest events,
-      Notes notes) {
+      Notes notes,
+      Guesses guesses) {
     this.format = format;
-    this.reading = new Reading(lines, shape, name, notes);
+    this.reading = new Reading(lines, shape, name, notes, guesses);
     this.events = events;
     this.batches = new Batches(reading);
     this.otlp =
@@ -65,13 +69,38 @@ public final class RecordReader {
       records = open();
     }
     while (ready.isEmpty()) {
-      Optional<LogRecord> record = records.next();
+      Optional<LogRecord> record = read(records);
       if (record.isEmpty()) {
         return record;
       }
+      hadRecord = true;
       split(record.get(), ready);
     }
     return Optional.of(ready.remove());
+  }
+
+  /** Reads a record. A last line that is broken and has no end was cut off, and ends the log. */
+  private Optional<LogRecord> read(Source<LogRecord> source) throws TraceException {
+    try {
+      return isCutOff ? Optional.empty() : source.next();
+    } catch (TraceException e) {
+      isCutOff =
+          e.isInconclusive()
+              || (hadRecord
+                  && reading.file().endsInsideLine()
+                  && e.line() <= reading.file().lineNumber());
+      if (!isCutOff) {
+        throw e;
+      }
+      reading
+          .guesses()
+          .damaged(
+              e.line(),
+              e.isInconclusive()
+                  ? e.problem()
+                  : "the log seems to be cut off in its last line: " + e.problem());
+      return Optional.empty();
+    }
   }
 
   private void split(LogRecord batch, Collection<LogRecord> into) throws TraceException {
@@ -114,7 +143,7 @@ public final class RecordReader {
         case Format.Named runtime when runtime.wraps() -> {
           lines = new PushbackLines(new ContainerLines(lines, runtime, reading));
           if (isLast && anchorsAreInLog()) {
-            return each(lines, RecordReader::asLog);
+            return each(lines, this::asLog);
           }
         }
         case Format.Named syntax -> {
@@ -149,9 +178,14 @@ public final class RecordReader {
         .allMatch(anchor -> anchor.size() > 1 && anchor.getFirst().equals(ContainerLines.LOG));
   }
 
-  private static Json.Fields asLog(Line line) {
+  private Json.Fields asLog(Line line) {
     Position position = line.position(0);
-    return Json.Fields.empty(position).with(ContainerLines.LOG, Json.string(line.text(), position));
+    Json.Fields fields =
+        Json.Fields.empty(position).with(ContainerLines.LOG, Json.string(line.text(), position));
+    if (!line.ended() && !line.text().endsWith("}")) {
+      reading.unended(line.number(), fields.values(), List.of(ContainerLines.LOG));
+    }
+    return fields;
   }
 
   private static Source<LogRecord> each(PushbackLines lines, Function<Line, Json.Fields> fields) {

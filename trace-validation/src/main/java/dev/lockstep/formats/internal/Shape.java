@@ -120,6 +120,13 @@ public final class Shape {
     return root.inner.containsKey(name) || !way(root, name).isEmpty();
   }
 
+  /** Returns whether a field is asked for whose name begins with {@code start} and is longer. */
+  boolean asksForLonger(String start) {
+    return paths.stream()
+        .map(path -> String.join(".", path))
+        .anyMatch(name -> name.length() > start.length() && name.startsWith(start));
+  }
+
   /** Changes {@code record} so that the paths find what they mean. */
   void apply(Json.Fields record) {
     apply(record, root, null);

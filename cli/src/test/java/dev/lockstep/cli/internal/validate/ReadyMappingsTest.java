@@ -125,6 +125,57 @@ class ReadyMappingsTest {
     assertThat(validate("maelstrom", log + answer(3, 2, true))).contains(": violated", "(line 10");
   }
 
+  private static String asks(String candidate, int id, int term) {
+    return message(
+        candidate,
+        "n1",
+        "request_vote",
+        "'msg_id':%s,'term':%s,'last_log_index':0,'last_log_term':0".formatted(id, term));
+  }
+
+  private static String votes(String candidate, int id, int term, boolean granted) {
+    return message(
+        "n1",
+        candidate,
+        "request_vote_res",
+        "'in_reply_to':%s,'term':%s,'vote_granted':%s".formatted(id, term, granted));
+  }
+
+  @Test
+  void an_id_that_was_answered_is_not_joined_to_a_different_answer() throws Exception {
+    String formerTerm =
+        INIT
+            + asks("n0", 1, 1)
+            + votes("n0", 1, 0, true)
+            + INIT
+            + asks("n0", 1, 2)
+            + votes("n0", 1, 1, true)
+            + append(2, 2, 0, 0, "[]");
+    String requestMissing =
+        INIT
+            + asks("n0", 1, 1)
+            + asks("n2", 1, 1)
+            + votes("n2", 1, 1, true)
+            + votes("n0", 1, 1, false)
+            + votes("n0", 1, 2, true);
+
+    assertThat(validate("maelstrom", formerTerm)).contains(": inconclusive", "from line 6");
+    assertThat(validate("maelstrom", requestMissing)).contains(": inconclusive", "from line 6");
+  }
+
+  @Test
+  void a_late_answer_is_in_doubt_until_the_latest_request_with_its_id_is_answered()
+      throws Exception {
+    String late = INIT + asks("n0", 1, 1) + INIT + asks("n0", 1, 2) + votes("n0", 1, 1, true);
+    String resolved = late + votes("n0", 1, 2, true);
+    String leads = append(2, 2, 0, 0, "[]");
+
+    assertThat(validate("maelstrom", late + leads)).contains(": inconclusive", "line 5");
+    assertThat(validate("maelstrom", resolved + leads)).contains(": holds");
+    assertThat(validate("maelstrom", resolved + asks("n2", 1, 2) + votes("n2", 1, 2, true)))
+        .contains(": violated", "(line 8");
+  }
+
   @Test
   void a_follower_cannot_have_the_entries_of_a_lost_message() throws Exception {
     String lost = append(3, 1, 2, 1, ENTRY).replace("'src'", "'lost':true,'src'");

@@ -1,0 +1,136 @@
+package dev.lockstep.corpus;
+
+import dev.lockstep.observation.Observations;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceSource;
+import dev.lockstep.trace.internal.GuessingSource;
+import dev.lockstep.validation.Validation;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Confirms a violation that the validator has withheld because a last line has no line end. It
+ * reads the logs again without what a cut may have changed. If the run is still violated, the
+ * violation does not depend on a cut.
+ */
+final class SecondReading {
+
+  /** Validates the run again with logs that were just opened. */
+  @FunctionalInterface
+  interface Validate {
+    Optional<Validation> of(List<TraceSource> sources) throws TraceException, SpecException;
+  }
+
+  private SecondReading() {}
+
+  /**
+   * Returns {@code found}, or the violation behind it.
+   *
+   * @param read the logs as they were read for {@code found}, in the words of the spec
+   */
+  static Validation confirm(
+      Spec spec,
+      Validation found,
+      List<TraceSource> read,
+      Collection<LogValidator.Log> logs,
+      UnaryOperator<TraceSource> mapping,
+      Validate validate) throws IOException {
+    Optional<GuessingSource.LastLine> last =
+        read.stream()
+            .flatMap(
+                source ->
+                    source instanceof GuessingSource guessing
+                        ? guessing.lastLine().stream()
+                        : Stream.empty())
+            .filter(
+                line ->
+                    found
+                        .exhausted()
+                        .filter(reason -> reason.endsWith(line.doubt().reason()))
+                        .isPresent())
+            .findFirst();
+    if (last.isEmpty()
+        || found.furthest().isEmpty()
+        || !read.stream()
+            .allMatch(
+                source -> source instanceof GuessingSource guessing && guessing.isRegularFile())) {
+      return found;
+    }
+    List<TraceSource> again = new ArrayList<>();
+    try {
+      for (LogValidator.Log log : logs) {
+        again.add(mapping.apply(log.open()));
+        ((GuessingSource) again.getLast()).omitUncertainValue();
+      }
+      boolean isCertain =
+          validate
+              .of(again)
+              .filter(
+                  second ->
+                      second.verdict() == Verdict.VIOLATED
+                          || (read.size() == 1 && noLongerValueFits(spec, last.get(), second)))
+              .isPresent();
+      return isCertain ? violation(found) : found;
+    } catch (TraceException | SpecException e) {
+      // The line cannot be judged without its last value, so the result depends on that value.
+      return found;
+    } finally {
+      for (TraceSource source : again) {
+        source.close();
+      }
+    }
+  }
+
+  /**
+   * Returns whether the last value is a number in the state, and the spec cannot have a number
+   * there that begins with its digits.
+   *
+   * @param second the result without that value
+   */
+  private static boolean noLongerValueFits(
+      Spec spec, GuessingSource.LastLine last, Validation second) {
+    // The result has all states at the end only if the search never had more than these.
+    if (second.verdict() != Verdict.HOLDS
+        || second.peakStates() > second.nodes().size()
+        || last.number().isEmpty()) {
+      return false;
+    }
+    Map.Entry<Place, LoggedValue> number = last.number().get();
+    Observations observations = Observations.of(spec, List.of());
+    SortedMap<Place, LoggedValue> written = new TreeMap<>(Map.ofEntries(number));
+    return second.states().stream()
+        .map(state -> observations.differences(written, state))
+        .allMatch(
+            differences ->
+                !differences.isEmpty()
+                    && !differences.getFirst().spec().startsWith(number.getValue().toString()));
+  }
+
+  private static Validation violation(Validation found) {
+    return new Validation(
+        Verdict.VIOLATED,
+        found.matched(),
+        found.furthest(),
+        Optional.empty(),
+        Optional.empty(),
+        found.nodes(),
+        found.stateCount(),
+        found.peakStates(),
+        found.examined(),
+        found.warnings(),
+        found.elapsed());
+  }
+}

@@ -1,0 +1,121 @@
+package dev.lockstep.formats.internal;
+
+import dev.lockstep.trace.Origin;
+import dev.lockstep.trace.internal.Doubt;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Collects the places at which a log is damaged or ambiguous, so that no verdict rests on a guess.
+ * Damage ends the run there as inconclusive. A doubt lets the run go on, but makes a later
+ * violation inconclusive.
+ */
+public final class Guesses {
+
+  /**
+   * A place from which on the events are not known.
+   *
+   * @param event the name of an event that may be hidden there; it is no damage if no event has
+   *     this name. Empty if the damage is certain
+   */
+  public record Damage(int line, String problem, Optional<String> event) {}
+
+  /**
+   * A record without a line end in a format that does not show whether a line is whole.
+   *
+   * @param field the name of the field with that value
+   * @param value the last value, if the mapping uses it and it may be the beginning of another
+   */
+  public record Unended(int line, String field, Optional<String> value) {}
+
+  private final String file;
+  private final Predicate<String> isComplete;
+  private final List<Damage> damage = new ArrayList<>();
+  private Optional<Doubt> doubt = Optional.empty();
+  private Optional<Unended> unended = Optional.empty();
+  private boolean omitsUncertain;
+
+  /**
+   * Creates the collection for one log.
+   *
+   * @param isComplete tells whether a text is a known value, and the beginning of no other
+   */
+  public Guesses(String file, Predicate<String> isComplete) {
+    this.file = file;
+    this.isComplete = isComplete;
+  }
+
+  void damaged(int line, String problem) {
+    damage.add(new Damage(line, problem, Optional.empty()));
+  }
+
+  void damagedIfEvent(int line, String problem, Optional<String> event) {
+    damage.add(new Damage(line, problem, event));
+  }
+
+  /** Returns the damage that was found since the last call. */
+  public List<Damage> takeDamage() {
+    List<Damage> found = List.copyOf(damage);
+    damage.clear();
+    return found;
+  }
+
+  /** Returns damage that was taken, so that it is taken again with the next event. */
+  public void putBack(List<Damage> taken) {
+    damage.addAll(0, taken);
+  }
+
+  void doubt(int line, String reason) {
+    if (doubt.isEmpty() || line < doubt.get().origin().line()) {
+      doubt = Optional.of(new Doubt(new Origin(file, line), reason));
+    }
+  }
+
+  /** Returns the first doubt of the current run. */
+  public Optional<Doubt> doubt() {
+    return doubt;
+  }
+
+  /** Forgets the doubts about the runs before {@code line}. */
+  public void beginRun(int line) {
+    doubt = doubt.filter(earlier -> earlier.origin().line() >= line);
+  }
+
+  /**
+   * Notes that the record on {@code line} has no line end.
+   *
+   * @param last the names of those used fields whose values reach the end of the line
+   */
+  void unended(int line, Map<String, Json> fields, Collection<String> last) {
+    Unended found = unended(line).orElse(new Unended(line, "", Optional.empty()));
+    for (String name : last) {
+      String text = Optional.ofNullable(fields.get(name)).flatMap(Json::written).orElse("");
+      if (!isComplete.test(text)) {
+        found = new Unended(line, name, Optional.of(text));
+        if (omitsUncertain) {
+          fields.remove(name);
+        }
+      }
+    }
+    unended = Optional.of(found);
+  }
+
+  /** Returns what is known about the record on {@code line}, if it has no line end. */
+  public Optional<Unended> unended(int line) {
+    return unended.filter(last -> last.line() == line);
+  }
+
+  /** Removes, from now on, the value that a cut may have shortened. */
+  public void omitUncertainValue() {
+    omitsUncertain = true;
+  }
+
+  /** Returns whether the value that a cut may have shortened is removed. */
+  public boolean omitsUncertainValue() {
+    return omitsUncertain;
+  }
+}

@@ -1,0 +1,149 @@
+package dev.lockstep.mapping;
+
+import dev.lockstep.formats.internal.Guesses;
+import dev.lockstep.formats.internal.Json;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.internal.Doubt;
+import dev.lockstep.trace.internal.GuessingSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Judges a last line without a line end, in a format that does not show whether a line is whole.
+ * Many complete files end so, and such a line is read as it is written. If it shows signs of a cut,
+ * the run ends there as inconclusive. Otherwise it is in doubt as far as a cut could have changed
+ * it.
+ */
+final class CutCheck {
+
+  /** Translates a line. */
+  @FunctionalInterface
+  interface Translation {
+    Optional<TraceEvent> of(LineFields line) throws TraceException;
+  }
+
+  private static final int MAX_NAMES = 1000;
+  private static final String CUT = "the log seems to be cut off in its last line: ";
+
+  private final Layout layout;
+  private final Translator translator;
+  private final UsedFields used;
+
+  /** The least number of used fields that an event had, by its name. */
+  private final Map<String, Integer> fewestFields = new HashMap<>();
+
+  private Optional<GuessingSource.LastLine> doubtful = Optional.empty();
+
+  CutCheck(Layout layout, Translator translator, UsedFields used) {
+    this.layout = layout;
+    this.translator = translator;
+    this.used = used;
+  }
+
+  /** Returns whether {@code text} is a known word, and the beginning of no other. */
+  boolean isComplete(String text) {
+    if (text.equals("true") || text.equals("false")) {
+      return true;
+    }
+    return translator.hasSpec()
+        && !JsonValues.mayBeOther(text)
+        && translator.knownTexts().anyMatch(text::equals)
+        && !beginsLongerWord(text);
+  }
+
+  private boolean beginsLongerWord(String text) {
+    return translator
+        .knownTexts()
+        .anyMatch(word -> word.length() > text.length() && word.startsWith(text));
+  }
+
+  /** Returns the last line if it was read and a cut could have changed its meaning. */
+  Optional<GuessingSource.LastLine> doubtful() {
+    return doubtful;
+  }
+
+  /** Remembers which fields a whole line has. */
+  void whole(LineFields line) {
+    if (line.part("name").orElse(null) instanceof Json.Untyped name
+        && (fewestFields.size() < MAX_NAMES || fewestFields.containsKey(name.text()))) {
+      fewestFields.merge(name.text(), used.count(line.line()), Math::min);
+    }
+  }
+
+  /** Returns the event of a line without an end, as it is written. */
+  Optional<TraceEvent> asWritten(
+      LineFields line, Guesses.Unended unended, Defaults defaults, Translation translation)
+      throws TraceException {
+    String name = line.text("name").orElse("");
+    Integer fewest = fewestFields.get(name);
+    if (fewest != null && used.count(line.line()) < fewest) {
+      throw line.inconclusive(CUT + "it has fewer fields than the earlier events of this name");
+    }
+    if (unended.value().equals(Optional.of(name))
+        && !translator.isMentioned(name)
+        && beginsLongerWord(name)) {
+      throw line.inconclusive(CUT + "the name of its event is the beginning of another");
+    }
+    boolean hasDefaults = defaults.addOthers(line.line());
+    long missing = translator.missingFieldCount();
+    Optional<TraceEvent> event;
+    try {
+      event = translation.of(line);
+    } catch (TraceException e) {
+      throw e.isInconclusive() || unended.value().isEmpty()
+          ? e
+          : line.inconclusive(CUT + e.problem());
+    }
+    if (fewest == null && translator.missingFieldCount() > missing) {
+      throw line.inconclusive(CUT + "it lacks a field that its event needs");
+    }
+    if (unended.value().isPresent()) {
+      translator
+          .notes()
+          .add("no line end, so the last value may have been cut off", unended.line());
+    }
+    if (event.isPresent()
+        && (unended.value().isPresent() || hasDefaults || line.wasAbsenceUsed())) {
+      Doubt doubt =
+          new Doubt(
+              line.origin(),
+              "it has no line end, so it may have been cut off; if it is complete, add the line"
+                  + " end");
+      doubtful = Optional.of(new GuessingSource.LastLine(doubt, number(event.get(), unended)));
+    }
+    return event;
+  }
+
+  /** Returns the last value with its place, if it is a number that only the state is taken from. */
+  private Optional<Map.Entry<Place, LoggedValue>> number(
+      TraceEvent event, Guesses.Unended unended) {
+    FieldPath field = new FieldPath(List.of(unended.field().split("\\.", -1)));
+    boolean isOnlyState =
+        (layout.state().containsValue(field) || layout.mappedByPath(translator).contains(field))
+            && layout.paths(translator).stream().filter(field::overlaps).count() == 1;
+    List<Map.Entry<Place, LoggedValue>> places =
+        event.state().entrySet().stream()
+            .filter(
+                entry ->
+                    entry.getValue() instanceof LoggedValue.Whole
+                        && unended.value().equals(Optional.of(entry.getValue().toString())))
+            .toList();
+    return isOnlyState && places.size() == 1 ? Optional.of(places.getFirst()) : Optional.empty();
+  }
+
+  /** Returns what is certain about a line without an end, whose uncertain value was removed. */
+  Optional<TraceEvent> certainPart(LineFields line, Translation translation) throws TraceException {
+    if (!layout.at().containsKey("name") || line.hasPart("name")) {
+      Optional<TraceEvent> event = translation.of(line);
+      if (!line.wasAbsenceUsed()) {
+        return event;
+      }
+    }
+    throw line.inconclusive("a cut may have changed which event this is");
+  }
+}

@@ -1,0 +1,91 @@
+package dev.lockstep.mapping;
+
+import dev.lockstep.formats.internal.Json;
+import dev.lockstep.formats.internal.Shape;
+import dev.lockstep.trace.LoggedValue;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/** The values that absent fields stand for, as in logs whose writer leaves out zeros. */
+final class Defaults {
+
+  private record Default(FieldPath field, LoggedValue value) {}
+
+  private final List<Default> ofAllLines = new ArrayList<>();
+  private final List<Default> ofEvents = new ArrayList<>();
+
+  Defaults(Layout layout) {
+    List<FieldPath> selecting = layout.selectingFields();
+    layout.defaults().stream()
+        .map(given -> new Default(layout.field(given.field(), given.word()), given.value()))
+        .sorted(Comparator.comparingInt(given -> given.field().keys().size()))
+        .forEach(given -> (selecting.contains(given.field()) ? ofAllLines : ofEvents).add(given));
+  }
+
+  /** Fills in the fields that decide whether {@code line} is an event. */
+  void addSelecting(Json.Fields line) {
+    addAll(ofAllLines, line);
+  }
+
+  /**
+   * Fills in the other fields, and returns whether any was absent. They are only for events, since
+   * otherwise every line without a name would seem to observe something.
+   */
+  boolean addOthers(Json.Fields event) {
+    return addAll(ofEvents, event);
+  }
+
+  private static boolean addAll(List<Default> defaults, Json.Fields line) {
+    boolean added = false;
+    for (Default one : defaults) {
+      added |= add(line, one.field().keys(), one.value());
+    }
+    return added;
+  }
+
+  private static boolean add(Json outer, List<String> keys, LoggedValue value) {
+    String key = keys.getFirst();
+    List<String> rest = keys.subList(1, keys.size());
+    if (key.equals(Shape.EACH) && !rest.isEmpty()) {
+      Collection<Json> elements =
+          switch (outer) {
+            case Json.Items items -> items.values();
+            case Json.Fields fields -> fields.values().values();
+            default -> List.of();
+          };
+      boolean added = false;
+      for (Json element : elements) {
+        added |= add(element, rest, value);
+      }
+      return added;
+    }
+    Optional<Json> inner = outer.at(List.of(key)).filter(found -> !isEmptyCell(found));
+    if (inner.isPresent() && (rest.isEmpty() || !inner.get().isNull())) {
+      return !rest.isEmpty() && add(inner.get(), rest, value);
+    }
+    if (!(outer instanceof Json.Fields fields) || keys.contains(Shape.EACH)) {
+      return false;
+    }
+    if (rest.isEmpty()) {
+      fields
+          .values()
+          .put(
+              key,
+              value instanceof LoggedValue.Whole whole
+                  ? new Json.Numeral(whole.toString(), outer.position())
+                  : JsonValues.json(value));
+      return true;
+    }
+    Json.Fields created = new Json.Fields(new LinkedHashMap<>(), outer.position());
+    fields.values().put(key, created);
+    return add(created, rest, value);
+  }
+
+  private static boolean isEmptyCell(Json value) {
+    return value instanceof Json.Untyped untyped && untyped.text().isEmpty();
+  }
+}

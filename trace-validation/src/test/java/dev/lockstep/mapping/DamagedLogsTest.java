@@ -1,0 +1,329 @@
+package dev.lockstep.mapping;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.networknt.schema.InputFormat;
+import dev.lockstep.causality.Order;
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.LineReader;
+import dev.lockstep.trace.Schemas;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceReader;
+import dev.lockstep.trace.TraceSource;
+import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.Validation;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests the verdicts on logs that are damaged, ambiguous or incomplete. In the logs, a single quote
+ * stands for a double quote, and a tilde for a line end.
+ */
+class DamagedLogsTest {
+
+  private static final String SPEC =
+      """
+      ---- MODULE Shop ----
+      EXTENDS Integers
+      VARIABLES left, clerk
+      Init == left = 12 /\\ clerk = "nobody"
+      Open(w) == clerk = "nobody" /\\ clerk' = w /\\ UNCHANGED left
+      Close(w) == clerk = w /\\ clerk' = "nobody" /\\ UNCHANGED left
+      Sell(w, n) == clerk = w /\\ left' = left - n /\\ UNCHANGED clerk
+      Next == \\E w \\in {"al", "alma", "bo"} : Open(w) \\/ Close(w) \\/ \\E n \\in 1..12 : Sell(w, n)
+      ====
+      """;
+  private static final String LAYOUT =
+      "'name':'op','args':{'w':'who','n':'n'},'state':{'left':'left'}";
+  private static final String HEADER = "{'lockstep-trace':1,'spec':'Shop','constants':{}}~";
+
+  @TempDir static Path directory;
+  private static RunSpecs specs;
+
+  @BeforeAll
+  static void writeSpec() throws IOException {
+    Files.writeString(directory.resolve("Shop.tla"), SPEC);
+    specs =
+        RunSpecs.of(
+            new SpecSource("Shop", List.of(directory), "Shop.cfg", "INIT Init NEXT Next"),
+            new TreeMap<>());
+  }
+
+  @AfterAll
+  static void closeSpec() throws Exception {
+    specs.close();
+  }
+
+  private static Mapping mapping(String layout) throws TraceException {
+    return Mapping.parse(
+        "mapping", ("{'lockstep-mapping':1,'layout':{" + layout + "}}").replace('\'', '"'));
+  }
+
+  private static byte[] bytes(String log) {
+    return log.replace('\'', '"').replace('~', '\n').getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static LogValidator.Log log(Mapping mapping, byte[] content, boolean mixed)
+      throws IOException {
+    Path file = Files.write(Files.createTempFile(directory, "run", ".log"), content);
+    return () ->
+        open(
+            mapping,
+            mixed ? LineReader.open(file, 1 << 20).onlyObjects() : LineReader.open(file, 1 << 20));
+  }
+
+  private static TraceSource open(Mapping mapping, LineReader lines) throws TraceException {
+    return mapping.hasLayout() ? mapping.open(lines) : TraceReader.of(lines);
+  }
+
+  private static LogReport report(Mapping mapping, byte[] content, boolean mixed) throws Exception {
+    return new LogValidator(specs, mapping, SearchOptions.DEFAULT)
+        .validate("log", log(mapping, content, mixed));
+  }
+
+  private static Validation validate(String layout, String log) throws Exception {
+    return only(report(log.startsWith(HEADER) ? Mapping.NONE : mapping(layout), bytes(log), false));
+  }
+
+  private static Validation only(LogReport report) {
+    assertThat(report.error()).isEmpty();
+    assertThat(report.runs()).hasSize(1);
+    return report.runs().getFirst().validation();
+  }
+
+  private static void assertResult(Validation found, Verdict verdict, int line) {
+    assertThat(found.verdict()).as("%s", found).isEqualTo(verdict);
+    if (verdict == Verdict.INCONCLUSIVE) {
+      assertThat(found.exhausted().orElseThrow()).containsPattern("line " + line + "\\b");
+    } else if (verdict == Verdict.VIOLATED) {
+      assertThat(found.stopped().orElseThrow().event().line()).isEqualTo(line);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          op=Open who=bo~op=Sell who=bo n=1 left=11         | HOLDS        | 0
+          op=Open who=bo~op=Sell who=bo n=1 left=1          | INCONCLUSIVE | 2
+          op=Open who=bo~op=Sell who=bo n=1 left=1~         | VIOLATED     | 2
+          op=Open who=bo~op=Sell who=bo n=1 left=1 ms=3     | VIOLATED     | 2
+          op=Open who=bo~op=Sell who=bo n=1 left='1'        | VIOLATED     | 2
+          op=Open who=bo~op=Sell who=bo n=1 left=5          | VIOLATED     | 2
+          op=Open who=bo~op=Sell who=al n=1 left=1          | VIOLATED     | 2
+          op=Open who=bo~op=Sell who=bo left=0 n=1          | INCONCLUSIVE | 2
+          op=Open who=bo~op=Open who=al~op=Sell who=bo n=   | VIOLATED     | 2
+          op=Open who=bo~op=Sell who=bo n=1 left=           | INCONCLUSIVE | 2
+          op=Open who=bo~op=Sell who=bo n=1 le              | INCONCLUSIVE | 2
+          op=Open who=bo~op=Sell who=bo                     | INCONCLUSIVE | 2
+          op=Open who=bo~op=Se                              | INCONCLUSIVE | 2
+          op=Open who=bo~op=Close who='b                    | INCONCLUSIVE | 2
+          op=Open who=alma~op=Close who=al                  | INCONCLUSIVE | 2
+          op=Open who=alma~op=Close who=bo                  | VIOLATED     | 2
+          op=Open who=bo~op=Open who=al                     | VIOLATED     | 2
+          op,who,n,left~Open,bo,,~Sell,bo,1,11              | HOLDS        | 0
+          op,who,n,left~Open,bo,,~Sell,bo,1,1               | INCONCLUSIVE | 3
+          op,who,n,left~Open,bo,,~Sell,bo                   | INCONCLUSIVE | 3
+          who,op~bo,Open~al,Open                            | VIOLATED     | 3
+          op,who,note~Open,bo,'5~Open,al,7'~Close,bo,~      | INCONCLUSIVE | 2
+          op,who,note~Open,bo,'5~Close,bo,~                 | INCONCLUSIVE | 2
+          op,who,note~Close,bo,~Open,bo,'5~Open,al,7'~      | VIOLATED     | 2
+          op,who,note~Open,bo,'to~Oslo, Norway, today'~     | HOLDS        | 0
+          note,op,who~'two~lines',Open,bo~                  | HOLDS        | 0
+          {'op':'Open','who':'bo'}~{'op':'Open','who':'al'} | VIOLATED     | 2
+          {'op':'Open','who':'bo'}~{'op':'Open','wh         | INCONCLUSIVE | 2
+          {'op':'Close','who':'bo'}~{'op':'Open','wh        | VIOLATED     | 1
+          [~{'op':'Open','who':'bo'},~                      | INCONCLUSIVE | 2
+          """)
+  void a_verdict_does_not_rest_on_a_cut_or_on_stray_quotes(String log, Verdict verdict, int line)
+      throws Exception {
+    assertResult(validate(LAYOUT, log), verdict, line);
+  }
+
+  @Test
+  void a_correct_log_is_not_violated_wherever_it_is_cut() throws Exception {
+    String pattern =
+        "'format':{'pattern':'^(?<op>[A-Za-z]+) (?<who>[a-z]+)(?: (?<n>[0-9]+)"
+            + " (?<left>[-0-9]+))?$'},";
+    String cri = "2026-03-04T10:00:00Z stdout ";
+    for (List<String> sample :
+        List.of(
+            List.of(
+                LAYOUT,
+                "op=Open who=alma~",
+                "op=Sell who=alma n=12 left=0~op=Sell left=-11 who=alma n=11~"),
+            List.of(LAYOUT, "op;n;left;who~Open;;;alma~", "Sell;2;10;alma~"),
+            List.of(pattern + LAYOUT, "Open alma~", "Sell alma 2 10~"),
+            List.of(
+                LAYOUT,
+                cri + "F op=Open who=alma~",
+                cri + "P op=Sell who=al~" + cri + "F ma n=2 left=10~"),
+            List.of(
+                LAYOUT,
+                HEADER,
+                "{'action':'Open','args':['alma']}~" + "{'action':'Close','args':['alma']}~"))) {
+      String rest = sample.get(2);
+      for (int length = 1; length <= rest.length(); length++) {
+        String log = sample.get(1) + rest.substring(0, length);
+        assertThat(validate(sample.get(0), log).verdict()).as(log).isNotEqualTo(Verdict.VIOLATED);
+      }
+      assertResult(validate(sample.get(0), sample.get(1) + rest), Verdict.HOLDS, 0);
+    }
+  }
+
+  @Test
+  void a_cut_may_have_taken_the_field_that_a_default_stands_for() throws Exception {
+    String layout = LAYOUT + ",'defaults':{'left':0}";
+    String log = "op=Open who=bo left=12~op=Sell n=1 who=bo";
+
+    assertResult(validate(layout, log), Verdict.INCONCLUSIVE, 2);
+    assertResult(validate(layout, log + "~"), Verdict.VIOLATED, 2);
+  }
+
+  @Test
+  void a_truncated_compressed_log_is_judged_up_to_its_end() throws Exception {
+    for (String second : List.of("Close", "Open")) {
+      ByteArrayOutputStream packed = new ByteArrayOutputStream();
+      try (OutputStream gzip = new GZIPOutputStream(packed)) {
+        gzip.write(bytes("op=Open who=bo~op=" + second + " who=bo~"));
+      }
+      byte[] cut = Arrays.copyOf(packed.toByteArray(), packed.size() - 4);
+
+      assertResult(
+          only(report(mapping(LAYOUT), cut, false)),
+          second.equals("Open") ? Verdict.VIOLATED : Verdict.INCONCLUSIVE,
+          second.equals("Open") ? 2 : 3);
+    }
+  }
+
+  @Test
+  void text_that_may_hide_events_ends_a_mixed_log() throws Exception {
+    String open = "{'op':'Open','who':'bo'}~";
+    for (String hiding : List.of("\0\0\0", "op=Close who=bo~")) {
+      assertResult(
+          only(report(mapping(LAYOUT), bytes(open + hiding + open), true)),
+          Verdict.INCONCLUSIVE,
+          2);
+    }
+    assertResult(
+        only(report(mapping(LAYOUT), bytes(open + "op=flush ms=3~bye"), true)), Verdict.HOLDS, 0);
+  }
+
+  @Test
+  void records_in_an_uncertain_order_are_not_blamed() throws Exception {
+    String record = "{'logRecords':[{'timeUnixNano':'%d','body':{'stringValue':'%s'}}]}";
+    String batch = "{'resourceLogs':[{'scopeLogs':[" + record + "," + record + "]}]}~";
+
+    assertResult(
+        validate("'name':'body'", batch.formatted(5, "Close", 5, "Open")), Verdict.INCONCLUSIVE, 1);
+    assertResult(
+        validate("'name':'body'", batch.formatted(4, "Close", 5, "Open")), Verdict.VIOLATED, 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"bo, INCONCLUSIVE", "al, VIOLATED"})
+  void a_merged_log_is_blamed_only_if_no_cut_explains_it(String seller, Verdict verdict)
+      throws Exception {
+    Mapping mapping = mapping(LAYOUT);
+    SequencedMap<String, LogValidator.Log> logs = new LinkedHashMap<>();
+    logs.put("one", log(mapping, bytes("op=Open who=bo~"), false));
+    logs.put("two", log(mapping, bytes("op=Sell who=" + seller + " n=1 left=1"), false));
+
+    LogReport report =
+        new LogValidator(specs, mapping, SearchOptions.DEFAULT)
+            .validateMerged(logs, Order.LOGS, false, run -> true);
+
+    assertResult(only(report), verdict, 1);
+  }
+
+  @Test
+  void omissions_are_counted_with_their_first_line() throws Exception {
+    Validation layout =
+        validate(LAYOUT, "op=Open who=bo~op=Sell who=bo n=1 left=11~op=Close by=al~");
+    Validation object =
+        validate(
+            "'name':'op','state':'now'",
+            "{'op':'Open','now':{'left':12}}~{'op':'Close','now':{}}~");
+    Validation own =
+        validate("", HEADER + "{'action':'Open'}~{'action':'Sell','args':['bo',null]}~{}~");
+
+    assertResult(layout, Verdict.HOLDS, 0);
+    assertThat(layout.warnings())
+        .anyMatch(warning -> warning.startsWith("line 1 and 1 more: \"left\" is missing"))
+        .anyMatch(warning -> warning.startsWith("line 3: \"who\", the argument w, is missing"));
+    assertThat(object.warnings())
+        .anyMatch(warning -> warning.startsWith("line 2: \"now.left\" is missing"));
+    assertThat(own.warnings())
+        .anyMatch(warning -> warning.startsWith("line 2: an argument of Open is missing"))
+        .anyMatch(warning -> warning.startsWith("line 3: an argument of Sell is missing"))
+        .anyMatch(warning -> warning.startsWith("line 4: no action is named"));
+  }
+
+  @Test
+  void a_default_stands_for_an_absent_field_of_an_event() throws Exception {
+    String layout =
+        "'name':'op','args':{'w':'by.name','n':'n'},'state':'now','defaults':{'now.left':0,'now.clerk':'bo','w':'bo'}";
+    String opened = "{'op':'Open','now':{'left':12}}~{'msg':'alive'}~";
+    String file = ("{'lockstep-mapping':1,'layout':{" + layout + "}}").replace('\'', '"');
+
+    assertThat(Schemas.read("mapping.schema.json").validate(file, InputFormat.JSON)).isEmpty();
+    assertResult(validate(layout, opened + "{'op':'Sell','n':1}~"), Verdict.VIOLATED, 3);
+    Validation soldOut = validate(layout, opened + "{'op':'Sell','n':12}~");
+    assertResult(soldOut, Verdict.HOLDS, 0);
+    assertThat(soldOut.matched()).isEqualTo(2);
+    assertThat(soldOut.warnings()).noneMatch(warning -> warning.contains("is missing"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2.0, true",
+    "2e0, true",
+    "0.2E1, true",
+    "20e-1, true",
+    "2.5, false",
+    "2.0000000000000000001, false",
+    "2e99, false"
+  })
+  void a_number_is_an_integer_only_if_it_is_exactly_one(String two, boolean isInteger)
+      throws Exception {
+    for (String log :
+        List.of(
+            "op=Open who=bo~op=Sell who=bo n=%s left=10.0~",
+            "op,who,n,left~Open,bo,,~Sell,bo,%s,1.0E1~",
+            "{'op':'Open','who':'bo'}~{'op':'Sell','who':'bo','n':%s,'left':10.0}~",
+            HEADER
+                + "{'action':'Open','args':['bo']}~{'action':'Sell','args':['bo',%s],'clock':1.0,'state':{'left':10.0}}~")) {
+      LogReport report =
+          report(
+              log.startsWith(HEADER) ? Mapping.NONE : mapping(LAYOUT),
+              bytes(log.formatted(two)),
+              false);
+
+      assertThat(report.verdict().stream())
+          .as(log)
+          .isEqualTo(isInteger ? List.of(Verdict.HOLDS) : List.of());
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package dev.lockstep.mapping;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.LineReader;
+import dev.lockstep.validation.RunSpecs;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests traces in ITF, in which a single quote stands for a double quote. */
+class ItfReaderTest {
+
+  private static final String SPEC =
+      """
+      ---- MODULE Seats ----
+      EXTENDS Integers
+      CONSTANT Row
+      VARIABLES sold, last
+      Init == sold = [s \\in Row \\X {{2, 10}} |-> 0] /\\ last = [tag |-> "None", value |-> <<>>]
+      Sell(n) == sold' = [s \\in DOMAIN sold |-> n] /\\ last' = [tag |-> "Some", value |-> {n}]
+      Next == \\E n \\in 1..2 : Sell(n)
+      ====
+      """;
+  private static final String TRACE =
+      """
+      {'#meta': {'format': 'ITF'}, 'vars': ['sold', 'last'], 'loop': 1, 'states': [
+        {'#meta': {'index': 0}, 'mbt::actionTaken': 'init',
+         'sold': {'#map': [[{'#tup': ['a', {'#set': [{'#bigint': '10'}, 2]}]}, {'#bigint': '0'}]]},
+         'last': {'tag': 'None', 'value': {'#tup': []}}},
+        {'#meta': {'index': 1, 'action': 'Sell', 'args': [{'#bigint': '1'}]}, 'mbt::actionTaken': 'Sell',
+         'sold': {'#map': [[['a', {'#set': [2, 10]}], 1]]},
+         'last': {'tag': 'Some', 'value': {'#set': [{'#bigint': '1'}]}}},
+        {'#meta': {'index': 2}, 'mbt::actionTaken': 'step',
+         'sold': {'#map': [[['a', {'#set': [2, 10]}], 2]]},
+         'last': {'#unserializable': 'Int'}}
+      ]}
+      """;
+
+  @TempDir static Path directory;
+  private static RunSpecs specs;
+
+  @BeforeAll
+  static void writeSpec() throws IOException {
+    Files.writeString(directory.resolve("Seats.tla"), SPEC);
+    String config = "CONSTANT Row = {a} INIT Init NEXT Next";
+    specs =
+        RunSpecs.of(
+            new SpecSource("Seats", List.of(directory), "Seats.cfg", config), new TreeMap<>());
+  }
+
+  @AfterAll
+  static void closeSpec() throws Exception {
+    specs.close();
+  }
+
+  private static LogReport report(Mapping mapping, String trace) throws Exception {
+    byte[] bytes = trace.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    LineReader lines = LineReader.of("log", new ByteArrayInputStream(bytes), 1 << 20);
+    assertThat(ItfReader.recognizes(lines)).isTrue();
+    return new LogValidator(specs, mapping, SearchOptions.DEFAULT)
+        .validate("log", () -> mapping.hasLayout() ? mapping.open(lines) : ItfReader.of(lines));
+  }
+
+  @Test
+  void a_trace_holds_without_a_mapping_and_names_what_it_does_not_show() throws Exception {
+    LogReport report = report(Mapping.NONE, TRACE);
+
+    assertThat(report.verdict()).contains(Verdict.HOLDS);
+    assertThat(report.runs().getFirst().validation().warnings())
+        .containsExactly("line 8: a value is #unserializable, so its variable is not compared");
+    assertThat(report(Mapping.NONE, TRACE.replace("\n", "")).verdict()).contains(Verdict.HOLDS);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {'#bigint': '0'}           | {'#bigint': '1'}           | 2
+          'args': [{'#bigint': '1'}] | 'args': [{'#bigint': '2'}] | 5
+          [2, 10]}], 1]              | [2, 11]}], 1]              | 5
+          'Some'                     | 'None'                     | 5
+          [2, 10]}], 2]              | [2, 10]}], 3]              | 8
+          'loop': 1                  | 'loop': 0                  | 8
+          """)
+  void a_corrupted_trace_is_violated_at_its_state(String right, String wrong, int line)
+      throws Exception {
+    LogReport report = report(Mapping.NONE, TRACE.replace(right, wrong));
+
+    assertThat(report.runs().getFirst().validation().stopped().orElseThrow().event().line())
+        .isEqualTo(line);
+  }
+
+  @Test
+  void a_mapping_translates_names_with_and_without_a_layout() throws Exception {
+    String names = "{'lockstep-mapping':1,'variables':{'seats':'sold'}}";
+    String layout =
+        "{'lockstep-mapping':1,'layout':{'name':'states.*.mbt::actionTaken','state':{'sold':'states.*.seats'}},'actions':{'init':{'observe':true},'step':'Sell'}}";
+    String renamed = TRACE.replace("'sold'", "'seats'");
+
+    for (String text : List.of(names, layout)) {
+      Mapping mapping = Mapping.parse("mapping", text.replace('\'', '"'));
+      assertThat(report(mapping, renamed).verdict()).contains(Verdict.HOLDS);
+      assertThat(report(mapping, renamed.replace("], 2]]", "], 3]]")).verdict())
+          .contains(Verdict.VIOLATED);
+    }
+  }
+
+  @Test
+  void a_malformed_trace_is_an_error_with_its_line() throws Exception {
+    assertThat(
+            report(Mapping.NONE, TRACE.replace("{'#bigint': '0'}", "{'#map': [1]}"))
+                .error()
+                .orElseThrow())
+        .hasMessageStartingWith("log:3:")
+        .hasMessageContaining("#map");
+    assertThat(report(Mapping.NONE, TRACE.replace("'loop': 1", "'loop': 3")).error().orElseThrow())
+        .hasMessageContaining("index of a state");
+    assertThat(report(Mapping.NONE, TRACE.substring(0, 200)).error().orElseThrow())
+        .hasMessageContaining("ends inside");
+  }
+}
