@@ -103,8 +103,15 @@ public final class LogValidator {
         boolean more;
         try {
           Validation found = validate(spec, mapped, header.get());
-int current = number;
-Validation validation = SecondReading.confirm(spec, found, List.of(mapped), List.of(log), again -> mapping.apply(again, () -> names[0]), again -> validateAgain(spec, new MergedRuns(again, Order.AUTO, false), current));
+          int current = number;
+          Validation validation =
+              SecondReading.confirm(
+                  spec,
+                  found,
+                  List.of(mapped),
+                  List.of(log),
+                  again -> mapping.apply(again, () -> names[0]),
+                  again -> validateAgain(spec, new MergedRuns(again, Order.AUTO, false), current));
           RunReport run =
               new RunReport(number, header.get(), validation, specs.warnings(header.get(), spec));
           more = listener.goesOn(run);
@@ -180,7 +187,14 @@ Validation validation = SecondReading.confirm(spec, found, List.of(mapped), List
           MissingCauses causes = new MissingCauses(header.get(), sources);
           Validation found = validator(spec).validate(runs.logs(), header.get(), runs::schedule);
           int current = number;
-Validation validation = SecondReading.confirm(spec, causes.judge(found, runs.order()), mapped, logs.values(), again -> mapping.apply(again, () -> names[0]), again -> validateAgain(spec, new MergedRuns(again, order, byNode), current));
+          Validation validation =
+              SecondReading.confirm(
+                  spec,
+                  causes.judge(found, runs.order()),
+                  mapped,
+                  logs.values(),
+                  again -> mapping.apply(again, () -> names[0]),
+                  again -> validateAgain(spec, new MergedRuns(again, order, byNode), current));
           List<String> warnings = new ArrayList<>(specs.warnings(header.get(), spec));
           warnings.addAll(runs.warnings());
           RunReport run =

@@ -47,7 +47,8 @@ final class SecondReading {
       List<TraceSource> read,
       Collection<LogValidator.Log> logs,
       UnaryOperator<TraceSource> mapping,
-      Validate validate) throws IOException {
+      Validate validate)
+      throws IOException {
     Optional<GuessingSource.LastLine> last =
         read.stream()
             .flatMap(

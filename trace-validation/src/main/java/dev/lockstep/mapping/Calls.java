@@ -62,7 +62,6 @@ final class Calls {
     if (logged.isPresent()) {
       List<LoggedValue> listed = new ArrayList<>();
       for (LoggedValue value : logged.get()) {
-        noteNull(value, action);
         listed.add(translator.values().argument(value, fields.origin()));
       }
       return LoggedCall.of(action, listed);
@@ -79,9 +78,6 @@ final class Calls {
     }
     if (!any && !parameters.isEmpty()) {
       translator.lackedArguments();
-      if (fields instanceof EventFields) {
-        translator.anyValue("the arguments of " + action + " are missing", fields.origin());
-      }
     }
     return any ? LoggedCall.of(action, arguments) : LoggedCall.of(action);
   }
@@ -129,19 +125,10 @@ final class Calls {
     for (int index = 0; index < given.size(); index++) {
       int at = given.get(index).map(word -> parameters.indexOf(word.text())).orElse(-1);
       if (at >= 0) {
-        noteNull(logged.get(index), call.action().text());
         arguments.set(at, translator.values().argument(logged.get(index), fields.origin()));
       }
     }
     return arguments;
-  }
-
-  private void noteNull(LoggedValue argument, String action) throws TraceException {
-    // The name goes into a note, so it must be one of the spec's, which are few.
-    if (argument instanceof LoggedValue.Nothing
-        && translator.spec().actions().containsKey(action)) {
-      translator.anyValue("an argument of " + action + " is null", fields.origin());
-    }
   }
 
   private static List<LoggedValue> unknown(List<String> parameters) {

@@ -25,7 +25,7 @@ final class StateFields {
   private final List<FieldPath> nested;
   private final Set<FieldPath> inObject = new HashSet<>();
   private final Set<FieldPath> besideObject = new HashSet<>();
-  private final Omissions omissions = new Omissions();
+  private final AbsentFields absent = new AbsentFields();
 
   /** The compared fields that the current line has. */
   private final Set<String> present = new HashSet<>();
@@ -70,7 +70,7 @@ final class StateFields {
       observeFields(line, observed);
     }
     if (!layout.preset()) {
-      omissions.add(line.origin().line(), present);
+      absent.add(line.origin().line(), present);
     }
   }
 
@@ -125,7 +125,7 @@ final class StateFields {
 
   /** Returns a sentence for each field that some lines lack, or had only outside of their state. */
   List<String> warnings() {
-    List<String> warnings = new ArrayList<>(omissions.warnings());
+    List<String> warnings = new ArrayList<>(absent.warnings());
     for (FieldPath path : byPath) {
       if (besideObject.contains(path) && !inObject.contains(path)) {
         warnings.add(

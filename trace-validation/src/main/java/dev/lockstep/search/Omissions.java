@@ -6,6 +6,7 @@ import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.Place;
+import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -43,6 +44,7 @@ final class Omissions {
   private final Map<String, List<String>> parameters;
   private final Map<String, Count> arguments = new TreeMap<>();
   private final Count[] values;
+  private final Count unnamed = new Count();
   private final Map<String, Integer> indexes = new HashMap<>();
   private final Map<Optional<String>, BitSet> givenByAction = new HashMap<>();
   private final BitSet everMentioned = new BitSet();
@@ -93,6 +95,9 @@ final class Omissions {
   }
 
   private void read(TraceEvent event, long number) {
+    if (event.steps().equals(Steps.ANY)) {
+      unnamed.add(event, number);
+    }
     for (LoggedCall call : event.steps().calls()) {
       for (String parameter : arguments(call, parameters)) {
         arguments
@@ -134,6 +139,12 @@ final class Omissions {
         .filter(index -> values[index].events > 0)
         .forEach(index -> omitted.put(variables.get(index), values[index]));
     List<String> warnings = new ArrayList<>();
+    // A log in which no event names its action has a warning of its own.
+    if (unnamed.events > 0 && givenByAction.size() > 1) {
+      warnings.add(
+          "events omit their action, so any step that fits was accepted: "
+              + describe(unnamed, namesFiles));
+    }
     if (!arguments.isEmpty()) {
       warnings.add(
           "events omit arguments, so any value was accepted: " + list(arguments, namesFiles));

@@ -5,12 +5,10 @@ import dev.lockstep.observation.internal.SpecWithLatitude;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.Claim;
-import dev.lockstep.trace.InriaReader;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
-import dev.lockstep.trace.TraceReader;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.trace.internal.Doubt;
 import dev.lockstep.trace.internal.GuessingSource;
@@ -21,7 +19,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** A run of a log whose variables are those of the spec; remembers what was logged at all. */
 final class CheckedSource implements TraceSource, GuessingSource {
@@ -30,10 +27,6 @@ final class CheckedSource implements TraceSource, GuessingSource {
   private final Spec spec;
   private final EventLines lines;
   private final SortedSet<String> observed = new TreeSet<>();
-
-  /** Absent for a log with a mapping, which counts omissions in the words of the log. */
-  private final Optional<OmittedParts> omitted;
-
   private boolean anyAction;
   private Optional<TraceException> unread = Optional.empty();
 
@@ -41,10 +34,6 @@ final class CheckedSource implements TraceSource, GuessingSource {
     this.lines = lines;
     this.source = source;
     this.spec = spec;
-    this.omitted =
-        source instanceof TraceReader || source instanceof InriaReader
-            ? Optional.of(new OmittedParts(spec))
-            : Optional.empty();
   }
 
   /** Checks the variables of a header. */
@@ -72,7 +61,6 @@ final class CheckedSource implements TraceSource, GuessingSource {
       }
       observed.addAll(event.delta().keySet());
       lines.add(event);
-      omitted.ifPresent(parts -> parts.add(event));
       anyAction |= !event.steps().calls().isEmpty();
     }
     return spec instanceof SpecWithLatitude wider ? next.map(wider::withAmounts) : next;
@@ -164,10 +152,7 @@ final class CheckedSource implements TraceSource, GuessingSource {
 
   @Override
   public List<String> warnings() {
-    return Stream.concat(
-            source.warnings().stream(),
-            omitted.stream().flatMap(parts -> parts.warnings().stream()))
-        .toList();
+    return source.warnings();
   }
 
   @Override

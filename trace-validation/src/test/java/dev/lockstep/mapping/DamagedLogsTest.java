@@ -271,14 +271,13 @@ class DamagedLogsTest {
 
     assertResult(layout, Verdict.HOLDS, 0);
     assertThat(layout.warnings())
-        .anyMatch(warning -> warning.startsWith("line 1 and 1 more: \"left\" is missing"))
+        .anyMatch(warning -> warning.contains("compares: left in 2 events (first at line 1)"))
         .anyMatch(warning -> warning.startsWith("line 3: \"who\", the argument w, is missing"));
     assertThat(object.warnings())
-        .anyMatch(warning -> warning.startsWith("line 2: \"now.left\" is missing"));
+        .anyMatch(warning -> warning.contains("compares: now.left in 1 event (line 2)"));
     assertThat(own.warnings())
-        .anyMatch(warning -> warning.startsWith("line 2: an argument of Open is missing"))
-        .anyMatch(warning -> warning.startsWith("line 3: an argument of Sell is missing"))
-        .anyMatch(warning -> warning.startsWith("line 4: no action is named"));
+        .anyMatch(warning -> warning.contains("n of Sell in 1 event (line 3)"))
+        .anyMatch(warning -> warning.contains("any step that fits was accepted: 1 event (line 4)"));
   }
 
   @Test
@@ -293,7 +292,8 @@ class DamagedLogsTest {
     Validation soldOut = validate(layout, opened + "{'op':'Sell','n':12}~");
     assertResult(soldOut, Verdict.HOLDS, 0);
     assertThat(soldOut.matched()).isEqualTo(2);
-    assertThat(soldOut.warnings()).noneMatch(warning -> warning.contains("is missing"));
+    assertThat(soldOut.warnings())
+        .noneMatch(warning -> warning.contains("events lack") || warning.contains("events omit"));
   }
 
   @ParameterizedTest

@@ -20,14 +20,14 @@ public final class Notes {
   /** Returns a sentence for each. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    notes.forEach((what, seen) -> warnings.add(sentence(seen.first(), seen.times(), what)));
+    notes.forEach(
+        (what, seen) ->
+            warnings.add(
+                "line "
+                    + seen.first()
+                    + (seen.times() == 1 ? "" : " and " + (seen.times() - 1) + " more")
+                    + ": "
+                    + what));
     return warnings;
-  }
-
-  /**
-   * Returns the warning about {@code times} cases of {@code what}, the first on line {@code first}.
-   */
-  public static String sentence(int first, long times, String what) {
-    return "line " + first + (times == 1 ? "" : " and " + (times - 1) + " more") + ": " + what;
   }
 }

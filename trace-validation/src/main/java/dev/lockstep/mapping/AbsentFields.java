@@ -1,18 +1,19 @@
 package dev.lockstep.mapping;
 
 import dev.lockstep.catalog.Nearest;
-import dev.lockstep.formats.internal.Notes;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Counts the events that lack a field with a value of the spec, which other events have. */
-final class Omissions {
+final class AbsentFields {
 
   /** A log may have any number of fields in its state, and a warning needs only some of them. */
   private static final int MAX_FIELDS = 1000;
+
+  private static final int MAX_NAMED = 10;
 
   /** The number of events with a field, and the line of the first one without it, or 0. */
   private static final class Count {
@@ -49,22 +50,30 @@ final class Omissions {
     }
   }
 
-  /** Returns a sentence for each field that some events lack. */
+  /** Returns a warning if some events lack a field. */
   List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
-    fields.forEach(
-        (field, count) -> {
-          if (count.present < events) {
-            warnings.add(
-                Notes.sentence(
-                    count.firstAbsent,
-                    events - count.present,
-                    "\""
-                        + Nearest.shortened(field)
-                        + "\" is missing, so it is not compared; if that stands for a value such as"
-                        + " 0, add it to \"defaults\" in the layout"));
-          }
-        });
-    return warnings;
+    List<String> lacking =
+        fields.entrySet().stream()
+            .filter(field -> field.getValue().present < events)
+            .map(field -> describe(field.getKey(), field.getValue()))
+            .toList();
+    if (lacking.isEmpty()) {
+      return List.of();
+    }
+    return List.of(
+        "events lack fields that the mapping compares: "
+            + lacking.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+            + (lacking.size() > MAX_NAMED ? ", and " + (lacking.size() - MAX_NAMED) + " more" : "")
+            + "; if an absent field stands for a value such as 0, add it to \"defaults\" in the"
+            + " layout");
+  }
+
+  private String describe(String field, Count count) {
+    long absent = events - count.present;
+    return Nearest.shortened(field)
+        + " in "
+        + (absent == 1 ? "1 event (line " : absent + " events (first at line ")
+        + count.firstAbsent
+        + ")";
   }
 }
