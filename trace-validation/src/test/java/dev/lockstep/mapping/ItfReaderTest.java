@@ -83,7 +83,11 @@ class ItfReaderTest {
 
     assertThat(report.verdict()).contains(Verdict.HOLDS);
     assertThat(report.runs().getFirst().validation().warnings())
-        .containsExactly("line 8: a value is #unserializable, so its variable is not compared");
+        .containsExactly(
+            "line 8: a value is #unserializable, so its variable is not compared",
+            "line 8: the variable last is missing, so any value is accepted",
+            "events omit their action, so any step that fits was accepted: 1 event (line 8)",
+            "events omit variables, which were not compared there: last in 1 event (line 8)");
     assertThat(report(Mapping.NONE, TRACE.replace("\n", "")).verdict()).contains(Verdict.HOLDS);
   }
 

@@ -6,6 +6,7 @@ import dev.lockstep.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -142,7 +143,7 @@ class ReadyMappingsTest {
   }
 
   @Test
-  void an_id_that_was_answered_is_not_joined_to_a_different_answer() throws Exception {
+  void a_reused_id_gives_a_verdict_only_where_its_request_is_certain() throws Exception {
     String formerTerm =
         INIT
             + asks("n0", 1, 1)
@@ -159,21 +160,30 @@ class ReadyMappingsTest {
             + votes("n0", 1, 1, false)
             + votes("n0", 1, 2, true);
 
-    assertThat(validate("maelstrom", formerTerm)).contains(": inconclusive", "from line 6");
-    assertThat(validate("maelstrom", requestMissing)).contains(": inconclusive", "from line 6");
-  }
-
-  @Test
-  void a_late_answer_is_in_doubt_until_the_latest_request_with_its_id_is_answered()
-      throws Exception {
     String late = INIT + asks("n0", 1, 1) + INIT + asks("n0", 1, 2) + votes("n0", 1, 1, true);
     String resolved = late + votes("n0", 1, 2, true);
     String leads = append(2, 2, 0, 0, "[]");
 
-    assertThat(validate("maelstrom", late + leads)).contains(": inconclusive", "line 5");
-    assertThat(validate("maelstrom", resolved + leads)).contains(": holds");
-    assertThat(validate("maelstrom", resolved + asks("n2", 1, 2) + votes("n2", 1, 2, true)))
-        .contains(": violated", "(line 8");
+    String votesTwice = resolved + asks("n2", 1, 2) + votes("n2", 1, 2, true);
+    List<String> logs =
+        List.of(formerTerm, requestMissing, late + leads, resolved + leads, votesTwice);
+    Path runs = Files.createDirectory(directory.resolve("runs"));
+    for (int index = 0; index < logs.size(); index++) {
+      Files.writeString(runs.resolve(index + ".jsonl"), logs.get(index).replace('\'', '"'));
+    }
+
+    assertThat(
+            CommandRun.of("validate", "raft-wire", "--mapping", "maelstrom", runs.toString()).out())
+        .containsSubsequence(
+            "0.jsonl: inconclusive",
+            "from line 6",
+            "1.jsonl: inconclusive",
+            "from line 6",
+            "2.jsonl: inconclusive",
+            "line 5",
+            "3.jsonl: holds",
+            "4.jsonl: violated",
+            "(line 8");
   }
 
   @Test
