@@ -116,6 +116,14 @@ final class MachineClosureTest extends SmallModels {
     assertThat(result.reason()).contains("<>(x = 50)", "violates Small", "it is not known");
   }
 
+  @Test
+  void the_fairness_of_an_instance_needs_no_search() throws Exception {
+    module("Inner", "VARIABLE v\nTick == v' = v + 1\nSpec == v = 0 /\\ [][Tick]_v /\\ WF_v(Tick)");
+    String model = "VARIABLE x\nINSTANCE Inner WITH v <- x\nSmall == x < 3";
+
+    assertThat(check(model, "SPECIFICATION Spec INVARIANT Small").property()).contains("Small");
+  }
+
   /** No run of this model has a loop, so no search could confirm the counterexample. */
   @Test
   void fairness_of_subactions_needs_no_search() throws Exception {

@@ -195,9 +195,8 @@ final class SubactionProof {
     }
   }
 
-  private static boolean isAction(Formula formula) {
-    return Specs.getLevel((LevelNode) formula.node(), formula.context())
-        >= LevelConstants.ActionLevel;
+  private boolean isAction(Formula formula) {
+    return formula.parsedLevel(tool) >= LevelConstants.ActionLevel;
   }
 
   private boolean mayGoOn(int depth) {

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
+import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.evaluator.internal.search.Model;
 import dev.lockstep.evaluator.internal.search.SampledState;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -147,6 +148,10 @@ public final class ReductionGuard {
               i -> names.of(spec.settled(whole.get(i - 1)), spec.settled(whole.get(i))::equals),
               counts,
               Printed.NOTHING);
+      Result reviewed = CounterexampleReview.ofSearch(spec, cancelled).of(violated, whole, counts);
+      if (!reviewed.equals(violated)) {
+        return Optional.of(reviewed);
+      }
       warn(
           "%s hid this run from the search, because it merges states that do not behave alike"
               .formatted(reduction()));

@@ -133,14 +133,21 @@ public record Formula(SemanticNode node, Context context) {
 
   /** Returns its level. The parser's alone can be too low inside of a recursion. */
   public int level(Tool tool) {
-    return Math.max(
-        Specs.getLevel((LevelNode) node, context), tool.getLevelBound(node, context, tool.getId()));
+    return Math.max(parsedLevel(tool), tool.getLevelBound(node, context, tool.getId()));
+  }
+
+  /** Returns the level that the parser has computed, raised by those of its arguments. */
+  public int parsedLevel(Tool tool) {
+    // TLC puts instances around the conjuncts of a specification, and these nodes have no level.
+    return node instanceof SubstInNode
+        ? Objects.requireNonNull(unwrapped(tool, tool.getId())).parsedLevel(tool)
+        : Specs.getLevel((LevelNode) node, context);
   }
 
   /** Returns its value if it is constant and TLC can evaluate it, and else null. */
   public @Nullable IValue constant(Tool tool) {
-    if (!(node instanceof ExprNode expression)
-        || expression.getLevel() > LevelConstants.ConstantLevel
+    if (!(node instanceof ExprNode)
+        || parsedLevel(tool) > LevelConstants.ConstantLevel
         || level(tool) > LevelConstants.ConstantLevel) {
       return null;
     }
