@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
-import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.evaluator.internal.search.Model;
 import dev.lockstep.evaluator.internal.search.SampledState;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -9,6 +8,7 @@ import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;

@@ -1,0 +1,62 @@
+package dev.lockstep.tlc.comparison;
+
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.comparison.InstanceSpec.Form;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Forms of a spec that mean the same get the same verdict. Unlike a comparison of the engines, this
+ * finds a fault that both have.
+ */
+class MetamorphicTest {
+
+  private static final int SEEDS =
+      switch (System.getProperty("lockstep.level", "quick")) {
+        case "quick" -> 2;
+        case "ci" -> 8;
+        default -> 100;
+      };
+
+  @Test
+  void renaming_inlining_and_reordering_change_no_verdict(@TempDir Path folder) throws Exception {
+    Seeds.compare(
+        "metamorphic",
+        Integer.getInteger("lockstep.metamorphic.seeds", SEEDS),
+        folder,
+        MetamorphicTest::compare);
+  }
+
+  private static void compare(long seed, Path folder, Findings findings) throws Exception {
+    Random random = Seeds.random(seed);
+    InstanceSpec spec = new InstanceSpec(random);
+    List<String> colliding = random.nextBoolean() ? List.of("u", "v") : List.of("v", "u");
+    String namesake = InstanceSpec.INNER_NAMES.get(random.nextInt(InstanceSpec.INNER_NAMES.size()));
+    String expected = null;
+    for (Form form :
+        List.of(
+            new Form(List.of("a", "b"), /* isInlined= */ true, /* isShuffled= */ false),
+            new Form(List.of(namesake, "b"), /* isInlined= */ false, /* isShuffled= */ false),
+            new Form(colliding, /* isInlined= */ false, /* isShuffled= */ true))) {
+      SpecSource source = spec.write(form, folder);
+      for (Engine engine : List.of(Engine.LOCKSTEP, Engine.TLC)) {
+        Outcome found = Outcome.check(source, engine, 1).outcome();
+        expected = expected == null ? found.verdict() : expected;
+        if (!found.verdict().equals(expected)
+            || List.of(Outcome.ERROR, Verdict.INCONCLUSIVE.name()).contains(expected)
+            || found.property().contains("Agree")) {
+          findings.difference(
+              "%s has %s with %s, but the inlined form has %s"
+                  .formatted(form, found, engine, expected));
+          return;
+        }
+        findings.agreement(expected);
+      }
+    }
+  }
+}
