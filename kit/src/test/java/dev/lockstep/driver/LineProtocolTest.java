@@ -81,6 +81,13 @@ class LineProtocolTest {
   }
 
   @Test
+  void a_command_may_write_an_integer_with_a_zero_fraction() throws Exception {
+    String script = lamp(HELLO, TURN_OFF).replace(":$n}", ":$n.0}");
+    assertThat(script).contains("$n.0");
+    assertThat(run(script).verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
   void a_command_can_say_what_it_would_accept() throws Exception {
     String hello = "echo '{\"lockstep-drive\":1,\"enabled\":true}'";
     assertThat(run(lamp(hello, TURN_OFF)).enabledAsked()).isEqualTo(5);
