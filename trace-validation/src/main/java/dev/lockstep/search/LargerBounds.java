@@ -2,6 +2,10 @@ package dev.lockstep.search;
 
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.trace.TraceException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
 import java.util.OptionalInt;
 
 /**
@@ -15,7 +19,8 @@ final class LargerBounds {
    * The result of trying larger bounds.
    *
    * @param extra the number of further hidden steps with which the event is passed
-   * @param isExhaustive whether no number of hidden steps passes the event
+   * @param isExhaustive whether all states were tried: those within the bound that passes the
+   *     event, or else those of any number of hidden steps
    */
   record Result(OptionalInt extra, boolean isExhaustive) {}
 
@@ -45,7 +50,7 @@ final class LargerBounds {
           level = sweep.advance(level, Quotient.NONE);
         }
         if (level.hasSoundNode()) {
-          return new Result(OptionalInt.of(extra), false);
+          return new Result(OptionalInt.of(extra), true);
         }
         if (!expander.wasCutOff()) {
           return new Result(OptionalInt.empty(), !expander.hasSkippedErrors());
@@ -56,5 +61,43 @@ final class LargerBounds {
       // stands within the bound, and its warning names the bound.
     }
     return new Result(OptionalInt.empty(), false);
+  }
+
+  /**
+   * Follows hidden steps depth first until an event after {@code from} is possible. This finds a
+   * long series of independent steps, whose orders are too many for a sweep.
+   *
+   * @return the number of hidden steps in the series
+   */
+  static OptionalInt depthFirst(Schedule schedule, Level from, Expander expander)
+      throws TraceException {
+    record Series(Node end, int steps) {}
+    expander.tolerateErrors(MAX_ERRORS);
+    long number = from.number() + 1;
+    try {
+      for (Outcome.Reached start : from.reached()) {
+        for (Schedule.Next next : schedule.next(start.cut())) {
+          Reached reached = new Reached();
+          Deque<Series> open = new ArrayDeque<>();
+          start.nodes().stream()
+              .filter(Node::isSound)
+              .forEach(node -> open.push(new Series(node, 0)));
+          while (!open.isEmpty()) {
+            Series series = open.pop();
+            List<Node> targets = new ArrayList<>();
+            expander.expand(List.of(series.end()), next.event(), number, targets::add);
+            if (targets.stream().anyMatch(Node::isSound)) {
+              return OptionalInt.of(series.steps());
+            }
+            expander.hidden(List.of(series.end()), next.event(), number, reached).stream()
+                .filter(Node::isSound)
+                .forEach(node -> open.push(new Series(node, series.steps() + 1)));
+          }
+        }
+      }
+    } catch (OutOfBudgetException | SpecException e) {
+      // As for a sweep, the violation stands within the bound.
+    }
+    return OptionalInt.empty();
   }
 }

@@ -143,6 +143,7 @@ public final class Search {
     int extra = larger.extra().getAsInt();
     String doubt = bounds.decides(event, extra);
     if (options.lookAhead()
+        && larger.isExhaustive()
         && attempt.checkpoints.oldest().number() == 0
         && attempt.meter.hasTime()) {
       Optional<Decision> later =
@@ -395,6 +396,17 @@ public final class Search {
       LargerBounds.Result near = tryLargerBounds(last, event);
       if (near.extra().isPresent()) {
         return near;
+      }
+      if (!near.isExhaustive()) {
+        Expander deep = expander(options, meter.part(options.maxStates() / 2));
+        OptionalInt steps =
+            TimeLimit.<OptionalInt, TraceException, TraceException>within(
+                    meter.timeLeft(), () -> LargerBounds.depthFirst(schedule, last, deep))
+                .orElse(OptionalInt.empty());
+        if (steps.isPresent()) {
+          return new LargerBounds.Result(
+              OptionalInt.of(Math.max(1, steps.getAsInt() - options.hidden().max())), false);
+        }
       }
       LargerBounds.Result far =
           last.number() == 0 ? near : tryLargerBounds(checkpoints.oldest(), event);

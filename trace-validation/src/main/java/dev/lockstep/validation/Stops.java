@@ -7,6 +7,7 @@ import dev.lockstep.search.Node;
 import dev.lockstep.search.Outcome;
 import dev.lockstep.search.Schedule;
 import dev.lockstep.search.Search;
+import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
@@ -235,6 +236,28 @@ final class Stops {
             "not as it is logged; the time was up before the reason was found, so raise"
                 + " --budget-seconds"),
         Optional.empty());
+  }
+
+  /** Returns a sentence if only the conditions of an operator {@code MC<X>} forbid the event. */
+  static Optional<String> beyondBounds(Spec spec, Validation.Stop stop) {
+    if (!(stop.reason() instanceof Reason.NotEnabled step) || stop.nearest().isEmpty()) {
+      return Optional.empty();
+    }
+    for (Reason.FalseConjunct guard : step.conjuncts()) {
+      String action = guard.instance().name().replaceFirst("^MC", "");
+      try {
+        if (spec.boundedActions().contains(action)
+            && spec.isBeyondBounds(
+                stop.nearest().get(), new ActionCall(action, guard.instance().arguments()))) {
+          return Optional.of(
+              "a bound of the model decides event %d (line %d): the spec allows %s, but MC%s does not; raise the bound, or validate against the spec without the model"
+                  .formatted(stop.number(), stop.event().line(), step.call(), action));
+        }
+      } catch (SpecException e) {
+        // The action has an error beyond the bound, so it does not explain the event.
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the spec's words, if it cannot judge an event that could come next. */

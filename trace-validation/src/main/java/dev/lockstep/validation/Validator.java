@@ -246,7 +246,10 @@ public final class Validator {
 
     private Validation failed(Outcome outcome, Validation.Stop stop) {
       // The words of the stop come first, since they can cite earlier lines.
-      Optional<String> unsupported = Stops.unsupported(stop.reason()).or(outcome::budget);
+      Optional<String> unsupported =
+          Stops.unsupported(stop.reason())
+              .or(outcome::budget)
+              .or(() -> Stops.beyondBounds(spec, stop));
       return unsupported.isPresent()
           ? result(Verdict.INCONCLUSIVE, outcome, Optional.empty(), unsupported)
           : result(Verdict.VIOLATED, outcome, Optional.of(stop));

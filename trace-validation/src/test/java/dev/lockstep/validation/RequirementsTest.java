@@ -54,10 +54,15 @@ class RequirementsTest {
       Look == seen' = ticks /\\ UNCHANGED <<x, ticks>>
       Need(n) == seen = n /\\ UNCHANGED vars
       Divide == x' = 60 \\div (x - 40) /\\ UNCHANGED <<ticks, seen>>
+      Add(n) == x' = x + n /\\ UNCHANGED <<ticks, seen>>
+      MCAdd(n) == x < 20 /\\ Add(n)
+      Flip(n) == x >= 1000 /\\ (x \\div 2^n) % 2 = 0 /\\ x' = x + 2^n /\\ UNCHANGED <<ticks, seen>>
+      AllFlipped == x = 2^21 - 1 /\\ UNCHANGED vars
       Unused == x' = 0 /\\ UNCHANGED <<ticks, seen>>
       Next == \\/ \\E n \\in Nat : Set(n)
-              \\/ \\E n \\in 0..9 : Need(n)
-              \\/ Tick \\/ Slip \\/ Look \\/ Divide
+              \\/ \\E n \\in 0..9 : Need(n) \\/ MCAdd(n)
+              \\/ \\E n \\in 0..19 : Flip(n)
+              \\/ AllFlipped \\/ Tick \\/ Slip \\/ Look \\/ Divide
       Spec == Init /\\ [][Next]_vars /\\ WF_vars(Tick) /\\ []<>(x = 1)
       Plain == x # 11
       Partial == 1 \\div (IF x = 50 THEN 0 ELSE 1) = 1
@@ -247,6 +252,20 @@ class RequirementsTest {
                     log)
                 .verdict())
         .contains(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void a_long_series_of_independent_hidden_steps_is_found() throws Exception {
+    assertThat(run(hidden("Flip", 1), "Set(1048576) AllFlipped").exhausted().orElseThrow())
+        .contains("not with --hidden-max 20");
+  }
+
+  @Test
+  void the_bound_of_a_model_is_not_blamed_on_the_log() throws Exception {
+    for (String action : List.of("Add", "MCAdd")) {
+      assertThat(run(CHECKING, "Set(20) " + action + "(1)").exhausted().orElseThrow())
+          .contains("MCAdd does not");
+    }
   }
 
   @Test
