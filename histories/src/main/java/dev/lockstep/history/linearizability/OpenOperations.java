@@ -153,6 +153,7 @@ final class OpenOperations {
     for (int i = position == 0 ? 0 : begunPending[position - 1]; i < begunPending[position]; i++) {
       supply[pool.ofPending[i].counter()] += direction;
       supply[pool.ofPending[i].written()] += direction;
+      supply[pool.total] += direction;
     }
   }
 
@@ -243,12 +244,14 @@ final class OpenOperations {
 
   /** Returns how many pending operations with this effect are invoked and still unused. */
   int remaining(Effect effect, long[] usage) {
-    int invoked = supply[effect.counter()];
-    return invoked == 0
+    int own = unused(effect.counter(), usage);
+    return own <= 0
         ? 0
-        : Math.min(
-            invoked - PendingPool.count(usage, effect.counter()),
-            supply[effect.written()] - PendingPool.count(usage, effect.written()));
+        : Math.min(own, Math.min(unused(effect.written(), usage), unused(pool.total, usage)));
+  }
+
+  private int unused(int counter, long[] usage) {
+    return supply[counter] == 0 ? 0 : supply[counter] - PendingPool.count(usage, counter);
   }
 
   /** Returns whether a later operation expects a value that nothing can write any more. */
@@ -257,7 +260,7 @@ final class OpenOperations {
         && lastWritten[value] < history.due(position).operation().returned()
         && lastExpected[value] >= begun[position]
         && (writing[value] & available) == 0
-        && supply[value] == PendingPool.count(usage, value);
+        && unused(value, usage) == 0;
   }
 
   /** Returns the values that open operations expect, and optionally those that lead to them. */

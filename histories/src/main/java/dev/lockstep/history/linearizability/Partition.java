@@ -14,6 +14,9 @@ final class Partition<S> {
   /** A search is hard when it has cost this much for each operation. */
   private static final long HARD = 16;
 
+  /** A search gets this many steps before it can count as hard. */
+  private static final long MIN_STEPS = 4_000;
+
   private static final long SLICE = 50_000;
 
   /** Beside the search for registers, the general one may keep this many words of bits. */
@@ -99,7 +102,9 @@ final class Partition<S> {
 
   private void runGeneralSearch(long steps) {
     OrderSearch<S> running = search();
-    answer = running.run(steps);
+    // With thousands of pending operations, even one slice of steps would take much memory.
+    long untilHard = HARD * length() / running.costOfStep() + 1 - running.steps();
+    answer = running.run(hard ? steps : Math.min(steps, Math.max(untilHard, MIN_STEPS)));
     size = running.size();
     if (answer == OrderSearch.Answer.OPEN
         && !hard

@@ -14,9 +14,9 @@ import java.util.Map;
  * invoked, operations with the same effect are interchangeable, so a search only counts how many of
  * them it has used.
  *
- * <p>There is a counter for each effect, and one for all effects that write the same value. The
- * second adds nothing to an exact count, but it survives when counts are merged: if one order uses
- * a write of 3 and another a cas to 3, both have used an operation that writes 3.
+ * <p>There is a counter for each effect, one for all effects that write the same value, and a
+ * total. The last two add nothing to an exact count, but they survive when counts are merged: if
+ * one order uses a write of 3 and another a cas to 3, both have used an operation that writes 3.
  *
  * <p>A <i>usage</i> is a sorted array with an entry for each counter that is not zero: the counter
  * in the high half, and its count in the low half. Usages are never modified.
@@ -47,8 +47,14 @@ final class PendingPool {
   /** For each value, the effects of cas operations that expect it. */
   final Effect[][] expecting;
 
+  /** The counter of all pending operations. */
+  final int total;
+
   /** For each counter, the last position at which its value can help to explain an answer. */
   private final int[] neededUntil;
+
+  /** For each value, the last position whose operation expects or refuses it. */
+  private final int[] namedUntil;
 
   PendingPool(RegisterHistory history) {
     int values = history.valueCount();
@@ -64,8 +70,17 @@ final class PendingPool {
           known.computeIfAbsent(
               (long) access.expected() * values + access.written(), key -> add(access, values));
     }
-    neededUntil = new int[values + effects.size()];
+    total = values + effects.size();
+    neededUntil = new int[total + 1];
     findLastNeeds(history);
+    neededUntil[total] = history.length();
+    namedUntil = new int[values];
+    Arrays.fill(namedUntil, -1);
+    for (int position = 0; position < history.length(); position++) {
+      if (!history.due(position).isWrite()) {
+        namedUntil[history.due(position).expected()] = position;
+      }
+    }
   }
 
   private Effect add(Access access, int values) {
@@ -119,6 +134,13 @@ final class PendingPool {
     return neededUntil[counter] >= position;
   }
 
+  /**
+   * Returns whether a pending cas, or an answer from this position on, tells a value from others.
+   */
+  boolean isNamed(int value, int position) {
+    return namedUntil[value] >= position || expecting[value].length > 0;
+  }
+
   static int count(long[] usage, int counter) {
     int index = -Arrays.binarySearch(usage, (long) counter << Integer.SIZE) - 1;
     return index < usage.length && counter(usage[index]) == counter ? (int) usage[index] : 0;
@@ -126,19 +148,17 @@ final class PendingPool {
 
   /** Returns a usage with one more use of an effect, without the counters that no longer matter. */
   long[] use(long[] usage, Effect effect, int position) {
-    long[] sum = new long[usage.length + 2];
+    long[] sum = new long[usage.length + 3];
     int size = 0;
     int next = 0;
-    for (int counter : new int[] {effect.written(), effect.counter(), Integer.MAX_VALUE}) {
+    for (int counter : new int[] {effect.written(), effect.counter(), total}) {
       for (; next < usage.length && counter(usage[next]) < counter; next++) {
         if (isNeeded(counter(usage[next]), position)) {
           sum[size++] = usage[next];
         }
       }
-      if (counter != Integer.MAX_VALUE) {
-        boolean present = next < usage.length && counter(usage[next]) == counter;
-        sum[size++] = (present ? usage[next++] : (long) counter << Integer.SIZE) + 1;
-      }
+      boolean present = next < usage.length && counter(usage[next]) == counter;
+      sum[size++] = (present ? usage[next++] : (long) counter << Integer.SIZE) + 1;
     }
     return Arrays.copyOf(sum, size);
   }

@@ -256,31 +256,45 @@ final class RegisterSweep {
     return (from.unread & open.refusals()) != 0;
   }
 
-  /** Tries the pending operations that write an awaited value, or else those that start a chain. */
-  private void applyPending(RegisterConfiguration from, boolean awaited) {
-    if (from.value == OpenOperations.ANY
-        || pool.effects.isEmpty()
-        || !isAffordable(from, awaited ? 1 : 2)) {
+  /**
+   * Tries pending operations.
+   *
+   * @param direct whether to try those that write a value that an open operation expects, or else
+   *     the many that only start a chain or explain a refused cas
+   */
+  private void applyPending(RegisterConfiguration from, boolean direct) {
+    if (pool.effects.isEmpty() || !isAffordable(from, direct ? 1 : 2)) {
       return;
     }
     if (from.value >= 0) {
       for (Effect cas : pool.expecting[from.value]) {
-        applyPending(from, cas, awaited);
+        applyPending(from, cas, direct);
       }
     }
-    if (!from.idle) {
-      for (Effect effect : waitsForChange(from) ? pool.effects : open.wanted(!awaited).writes()) {
-        if (effect.expected() == RegisterHistory.NONE) {
-          applyPending(from, effect, awaited);
-        }
+    if (from.idle) {
+      return;
+    }
+    boolean anyValue = !direct && waitsForChange(from);
+    boolean triedUnseen = false;
+    for (Effect effect : anyValue ? pool.effects : open.wanted(!direct).writes()) {
+      if (effect.expected() != RegisterHistory.NONE) {
+        continue;
+      }
+      if (pool.isNamed(effect.written(), position)) {
+        applyPending(from, effect, direct);
+      } else if (!triedUnseen && open.remaining(effect, from.usage) > 0) {
+        // Values that no operation names any more are interchangeable.
+        triedUnseen = true;
+        applyPending(from, effect, direct);
       }
     }
   }
 
-  private void applyPending(RegisterConfiguration from, Effect effect, boolean awaited) {
+  private void applyPending(RegisterConfiguration from, Effect effect, boolean direct) {
     work++;
     int value = effect.written();
-    if (isAwaited(from, value) != awaited
+    boolean awaited = isAwaited(from, value);
+    if ((awaited && open.wanted(false).contains(value)) != direct
         || (open.updatesWith(effect.expected(), value) & from.available) != 0
         || (!awaited && !startsChain(from, value))) {
       return;

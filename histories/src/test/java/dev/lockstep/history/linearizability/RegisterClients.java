@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Simulates busy clients of a correct cas-register, some of whose requests time out. */
+/** Simulates busy clients of a cas-register, some of whose requests time out. */
 final class RegisterClients {
 
   private static final class Call {
@@ -28,9 +28,19 @@ final class RegisterClients {
   private final List<Operation> operations = new ArrayList<>();
   private Value register = Value.Nil.NIL;
   private int events;
+  private double lies;
 
   RegisterClients(long seed) {
     random = new Random(seed);
+  }
+
+  /**
+   * From now on, this share of the reads gets a random value, and a cas that fails is answered with
+   * false as often.
+   */
+  RegisterClients lying(double share) {
+    lies = share;
+    return this;
   }
 
   /**
@@ -97,14 +107,20 @@ final class RegisterClients {
       return;
     }
     if (call.function.equals("read")) {
-      call.result = register;
+      call.result = lies() ? new Value.Int(random.nextInt(3)) : register;
     } else if (!(call.argument instanceof Value.Sequence(List<Value> pair))) {
       register = call.argument;
     } else if (pair.getFirst().equals(register)) {
       register = pair.getLast();
+    } else if (lies()) {
+      call.result = new Value.Bool(false);
     } else if (call.outcome == Outcome.OK) {
       call.outcome = Outcome.FAILED;
     }
+  }
+
+  private boolean lies() {
+    return lies > 0 && random.nextDouble() < lies;
   }
 
   private void complete(Call call) {

@@ -3,6 +3,7 @@ package dev.lockstep.history.linearizability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.history.Cases;
+import dev.lockstep.history.Histories;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
@@ -125,6 +126,33 @@ class RegisterSearchTest {
         seed -> {
           Model model = MODELS.get(Math.floorMod(seed, MODELS.size()));
           List<Operation> operations = random(model, seed, 60, 5);
+          assertDecides(model, operations, hasOrder(model.object(Value.Nil.NIL), operations));
+        });
+  }
+
+  @Test
+  void a_pending_write_can_hide_another_write_at_the_start_of_a_window() throws Exception {
+    History history =
+        Histories.of(
+            "0i write 1; 0o write 1; 0i cas [3 1]; 1i write 3; 2i write 4; 0o cas [3 1]; 2o write"
+                + " 4; 0i read; 0o read 1");
+
+    assertDecides(Model.CAS_REGISTER, history.operations(), true);
+  }
+
+  @Test
+  void agrees_with_the_general_search_on_busy_clients_that_get_wrong_answers() {
+    Cases.run(
+        "register search, busy",
+        500,
+        seed -> {
+          Random random = new Random(~seed);
+          int values = 2 + random.nextInt(6);
+          RegisterClients clients = new RegisterClients(seed).lying(random.nextInt(3) * 0.1);
+          clients.run(
+              5 + random.nextInt(30), 2 + random.nextInt(6), random.nextDouble(0.4), values);
+          List<Operation> operations = notFailed(clients.history());
+          Model model = Model.CAS_REGISTER;
           assertDecides(model, operations, hasOrder(model.object(Value.Nil.NIL), operations));
         });
   }
