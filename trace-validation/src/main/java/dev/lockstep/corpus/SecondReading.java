@@ -76,15 +76,20 @@ final class SecondReading {
         again.add(mapping.apply(log.open()));
         ((GuessingSource) again.getLast()).omitUncertainValue();
       }
-      boolean isCertain =
-          validate
-              .of(again)
-              .filter(
-                  second ->
-                      second.verdict() == Verdict.VIOLATED
-                          || (read.size() == 1 && noLongerValueFits(spec, last.get(), second)))
-              .isPresent();
-      return isCertain ? violation(found) : found;
+      Validation second = validate.of(again).orElse(found);
+      if (second.stopped().isPresent()) {
+        // The second reading may be violated for another reason, such as an invariant that an
+        // earlier event breaks.
+        Validation.Stop certain = second.stopped().get();
+        Validation.Stop written = found.furthest().get();
+        boolean isSame =
+            certain.number() == written.number()
+                && certain.reason().getClass() == written.reason().getClass();
+        return violation(isSame ? found : second, isSame ? written : certain, found.warnings());
+      }
+      return read.size() == 1 && noLongerValueFits(spec, last.get(), second)
+          ? violation(found, found.furthest().get(), found.warnings())
+          : found;
     } catch (TraceException | SpecException e) {
       // The line cannot be judged without its last value, so the result depends on that value.
       return found;
@@ -120,18 +125,19 @@ final class SecondReading {
                     && !differences.getFirst().spec().startsWith(number.getValue().toString()));
   }
 
-  private static Validation violation(Validation found) {
+  private static Validation violation(
+      Validation found, Validation.Stop stop, List<String> warnings) {
     return new Validation(
         Verdict.VIOLATED,
         found.matched(),
-        found.furthest(),
+        Optional.of(stop),
         Optional.empty(),
         Optional.empty(),
         found.nodes(),
         found.stateCount(),
         found.peakStates(),
         found.examined(),
-        found.warnings(),
+        warnings,
         found.elapsed());
   }
 }

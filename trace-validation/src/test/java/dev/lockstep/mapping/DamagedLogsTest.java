@@ -51,6 +51,7 @@ class DamagedLogsTest {
       Close(w) == clerk = w /\\ clerk' = "nobody" /\\ UNCHANGED left
       Sell(w, n) == clerk = w /\\ left' = left - n /\\ UNCHANGED clerk
       Next == \\E w \\in {"al", "alma", "bo"} : Open(w) \\/ Close(w) \\/ \\E n \\in 1..12 : Sell(w, n)
+      InStock == left >= 0
       ====
       """;
   private static final String LAYOUT =
@@ -65,7 +66,8 @@ class DamagedLogsTest {
     Files.writeString(directory.resolve("Shop.tla"), SPEC);
     specs =
         RunSpecs.of(
-            new SpecSource("Shop", List.of(directory), "Shop.cfg", "INIT Init NEXT Next"),
+            new SpecSource(
+                "Shop", List.of(directory), "Shop.cfg", "INIT Init NEXT Next INVARIANT InStock"),
             new TreeMap<>());
   }
 
@@ -191,6 +193,19 @@ class DamagedLogsTest {
       }
       assertResult(validate(sample.get(0), sample.get(1) + rest), Verdict.HOLDS, 0);
     }
+  }
+
+  @Test
+  void an_invariant_that_breaks_before_a_cut_is_the_reason_for_the_violation() throws Exception {
+    Mapping mapping = mapping(LAYOUT);
+    String log =
+        "op=Open who=bo~op=Sell who=bo n=12~op=Sell who=bo n=10~op=Sell who=bo n=1 left=-1";
+
+    LogReport report =
+        new LogValidator(specs, mapping, SearchOptions.DEFAULT.withInvariants(true))
+            .validate("log", log(mapping, bytes(log), false));
+
+    assertResult(only(report), Verdict.VIOLATED, 3);
   }
 
   @Test
