@@ -103,6 +103,19 @@ final class MachineClosureTest extends SmallModels {
   }
 
   @Test
+  void a_behaviour_that_takes_a_fair_action_needs_no_value_of_its_enabled() throws Exception {
+    String model =
+        """
+        VARIABLES x, y
+        Turn == x' = (x + 1) % 3
+        Spec == x = 0 /\\ y = 0 /\\ [][Turn /\\ y' = x]_<<x, y>> /\\ WF_<<x, y>>(Turn)
+        Small == x < 2
+        """;
+
+    assertThat(check(model, "SPECIFICATION Spec INVARIANT Small").property()).contains("Small");
+  }
+
+  @Test
   void a_counterexample_that_cannot_be_confirmed_is_inconclusive() throws Exception {
     String model =
         """

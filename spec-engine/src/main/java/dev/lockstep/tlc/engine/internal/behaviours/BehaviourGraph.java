@@ -45,7 +45,7 @@ final class BehaviourGraph {
     final boolean isAfterViolation;
     final int depth;
 
-    /** The stuttering step and then the others. Empty if its labels cannot be evaluated. */
+    /** The stuttering step and then the others. Empty if they cannot be computed. */
     @Nullable List<Edge> edges;
 
     Node(long key, TLCState state, boolean isAfterViolation, int depth) {
@@ -267,7 +267,7 @@ final class BehaviourGraph {
 
   /** Returns an error of evaluation for which the graph lacks steps, if there was one. */
   Optional<Throwable> failure() {
-    return Optional.ofNullable(failure);
+    return Optional.<Throwable>ofNullable(failure).or(labels::failure);
   }
 
   int size() {

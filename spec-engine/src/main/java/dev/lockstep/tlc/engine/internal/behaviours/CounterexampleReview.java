@@ -129,7 +129,7 @@ public final class CounterexampleReview {
     long limit = Runtime.getRuntime().maxMemory() / BYTES_PER_STATE;
     long shortLimit = Math.min(limit, MAX_UNCONSTRAINED_STATES);
     StepLabels labels = new StepLabels(tool);
-    Temporal conjuncts = labels.add(tool.getTemporals());
+    Temporal conjuncts = labels.add(tool.getTemporals(), /* isNegated= */ false);
     boolean isRuledOut = true;
     try {
       if (!run.isEmpty()) {
@@ -149,7 +149,10 @@ public final class CounterexampleReview {
     if (effect.isPresent()) {
       throw new Undecided("the search for one does not support " + effect.get().name());
     }
-    Temporal properties = isExhaustive ? labels.add(tool.getImpliedTemporals()) : Temporal.TRUE;
+    Temporal breaksProperty =
+        isExhaustive
+            ? labels.add(tool.getImpliedTemporals(), /* isNegated= */ true)
+            : Temporal.FALSE;
     BehaviourGraph graph = new BehaviourGraph(spec, labels, conjuncts);
     tool.getInitStates(
         state -> {
@@ -160,7 +163,7 @@ public final class CounterexampleReview {
     if (violating.isPresent()) {
       return Optional.of(safetyViolation(violating.get(), graph.counts()));
     }
-    Optional<Behaviour> looping = graph.find(properties.not());
+    Optional<Behaviour> looping = graph.find(breaksProperty);
     return Optional.of(
         looping.isPresent()
             ? livenessViolation(looping.get(), graph.counts())

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tlc2.tool.Action;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
@@ -22,11 +24,18 @@ final class StepLabels {
   /** The proposition that a safety property was violated in this state or before it. */
   static final int AFTER_VIOLATION = 0;
 
-  private record Predicate(int number, LiveExprNode formula) {}
+  /**
+   * A predicate of a formula.
+   *
+   * @param inDoubt its value where it cannot be evaluated: the one that helps no run to satisfy the
+   *     formula, so that each run that is found does satisfy it
+   */
+  private record Predicate(int number, LiveExprNode formula, boolean inDoubt) {}
 
   private final ITool tool;
   private final List<Predicate> onStates = new ArrayList<>();
   private final List<Predicate> onSteps = new ArrayList<>();
+  private @Nullable RuntimeException failure;
 
   StepLabels(ITool tool) {
     this.tool = tool;
@@ -36,37 +45,60 @@ final class StepLabels {
     return 1 + onStates.size() + onSteps.size();
   }
 
-  /** Returns the conjunction of some formulas, whose predicates are part of all later labels. */
-  Temporal add(Action[] conjuncts) {
-    return Temporal.and(
-        Arrays.stream(conjuncts)
-            .map(conjunct -> add(new Formula(conjunct.pred, conjunct.con).normalForm(tool)))
-            .toList());
+  /**
+   * Returns the conjunction of some formulas or its negation, and adds its predicates to all later
+   * labels.
+   */
+  Temporal add(Action[] conjuncts, boolean isNegated) {
+    Temporal conjunction =
+        Temporal.and(
+            Arrays.stream(conjuncts)
+                .map(
+                    conjunct ->
+                        add(new Formula(conjunct.pred, conjunct.con).normalForm(tool), isNegated))
+                .toList());
+    return isNegated ? conjunction.not() : conjunction;
   }
 
-  private Temporal add(LiveExprNode formula) {
+  private Temporal add(LiveExprNode formula, boolean isNegated) {
     Kind kind = kind(formula);
     return switch (kind) {
       case CONSTANT ->
           formula.eval(tool, TLCState.Empty, TLCState.Empty) ? Temporal.TRUE : Temporal.FALSE;
       case STATE, ENABLED, ACTION -> {
         int number = size();
-        (kind == Kind.ACTION ? onSteps : onStates).add(new Predicate(number, formula));
+        (kind == Kind.ACTION ? onSteps : onStates).add(new Predicate(number, formula, isNegated));
         yield Temporal.proposition(number);
       }
-      case NOT -> add(body(formula)).not();
-      case AND -> Temporal.and(operands(formula, kind).stream().map(this::add).toList());
-      case OR -> Temporal.or(operands(formula, kind).stream().map(this::add).toList());
-      case ALWAYS -> add(body(formula)).always();
-      case EVENTUALLY -> add(body(formula)).eventually();
+      case NOT -> add(body(formula), !isNegated).not();
+      case AND ->
+          Temporal.and(operands(formula, kind).stream().map(part -> add(part, isNegated)).toList());
+      case OR ->
+          Temporal.or(operands(formula, kind).stream().map(part -> add(part, isNegated)).toList());
+      case ALWAYS -> add(body(formula), isNegated).always();
+      case EVENTUALLY -> add(body(formula), isNegated).eventually();
     };
+  }
+
+  /** Returns an error for which a label may be wrong, if there was one. */
+  Optional<Throwable> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  private boolean holds(Predicate predicate, TLCState from, TLCState to) {
+    try {
+      return predicate.formula().eval(tool, from, to);
+    } catch (RuntimeException e) {
+      failure = e;
+      return predicate.inDoubt();
+    }
   }
 
   /** Returns the part that the labels of all steps from a state share. */
   BitSet ofState(TLCState state) {
     BitSet label = new BitSet();
     for (Predicate predicate : onStates) {
-      label.set(predicate.number(), predicate.formula().eval(tool, state, TLCState.Empty));
+      label.set(predicate.number(), holds(predicate, state, TLCState.Empty));
     }
     return label;
   }
@@ -74,7 +106,7 @@ final class StepLabels {
   BitSet ofStep(BitSet ofState, TLCState from, TLCState to) {
     BitSet label = (BitSet) ofState.clone();
     for (Predicate predicate : onSteps) {
-      label.set(predicate.number(), predicate.formula().eval(tool, from, to));
+      label.set(predicate.number(), holds(predicate, from, to));
     }
     return label;
   }

@@ -1,0 +1,18 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Each keyword of a configuration is checked, or the result names it. */
+final class IgnoredKeywordsTest extends SmallModels {
+
+  @Test
+  void a_keyword_that_tlc_ignores_is_named() throws Exception {
+    String model = "VARIABLE x\nInit == x = 0\nNext == x' = 1\nZero == x = 0";
+
+    assertThat(check(model, "INIT Init NEXT Next TYPE Zero TYPE_CONSTRAINT Zero").warnings())
+        .hasSize(2)
+        .allMatch(warning -> warning.matches(".*has TYPE\\w*, which is not checked.*"));
+  }
+}
