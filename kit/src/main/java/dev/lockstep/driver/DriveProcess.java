@@ -124,6 +124,10 @@ final class DriveProcess {
       try {
         line = answers.next();
       } catch (TraceException e) {
+        // The reader calls a line inconclusive if the output ends inside its JSON object.
+        if (e.isInconclusive() && (late || awaitEnd())) {
+          throw ended(what, timeout, " in the middle of a line");
+        }
         if (late || !process.isAlive()) {
           throw ended(what, timeout, "");
         }
@@ -176,9 +180,11 @@ final class DriveProcess {
   /** Half a line is what a process leaves that ends while it writes. */
   private boolean endsSoon() {
     String line = lastLine.strip();
-    if (!line.startsWith("{") || line.endsWith("}")) {
-      return false;
-    }
+    return line.startsWith("{") && !line.endsWith("}") && awaitEnd();
+  }
+
+  /** Returns whether the process ends within a short time. */
+  private boolean awaitEnd() {
     try {
       // On a busy machine, the end of a process comes a while after that of its output.
       return process.waitFor(TO_QUIT.toMillis(), TimeUnit.MILLISECONDS);

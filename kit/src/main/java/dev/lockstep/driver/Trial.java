@@ -538,7 +538,7 @@ public final class Trial {
         beyondTried,
         covered.asked.cardinality(),
         List.copyOf(ground.observed()),
-        never,
+        new Unobserved(never, findings.isEmpty() ? unchecked() : List.of()),
         new TreeMap<>(code.unsupported()),
         options.freedom(),
         ground.leftOut(),
@@ -550,8 +550,7 @@ public final class Trial {
         otherWays,
         notApplicable,
         Duration.ofNanos(System.nanoTime() - start - notDriving),
-        findings.stream().skip(1).toList(),
-        findings.isEmpty() ? unchecked() : List.of());
+        findings.stream().skip(1).toList());
   }
 
   private List<String> unchecked() {

@@ -46,8 +46,6 @@ import java.util.stream.Stream;
  * @param driving how much of that time the code was driven: without the exploration of the spec and
  *     the search for short runs
  * @param more further differences, if it went on after the first: one for each other action
- * @param unchecked a sentence for each thing that was not checked, such as a variable that the
- *     adapter left out or a temporal property; empty if there is a finding
  */
 public record TrialReport(
     String model,
@@ -77,8 +75,7 @@ public record TrialReport(
     OtherWaysTaken otherWays,
     long notApplicable,
     Duration driving,
-    List<Finding> more,
-    List<String> unchecked) {
+    List<Finding> more) {
 
   /**
    * How much of something was covered.
@@ -112,68 +109,6 @@ public record TrialReport(
 
     /** There was none. */
     public static final OtherWaysTaken NONE = new OtherWaysTaken(0, 0, 0);
-  }
-
-  /** Creates a report in which nothing was left unchecked. */
-  public TrialReport(
-      String model,
-      long states,
-      long allStates,
-      long edges,
-      long allEdges,
-      long notSupported,
-      SortedMap<String, Coverage> actions,
-      long paths,
-      long steps,
-      long forbiddenTried,
-      long forbiddenStates,
-      long withoutEffect,
-      long beyondTried,
-      long enabledAsked,
-      List<String> observed,
-      List<String> neverObserved,
-      SortedMap<String, String> unsupported,
-      Freedom freedom,
-      SortedMap<String, Long> leftOpen,
-      NotTaken notTaken,
-      Optional<Finding> finding,
-      boolean cut,
-      Optional<String> exhausted,
-      Duration elapsed,
-      OtherWaysTaken otherWays,
-      long notApplicable,
-      Duration driving,
-      List<Finding> more) {
-    this(
-        model,
-        states,
-        allStates,
-        edges,
-        allEdges,
-        notSupported,
-        actions,
-        paths,
-        steps,
-        forbiddenTried,
-        forbiddenStates,
-        withoutEffect,
-        beyondTried,
-        enabledAsked,
-        observed,
-        neverObserved,
-        unsupported,
-        freedom,
-        leftOpen,
-        notTaken,
-        finding,
-        cut,
-        exhausted,
-        elapsed,
-        otherWays,
-        notApplicable,
-        driving,
-        more,
-        List.of());
   }
 
   /** Creates a report without other ways, in which the code was asked to take every step. */
@@ -237,10 +172,9 @@ public record TrialReport(
   public TrialReport {
     actions = Collections.unmodifiableSortedMap(new TreeMap<>(actions));
     observed = List.copyOf(observed);
-    neverObserved = List.copyOf(neverObserved);
+    neverObserved = Unobserved.copyOf(neverObserved);
     unsupported = Collections.unmodifiableSortedMap(new TreeMap<>(unsupported));
     more = List.copyOf(more);
-    unchecked = List.copyOf(unchecked);
     leftOpen = Collections.unmodifiableSortedMap(new TreeMap<>(leftOpen));
   }
 
@@ -259,11 +193,13 @@ public record TrialReport(
 
   /**
    * Returns a sentence for each thing that weakens the verdict: first whatever makes <i>holds</i>
-   * say next to nothing, and then all that is {@link #unchecked}.
+   * say next to nothing, and then all that was not checked, such as a variable that the adapter
+   * left out. There are none if the verdict is <i>violated</i>.
    */
   public List<String> warnings() {
     List<String> doubts = verdict() == Verdict.HOLDS ? Doubts.of(edges, observed) : List.of();
-    return Stream.concat(doubts.stream(), unchecked.stream()).toList();
+    return Stream.concat(doubts.stream(), Unobserved.copyOf(neverObserved).warnings().stream())
+        .toList();
   }
 
   /** Returns how many steps the code took in a second. */
