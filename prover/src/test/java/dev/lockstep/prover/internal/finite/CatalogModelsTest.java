@@ -31,7 +31,15 @@ final class CatalogModelsTest {
         .filter(CATALOG::hasProof)
         .map(Protocol::name)
         .filter(
-            name -> LEVEL.equals("ci") || LEVEL.equals("long") || name.equals("two-phase-commit"));
+            name ->
+                LEVEL.equals("long")
+                    || name.equals("two-phase-commit")
+                    || (LEVEL.equals("ci") && extendsRaft(name)));
+  }
+
+  /** The level ci proves all other protocols, and each proof includes a model check. */
+  private static boolean extendsRaft(String name) {
+    return CATALOG.bases(CATALOG.protocol(name)).contains(CATALOG.protocol("raft"));
   }
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
