@@ -68,7 +68,8 @@ final class InstanceEnabled {
 
   private static Class<?> pendingConjuncts() {
     try {
-      return Class.forName("tlc2.tool.impl.ActionItemList");
+      return Class.forName(
+          "tlc2.tool.impl.ActionItemList", /* initialize= */ false, Tool.class.getClassLoader());
     } catch (ClassNotFoundException e) {
       throw TlcInternals.unknown(e);
     }

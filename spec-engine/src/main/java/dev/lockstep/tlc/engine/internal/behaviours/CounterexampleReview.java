@@ -42,8 +42,6 @@ public final class CounterexampleReview {
   private static final int MAX_UNCONSTRAINED_STATES = 100_000;
 
   private static final int BYTES_PER_STATE = 4_000;
-  private static final Temporal VIOLATES =
-      Temporal.proposition(StepLabels.AFTER_VIOLATION).eventually();
 
   /** The search can neither find a behaviour nor show that there is none. */
   private static final class Undecided extends Exception {
@@ -172,6 +170,7 @@ public final class CounterexampleReview {
 
   /** Returns a behaviour that violates a safety property, or nothing if there is none. */
   private Optional<Behaviour> search(BehaviourGraph graph, long limit) throws Undecided {
+    Temporal violates = Temporal.proposition(StepLabels.AFTER_VIOLATION).eventually();
     for (long round = 1; ; round *= 2) {
       boolean isFull = false;
       for (long i = 0; i < round && !isFull && !graph.isExhausted(); i++) {
@@ -181,7 +180,7 @@ public final class CounterexampleReview {
         graph.grow();
         isFull = graph.size() > limit || graph.outsideOfConstraints() > MAX_UNCONSTRAINED_STATES;
       }
-      Optional<Behaviour> found = graph.find(VIOLATES);
+      Optional<Behaviour> found = graph.find(violates);
       if (found.isPresent() || (graph.isExhausted() && graph.failure().isEmpty())) {
         return found;
       } else if (graph.isExhausted()) {
