@@ -146,6 +146,29 @@ class DistributedTest {
     assertThat(worker.get().get().cutShort()).isEmpty();
   }
 
+  @Test
+  void the_server_finds_a_violation_that_the_view_hides() throws Exception {
+    Files.writeString(
+        directory.resolve("Blind.tla"),
+        """
+        ---- MODULE Blind ----
+        EXTENDS Naturals
+        VARIABLES x, y
+        Init == x = 0 /\\ y = 0
+        Next == x' = 1 - x /\\ y' = y + 1
+        View == x
+        Low == y < 4
+        ====
+        """);
+    String config = "INIT Init NEXT Next VIEW View INVARIANT Low";
+
+    Result result =
+        check(new SpecSource("Blind", List.of(directory), "Blind.cfg", config), address -> {});
+
+    assertThat(result.property()).contains("Low");
+    assertThat(result.trace()).hasSize(5);
+  }
+
   /** Is a worker that crashes when it has got its first states. */
   private static void takeStatesAndGo(InetSocketAddress server) {
     try (Socket first = new Socket(server.getAddress(), server.getPort());

@@ -46,7 +46,7 @@ public final class SymmetryDetection {
     this.modelValues = modelValues;
     this.constants = constants;
     this.footprint = new FormulaDependencies(tool, values);
-    for (String root : roots(tool)) {
+    for (String root : roots()) {
       OpDefNode definition = definitions.get(root);
       if (definition == null) {
         footprint.hinder(root + ", which has no definition in " + tool.getRootFile());
@@ -61,16 +61,14 @@ public final class SymmetryDetection {
     }
   }
 
-  /** Returns the values of the constant definitions that the formulas of a model use, by name. */
+  /**
+   * Returns the values of the constant definitions that the steps, constraints and safety
+   * properties of a model use, by name. Those that only the initial predicate uses are left out.
+   */
   public static Map<String, TlaValue> valuesInUse(FastTool tool, TlcValues values) {
     FormulaDependencies used = new FormulaDependencies(tool, values);
-    for (String root : roots(tool)) {
-      OpDefNode definition = tool.getSpecProcessor().getRootModule().getOpDef(root);
-      if (definition != null) {
-        used.add(definition);
-      }
-    }
-    Stream.of(tool.getImpliedInits(), tool.getImpliedActions())
+    Stream.ofNullable(tool.getNextStateSpec()).forEach(next -> used.add(next.pred));
+    Stream.of(tool.getInvariants(), tool.getImpliedActions())
         .flatMap(Stream::of)
         .forEach(property -> used.add(property.pred));
     Stream.of(tool.getModelConstraints(), tool.getActionConstraints())
@@ -89,7 +87,7 @@ public final class SymmetryDetection {
   }
 
   /** Returns what decides about states and steps: the behaviors, invariants and properties. */
-  private static List<String> roots(FastTool tool) {
+  private List<String> roots() {
     ModelConfig config = tool.getModelConfig();
     List<String> names = new ArrayList<>();
     for (Vect<?> section : List.<Vect<?>>of(config.getInvariants(), config.getProperties())) {
