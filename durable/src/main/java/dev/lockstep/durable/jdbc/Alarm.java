@@ -2,6 +2,7 @@ package dev.lockstep.durable.jdbc;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -13,6 +14,7 @@ final class Alarm {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition isSet = lock.newCondition();
   private long next = System.nanoTime() + NEVER;
+  private final AtomicLong waits = new AtomicLong();
 
   /** Rings after a time at the latest. */
   void ringIn(long millis) {
@@ -39,9 +41,15 @@ final class Alarm {
     }
   }
 
+  /** Returns how many waits have begun. */
+  long waits() {
+    return waits.get();
+  }
+
   /** Waits until it rings, or a time has passed, and forgets the times that were named. */
   void await(Duration atMost) throws InterruptedException {
     long end = System.nanoTime() + Math.min(atMost.toNanos(), NEVER);
+    waits.incrementAndGet();
     lock.lock();
     try {
       while (true) {

@@ -170,8 +170,11 @@ final class Fixture implements AutoCloseable {
   }
 
   /** Waits until a process has looked for all the work that it was told of. */
-  static void untilIdle(Durable durable) throws InterruptedException {
-    until(durable.store().work()::isAwaited);
+  static void untilLooked(Durable durable) throws InterruptedException {
+    Alarm alarm = durable.store().work();
+    long before = alarm.waits();
+    // A process that cannot take the work yet may look again and again, without a rest.
+    until(() -> alarm.isAwaited() || alarm.waits() >= before + 2);
   }
 
   @Override

@@ -213,7 +213,7 @@ class PollingTest {
     Handle<String> first = worker.run("first", "p", "first", LONG);
     Handle<String> second = client.run("second", "p", "second", LONG);
     // Let it come to rest, and then look once more.
-    Fixture.untilIdle(worker);
+    Fixture.until(worker.store().work()::isAwaited);
     looks.drainPermits();
     worker.store().work().ringIn(0);
     isLooking.await();

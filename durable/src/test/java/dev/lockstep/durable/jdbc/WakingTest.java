@@ -63,7 +63,7 @@ class WakingTest {
     Handle<String> handle = durable.run("e", "p", "", LONG);
     there.await();
     durable.resolve("e", "answer", "yes");
-    Fixture.untilIdle(durable);
+    Fixture.untilLooked(durable);
     goOn.countDown();
 
     assertThat(handle.get(PATIENCE)).isEqualTo("yes");
@@ -110,7 +110,7 @@ class WakingTest {
     Thread again = Thread.ofPlatform().name("again").start(() -> durable.run("e", "p", "", LONG));
     there.await();
     Handle<String> next = durable.run("f", "p", "next", LONG);
-    Fixture.untilIdle(durable);
+    Fixture.untilLooked(durable);
     goOn.countDown();
     again.join();
 
