@@ -19,7 +19,6 @@ import tlc2.tool.impl.FastTool;
 final class CompiledStateSpace implements StateSpace<Value[]> {
 
   private static final long MEMORY_BYTES = 2 << 20;
-  private static final BitSet NO_LABELS = new BitSet();
 
   private final FastTool tool;
   private final ValueConverter values;
@@ -63,7 +62,10 @@ final class CompiledStateSpace implements StateSpace<Value[]> {
         .map(
             to ->
                 new Step<>(
-                    to.state(), to.isInModel(), name(properties, to.violatedProperty()), NO_LABELS))
+                    to.state(),
+                    to.isInModel(),
+                    name(properties, to.violatedProperty()),
+                    new BitSet(0)))
         .toList();
   }
 
@@ -73,7 +75,7 @@ final class CompiledStateSpace implements StateSpace<Value[]> {
 
   @Override
   public BitSet stutteringLabels(Value[] state) {
-    return NO_LABELS;
+    return new BitSet(0);
   }
 
   @Override
