@@ -56,7 +56,7 @@ final class CsvRecords implements Source<LogRecord> {
     for (Optional<Line> line = lines.nextNotBlank();
         line.isPresent();
         line = lines.nextNotBlank()) {
-      Optional<LogRecord> record = read(line.get());
+      Optional<LogRecord> record = read(Prefix.withoutColours(line.get()));
       if (record.isPresent()) {
         return record;
       }
