@@ -322,7 +322,7 @@ class FormatsTest {
     assertRefused("log:2:", "never closed", PARTS, "op,x", "Take,'a", "and,b");
     assertRefused("log:2:6", "behind its quotes", PARTS, "op,x", "Take,'a", "Finish,'b'");
     assertRefused("log:2:", "there twice", PARTS, "op,job,job", "Take,1,2");
-assertThat(read(PARTS, "op,who,job", "\033[32mTake\033[0m,ann,1")).containsExactly("2 " + TAKE);
+    assertThat(read(PARTS, "op,who,job", "\033[32mTake\033[0m,ann,1")).containsExactly("2 " + TAKE);
   }
 
   @Test
