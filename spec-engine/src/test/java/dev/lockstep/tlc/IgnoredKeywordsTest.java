@@ -2,10 +2,24 @@ package dev.lockstep.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** Each keyword of a configuration is checked, or the result names it. */
 final class IgnoredKeywordsTest extends SmallModels {
+
+  @Test
+  void a_simulation_names_a_temporal_property_as_the_configuration_does() throws Exception {
+    String model = "VARIABLE x\nInit == x = 0\nNext == x' = 1\nBoth == <>(x = 0) /\\ <>(x = 1)";
+    SpecSource source = source(model, "INIT Init NEXT Next PROPERTY Both");
+    Search simulation = new Search.Simulation(1, 2, OptionalLong.of(1), false);
+
+    assertThat(
+            ModelChecker.search(source, ModelChecker.Options.deterministic(), simulation)
+                .result()
+                .warnings())
+        .containsExactly("a simulation does not check the temporal property Both");
+  }
 
   @Test
   void a_keyword_that_tlc_ignores_is_named() throws Exception {

@@ -13,7 +13,16 @@ public final class TlcInternals {
 
   private TlcInternals() {}
 
-  public static Object get(Class<?> type, String field, Object owner) {
+  /** Returns a class that is not public. */
+  public static Class<?> type(String name) {
+    try {
+      return Class.forName(name, /* initialize= */ false, TLCState.class.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw unknown(e);
+    }
+  }
+
+  public static Object get(Class<?> type, String field, @Nullable Object owner) {
     try {
       return field(type, field).get(owner);
     } catch (ReflectiveOperationException e) {

@@ -58,22 +58,13 @@ final class InstanceEnabled {
   private static final Map<Key, SymbolNode> WITNESSES = new ConcurrentHashMap<>();
 
   // The fields of TLC's list of pending conjuncts, whose last element is empty.
-  private static final Class<?> PENDING = pendingConjuncts();
+  private static final Class<?> PENDING = TlcInternals.type("tlc2.tool.impl.ActionItemList");
   private static final VarHandle KIND = TlcInternals.handle(PENDING, "kind");
   private static final VarHandle PRED = TlcInternals.handle(PENDING, "pred");
   private static final VarHandle CON = TlcInternals.handle(PENDING, "con");
   private static final VarHandle NEXT = TlcInternals.handle(PENDING, "next");
 
   private InstanceEnabled() {}
-
-  private static Class<?> pendingConjuncts() {
-    try {
-      return Class.forName(
-          "tlc2.tool.impl.ActionItemList", /* initialize= */ false, Tool.class.getClassLoader());
-    } catch (ClassNotFoundException e) {
-      throw TlcInternals.unknown(e);
-    }
-  }
 
   /** Leaves out the mark at which TLC would stop looking for a substitution. */
   @Redirect(

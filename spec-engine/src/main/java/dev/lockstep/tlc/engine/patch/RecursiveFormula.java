@@ -44,7 +44,8 @@ final class RecursiveFormula {
     }
     Formula branch = formula.branch(tool);
     if (formula.equals(branch)) {
-      return predicate(tool, use, context, LevelConstants.ConstantLevel);
+      return (LiveExprNode)
+          TlcInternals.get(TlcInternals.type("tlc2.tool.liveness.LNBool"), "TRUE", null);
     }
     return branch == null ? null : branch.normalForm(tool);
   }

@@ -206,6 +206,14 @@ public final class ViolatedProperties {
     return fallen < 0 ? oneOfSeveral() : temporal(fallen);
   }
 
+  /** Returns the names of the properties that have a conjunct on whole runs. */
+  public List<String> temporalNames() {
+    return IntStream.range(0, tool.getImpliedTemporals().length)
+        .mapToObj(i -> temporal(i).property())
+        .distinct()
+        .toList();
+  }
+
   private Violation temporal(int fallen) {
     return violation(
         tool.getImpliedTemporals()[fallen],

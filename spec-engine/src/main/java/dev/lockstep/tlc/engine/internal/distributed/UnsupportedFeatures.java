@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.distributed;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import java.util.List;
@@ -16,7 +17,7 @@ final class UnsupportedFeatures {
 
   /** Refuses a model that has any of it. */
   static void check(LoadedSpec spec, SpecSource source) throws SpecException {
-    refuse(source, "temporal properties", List.of(spec.tool().getImpliedTemporalNames()));
+    refuse(source, "temporal properties", new ViolatedProperties(spec.tool()).temporalNames());
     refuse(
         source,
         "what is about all states",

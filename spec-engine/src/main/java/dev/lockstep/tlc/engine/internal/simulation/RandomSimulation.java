@@ -17,6 +17,7 @@ import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker.Finding;
+import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.InstallationHints;
@@ -42,7 +43,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
 import tlc2.value.RandomEnumerableValues;
@@ -142,9 +142,10 @@ public abstract class RandomSimulation implements ModelChecker.Run {
           "which does not end a simulation in TLC 1.7: take it out, or "
               + InstallationHints.NEWER_TLC);
     }
-    Stream.of(spec.tool().getImpliedTemporalNames())
-        .map(name -> "a simulation does not check the temporal property " + name)
-        .forEach(spec.diagnosis()::warn);
+    new ViolatedProperties(spec.tool())
+        .temporalNames().stream()
+            .map(name -> "a simulation does not check the temporal property " + name)
+            .forEach(spec.diagnosis()::warn);
     TlcCompatibility.names(
             spec.tool().getModelConfig(), "getPostCondition", "getPostConditions", "getPossible")
         .forEach(

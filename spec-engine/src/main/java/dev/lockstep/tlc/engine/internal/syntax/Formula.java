@@ -161,8 +161,7 @@ public record Formula(SemanticNode node, Context context) {
   /**
    * Returns the operand to which a constant condition reduces an {@code IF}, a {@code CASE}, an
    * implication, a conjunction or a disjunction; null if there is no such condition. For an
-   * implication whose premise is false, it returns the implication itself, which TLC evaluates to
-   * true without a look at the conclusion.
+   * implication whose premise is false, it returns the implication itself, which is true.
    */
   public @Nullable Formula branch(Tool tool) {
     return switch (opcode()) {
