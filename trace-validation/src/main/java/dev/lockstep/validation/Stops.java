@@ -283,7 +283,7 @@ final class Stops {
   }
 
   /** Every way to the end breaks an invariant: where the one that keeps them longest does. */
-  Validation.Stop broken(Outcome outcome, Requirements requirements) {
+  Validation.Stop broken(Outcome outcome, Requirements requirements, List<String> logs) {
     Node last =
         outcome.nodes().stream()
             .max(Comparator.comparingLong(node -> node.broken().orElseThrow().number()))
@@ -305,6 +305,7 @@ final class Stops {
         Optional.of(last),
         List.of(),
         false,
-        Validation.Prefix.of(outcome.nodes().size()));
+        new Validation.Prefix(
+            prefix(outcome.reached().getFirst(), 0, logs).byLog(), outcome.nodes().size(), 0));
   }
 }

@@ -240,7 +240,7 @@ public final class Validator {
         case ACCEPTED, STOPPED ->
             holds(outcome)
                 ? result(Verdict.HOLDS, outcome, Optional.empty())
-                : failed(outcome, stops.broken(outcome, requirements));
+                : failed(outcome, stops.broken(outcome, requirements, names()));
       };
     }
 
