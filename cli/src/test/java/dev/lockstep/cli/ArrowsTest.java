@@ -235,7 +235,7 @@ class ArrowsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "syntax,      ''",
+    "syntax,      scoping",
     "operators,   ''",
     "scoping,     ''",
     "loading,     syntax operators",
@@ -250,9 +250,11 @@ class ArrowsTest {
     "compilation, scoping",
     "temporal,    evaluation checking compilation",
     "questions,   loading evaluation compilation",
-    "exhaustive,  loading evaluation checking compilation temporal",
-    "simulation,  loading evaluation checking questions",
-    "distributed, loading evaluation checking"
+    "behaviours,  syntax scoping evaluation checking",
+    "reduction,   evaluation checking compilation symmetry behaviours",
+    "exhaustive,  loading evaluation checking compilation temporal behaviours reduction",
+    "simulation,  loading evaluation checking questions behaviours",
+    "distributed, loading evaluation checking behaviours reduction"
   })
   void a_package_of_the_engine_uses_only_those_that_it_is_built_on(String name, String used) {
     String internal = "dev.lockstep.tlc.engine.internal";
