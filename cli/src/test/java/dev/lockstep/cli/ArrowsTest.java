@@ -250,8 +250,8 @@ class ArrowsTest {
     "compilation, scoping",
     "temporal,    evaluation checking compilation",
     "questions,   loading evaluation compilation",
-    "behaviours,  syntax scoping evaluation checking",
-    "reduction,   evaluation checking compilation symmetry behaviours",
+    "behaviours,  syntax scoping loading evaluation checking",
+    "reduction,   loading evaluation checking compilation symmetry behaviours",
     "exhaustive,  loading evaluation checking compilation temporal behaviours reduction",
     "simulation,  loading evaluation checking questions behaviours",
     "distributed, loading evaluation checking behaviours reduction"
