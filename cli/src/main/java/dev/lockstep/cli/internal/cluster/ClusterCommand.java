@@ -187,7 +187,10 @@ public final class ClusterCommand implements Callable<Integer> {
     }
     List<String> warnings = new ArrayList<>();
     if (run.problems().isEmpty()) {
-      warnings.addAll(judge.warnings(name.equals("lin-kv") && run.manifest().nodes() > 1));
+      boolean expectsLeader = name.equals("lin-kv") && run.manifest().nodes() > 1;
+      // A run that was meant to have no faults has omitted nothing, so --strict must not reject it.
+      boolean expectsFaults = !(rule.isStrict() && run.manifest().withoutFaults());
+      warnings.addAll(judge.warnings(expectsLeader, expectsFaults));
       checks.values().forEach(check -> warnings.addAll(check.warnings()));
     }
     if (!judging.consistencyModels.isEmpty() && !name.startsWith("txn-")) {

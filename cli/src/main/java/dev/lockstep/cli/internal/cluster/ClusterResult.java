@@ -86,7 +86,9 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, Assessment ass
     checks.forEach(
         (name, found) -> {
           output.line(name + ": " + style.verdict(verdictOf(found)) + ": " + found.summary());
-          found.details().forEach(line -> output.line("  " + line));
+          found.details().stream()
+              .filter(line -> !isAmongWarnings(name, line))
+              .forEach(line -> output.line("  " + line));
         });
     assessment
         .warnings()
@@ -95,6 +97,11 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, Assessment ass
     if (verdict() != Verdict.HOLDS) {
       output.line(style.dim("Lines are those of " + run.folder().messages()));
     }
+  }
+
+  /** Returns whether a line of a check's details only repeats a warning of the whole run. */
+  private boolean isAmongWarnings(String check, String line) {
+    return assessment.warnings().contains(line.replaceFirst("^warning:", check + ":"));
   }
 
   ObjectNode document(Output output) {

@@ -111,6 +111,9 @@ final class JudgeOptions {
   /** Returns these options as words that mean the same in any working directory. */
   List<String> words() {
     List<String> words = files();
+    if (noInvariants) {
+      words.add("--no-invariants");
+    }
     conforms.ifPresent(name -> words.add("--conforms=" + name));
     consistencyModels.forEach(name -> words.add("--consistency-models=" + name));
     availability.ifPresent(fraction -> words.add("--availability=" + fraction));
@@ -135,6 +138,7 @@ final class JudgeOptions {
       own.path = own.path.isEmpty() ? saved.own.path : own.path;
       mapping = mapping.or(() -> saved.mapping);
       constants = constants.or(() -> saved.constants);
+      noInvariants |= saved.noInvariants;
     }
     consistencyModels = consistencyModels.isEmpty() ? saved.consistencyModels : consistencyModels;
     availability = availability.or(() -> saved.availability);

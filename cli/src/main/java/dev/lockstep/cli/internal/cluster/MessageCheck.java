@@ -54,20 +54,13 @@ final class MessageCheck {
       return Judgement.of(HistoryVerdict.INCONCLUSIVE, "no message is a step of " + spec);
     }
     List<String> details =
-        report.runs().stream().flatMap(run -> details(run).stream()).distinct().toList();
+        report.runs().stream().flatMap(run -> LogCheck.explanation(run).stream()).distinct().toList();
     return new Judgement(
         HistoryVerdict.HOLDS,
         spec + " allows all " + Output.count(steps, "event"),
         details,
         List.of(),
         report.runs().stream().flatMap(run -> warnings(run).stream()).distinct().toList());
-  }
-
-  /** Returns the explanation without the warnings, which the result lists with all others. */
-  private static List<String> details(RunReport run) {
-    return LogCheck.explanation(run).stream()
-        .filter(line -> !line.startsWith("warning: "))
-        .toList();
   }
 
   private static List<String> warnings(RunReport run) {
@@ -77,7 +70,7 @@ final class MessageCheck {
   }
 
   private static Judgement stopped(String spec, RunReport run) {
-    List<String> details = details(run);
+    List<String> details = LogCheck.explanation(run);
     Optional<Validation.Stop> stop = run.validation().stopped();
     if (run.validation().verdict() != Verdict.VIOLATED || stop.isEmpty()) {
       return new Judgement(

@@ -230,6 +230,7 @@ final class RunOptions {
         millis("--timeout", seconds, 0.001),
         command(),
         judgeOptions,
+        faults(/* needsAvailability= */ false).isEmpty(),
         null);
   }
 

@@ -31,6 +31,11 @@ public final class VerdictRule {
               + " 3). Warnings name omissions in the input and anything that was not checked.")
   boolean strict;
 
+  /** Returns whether {@code --strict} is given. */
+  public boolean isStrict() {
+    return strict;
+  }
+
   /** Returns the final verdict for a checker's result. A violation always stays a violation. */
   public Assessment assess(Verdict found, List<String> warnings) {
     return strict && found == Verdict.HOLDS && !warnings.isEmpty()

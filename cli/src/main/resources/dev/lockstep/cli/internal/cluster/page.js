@@ -23,7 +23,9 @@ function faultPeriods() {
 }
 
 function checkSection(name) {
-  const { verdict, summary, details, lines } = result[name];
+  const { verdict, summary, lines } = result[name];
+  // The warnings of all checks are shown above the sections.
+  const details = result[name].details.filter((line) => !result.warnings.includes(line.replace(/^warning:/, name + ":")));
   return h("section", {}, h("h2", {}, badge(verdict), " ", name, ": ", summary),
     details.length > 0 ? h("pre", {}, details.join("\n")) : null,
     h("p", { class: "tools" }, lines.slice(0, MOST_LINKS).map((line) => h("a", { href: "#messages-" + line }, "line " + line))));

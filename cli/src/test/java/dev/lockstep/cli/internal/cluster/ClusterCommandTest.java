@@ -41,9 +41,11 @@ final class ClusterCommandTest {
     assertThat(judge("--format=json")).isEqualTo(run);
     assertThat(ShellNode.run(folder, INIT).err()).contains("never overwritten");
 
+    assertThat(judge("--strict").out()).as("no faults were asked for").doesNotContain("was no fault");
+    edit("run.json", "\"withoutFaults\" : true,", "");
     CommandRun strict = judge("--strict");
     assertThat(strict.exitCode()).isEqualTo(3);
-    assertThat(strict.out()).contains("exercised little", "--strict is given");
+    assertThat(strict.out()).contains("was no fault", "--strict is given");
     assertThat(folder.resolve("report.html"))
         .content()
         .contains("exercised little", "--strict is given");
@@ -187,7 +189,14 @@ final class ClusterCommandTest {
     if (types.equals("Jump")) {
       assertThat(judge("--no-invariants").out())
           .contains("messages: holds")
-          .containsPattern("warning: messages: .*Small");
+          .containsPattern("warning: messages: .*Small")
+          .containsOnlyOnce("Small");
+      assertThat(
+              Json.MAPPER
+                  .readTree(judge("--no-invariants", "--format=json").out())
+                  .at("/messages/details")
+                  .toString())
+          .containsPattern("warning: .*Small");
     }
   }
 

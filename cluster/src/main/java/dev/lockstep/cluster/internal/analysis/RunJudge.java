@@ -147,15 +147,22 @@ public final class RunJudge {
         && Latencies.millis(call) <= run.manifest().timeoutMillis();
   }
 
-  /** Returns why the run proves little; {@code expectsLeader} if elections should be part of it. */
-  public List<String> warnings(boolean expectsLeader) {
+  /**
+   * Returns why the run proves little.
+   *
+   * @param expectsLeader whether elections should be part of the run
+   * @param expectsFaults whether the lack of any fault deserves a warning
+   */
+  public List<String> warnings(boolean expectsLeader, boolean expectsFaults) {
     Statistics figures = run.statistics();
     List<String> gaps = new ArrayList<>();
     if (figures.ok() < FEW_SUCCESSES || figures.ok() < figures.operations() / 10) {
       gaps.add("only " + figures.ok() + " of the operations succeeded");
     }
     if (figures.faults().isEmpty()) {
-      gaps.add("there was no fault");
+      if (expectsFaults) {
+        gaps.add("there was no fault");
+      }
     } else if (expectsLeader && figures.takeovers() < FEW_TAKEOVERS) {
       gaps.add(
           (figures.takeovers() == 0 ? "no" : "only one")

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutMillis how long a client waited
  * @param command what started a node; it is never run again
  * @param options the options of the command line that say how the run is judged
+ * @param withoutFaults whether the user asked for a run without faults
  * @param end null until the run has ended
  */
 public record Manifest(
@@ -23,6 +24,7 @@ public record Manifest(
     long timeoutMillis,
     List<String> command,
     List<String> options,
+    boolean withoutFaults,
     @Nullable End end) {
 
   /** The version that is written. */
@@ -56,6 +58,6 @@ public record Manifest(
   }
 
   Manifest endedBy(End ending) {
-    return new Manifest(version, workload, nodes, seed, timeoutMillis, command, options, ending);
+    return new Manifest(version, workload, nodes, seed, timeoutMillis, command, options, withoutFaults, ending);
   }
 }

@@ -53,7 +53,7 @@ final class NetworkTest {
     journal =
         new Journal(
             new RunFolder(folder),
-            new Manifest(1, "echo", 1, 1, 1, List.of(), List.of(), null),
+            new Manifest(1, "echo", 1, 1, 1, List.of(), List.of(), false, null),
             loop::micros);
     links = new Links(loop, journal, latency, new SplittableRandom(1), delivered::add);
   }

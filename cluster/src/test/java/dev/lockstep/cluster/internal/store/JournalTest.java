@@ -17,7 +17,7 @@ final class JournalTest {
   @Test
   void a_message_is_lost_only_if_no_copy_of_it_arrived(@TempDir Path path) throws IOException {
     RunFolder folder = new RunFolder(path);
-    Manifest manifest = new Manifest(1, "echo", 2, 1, 1, List.of(), List.of(), null);
+    Manifest manifest = new Manifest(1, "echo", 2, 1, 1, List.of(), List.of(), false, null);
     byte[] body = Json.bytes(Json.MAPPER.readTree("{\"x\": 0.10000000000000000010}"));
     try (Journal journal = new Journal(folder, manifest, () -> 7)) {
       journal.event(RunEvent.DROP, journal.message("n0", "c1", "n1", body));
