@@ -4,6 +4,7 @@ import dev.lockstep.paths.Replay;
 import dev.lockstep.paths.StateGraph;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.internal.evaluation.Requirements;
 import dev.lockstep.tlc.internal.evaluation.Requirements.Condition;
 import dev.lockstep.tlc.internal.evaluation.Requirements.Scope;
@@ -56,12 +57,26 @@ final class RequirementCheck {
     if (goodEdges.get(edge)) {
       return Optional.empty();
     }
-    Optional<String> found = violatedIn(graph.target(edge));
-    if (found.isEmpty() && hasStepConditions) {
-      found = violated(Scope.EVERY_STEP, replay.state(graph.source(edge)), replay.after(edge));
-    }
+    Optional<String> found = replay.mergesStates() ? violatedByMerged(edge) : violatedByExact(edge);
     goodEdges.set(edge, found.isEmpty());
     return found;
+  }
+
+  private Optional<String> violatedByExact(int edge) throws SpecException {
+    Optional<String> found = violatedIn(graph.target(edge));
+    return found.isEmpty() && hasStepConditions
+        ? violated(Scope.EVERY_STEP, replay.state(graph.source(edge)), replay.after(edge))
+        : found;
+  }
+
+  /** Checks the states that the step really leads to, and not the one that stands for them. */
+  private Optional<String> violatedByMerged(int edge) throws SpecException {
+    int source = graph.source(edge);
+    List<Optional<String>> candidates = new ArrayList<>();
+    for (SpecStep step : replay.steps(replay.state(source), edge)) {
+      candidates.add(violatedBy(source, step.target()));
+    }
+    return certain(candidates);
   }
 
   /** Returns the description of a condition that a step out of the graph violates. */
@@ -106,13 +121,20 @@ final class RequirementCheck {
     if (violated.size() == candidates.size()) {
       return violated.stream().findFirst();
     }
-    violated.forEach(
-        condition ->
-            noteUndecided(
-                condition,
-                "the spec can violate it, and the adapter shows too little to tell whether the"
-                    + " code does"));
+    violated.forEach(this::noteUncertain);
     return Optional.empty();
+  }
+
+  /** Notes that the code may have violated a condition, or may have taken another step. */
+  void noteUncertain(String condition) {
+    noteUndecided(
+        condition,
+        "the spec can violate it, and the adapter shows too little to tell whether the code does");
+  }
+
+  /** Returns whether a {@code VIEW} or {@code SYMMETRY} merges states of the graph. */
+  boolean mergesStates() {
+    return replay.mergesStates();
   }
 
   private void noteUndecided(String condition, String reason) {

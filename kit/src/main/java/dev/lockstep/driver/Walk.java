@@ -213,7 +213,13 @@ final class Walk {
       }
     }
     Optional<String> violated = check.certain(candidates);
-    if (violated.isPresent()) {
+    if (violated.isEmpty()) {
+      return;
+    }
+    if (!fitting.isEmpty() && !check.mergesStates() && unbounded.explainsAnswers(fitting)) {
+      // The code may be outside the bounds, where the condition need not be violated.
+      check.noteUncertain(violated.get());
+    } else {
       throw new FindingException(
           finding(Kind.FORBIDDEN, call, fitting, answer.state(), Optional.empty())
               .as(Kind.FORBIDDEN, "Next allows it, but it violates " + violated.get() + SPEC_TOO));

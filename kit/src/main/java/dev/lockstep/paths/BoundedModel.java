@@ -6,7 +6,6 @@ import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.tlc.ConfigValue;
-import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -58,7 +57,7 @@ public final class BoundedModel implements AutoCloseable {
       throws SpecException {
     this.name = name;
     this.source = source;
-    this.spec = withoutSymmetry(source);
+    this.spec = Symmetry.loadWithoutIfAffordable(source);
     this.protocol = protocol;
     this.unbounded = unbounded(source);
     this.files = files;
@@ -179,35 +178,14 @@ public final class BoundedModel implements AutoCloseable {
   }
 
   /**
-   * Loads a spec without its {@code SYMMETRY}. Code need not treat all names alike, and a path
-   * through one representative of each class of states is no behaviour.
-   */
-  private static Spec withoutSymmetry(SpecSource source) throws SpecException {
-    Spec loaded = Spec.load(source);
-    if (loaded.reduction().permutations().isEmpty()) {
-      return loaded;
-    }
-    loaded.close();
-    Configuration given = Configuration.of(source);
-    SortedMap<String, List<String>> sections = new TreeMap<>(given.sections());
-    sections.remove("SYMMETRY");
-    Configuration plain =
-        new Configuration(
-            given.constants(),
-            given.replacements(),
-            given.otherConstants(),
-            sections,
-            given.checksDeadlock());
-    return Spec.load(
-        new SpecSource(source.module(), source.directories(), source.configName(), plain.text()));
-  }
-
-  /**
-   * Returns the warnings about the user's files, and about a {@code VIEW}, under which the graph of
-   * states lacks some states of the model.
+   * Returns the warnings about the user's files, and about a {@code VIEW} or {@code SYMMETRY} under
+   * which the graph of states lacks some states of the model.
    */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(isOfCatalog() ? List.of() : spec.warnings());
+    if (!spec.reduction().permutations().isEmpty()) {
+      warnings.add(Symmetry.WARNING);
+    }
     if (spec.reduction().view()) {
       warnings.add(
           "the VIEW merges states, and only the steps from one state of each group are covered");

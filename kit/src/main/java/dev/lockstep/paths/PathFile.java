@@ -1,8 +1,10 @@
 package dev.lockstep.paths;
 
+import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Scenario;
@@ -11,6 +13,7 @@ import dev.lockstep.trace.TraceWriter;
 import dev.lockstep.trace.WholeFile;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -47,9 +50,20 @@ public final class PathFile {
       SpecState before = replay.state(path.start());
       writer.header(header.withSeed(seed, ++run).withState(state(model.spec(), before)));
       for (int edge : path.edges()) {
-        SpecState after = replay.after(edge);
-        writer.event(
-            Scenario.step(covering.graph().call(edge), changed(model.spec(), before, after)));
+        ActionCall call = covering.graph().call(edge);
+        SpecState after;
+        if (replay.mergesStates()) {
+          List<SpecStep> steps = replay.steps(before, edge);
+          if (steps.isEmpty()) {
+            // The view merges states that have different steps, so the rest is no behaviour.
+            break;
+          }
+          call = steps.getFirst().action();
+          after = steps.getFirst().target();
+        } else {
+          after = replay.after(edge);
+        }
+        writer.event(Scenario.step(call, changed(model.spec(), before, after)));
         before = after;
       }
     }

@@ -7,6 +7,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +21,14 @@ public final class Replay {
 
   private final Spec spec;
   private final StateGraph graph;
+  private final boolean mergesStates;
   private final Map<Integer, SpecState> known;
 
   /** Creates a replay of {@code graph}, which is one of {@code spec}. */
   public Replay(Spec spec, StateGraph graph) throws SpecException {
     this.spec = spec;
     this.graph = graph;
+    this.mergesStates = spec.reduction().view() || !spec.reduction().permutations().isEmpty();
     this.known =
         new LinkedHashMap<>(1024, 0.75f, true) {
           private static final long serialVersionUID = 1L;
@@ -92,6 +95,31 @@ public final class Replay {
   public SpecState after(int edge) throws SpecException {
     SpecState state = known.get(graph.target(edge));
     return state != null ? state : target(state(graph.source(edge)), edge);
+  }
+
+  /**
+   * Returns whether a {@code VIEW} or {@code SYMMETRY} merges states. A step may then lead to
+   * another state than the one that stands for its target.
+   */
+  public boolean mergesStates() {
+    return mergesStates;
+  }
+
+  /**
+   * Returns the steps of the spec that an edge stands for, from any state that was merged with its
+   * source. Under a symmetry, their arguments may differ from those of the edge.
+   */
+  public List<SpecStep> steps(SpecState from, int edge) throws SpecException {
+    ActionCall call = graph.call(edge);
+    List<SpecStep> same = along(edge, spec.successors(from, only(call)));
+    return same.isEmpty() ? along(edge, spec.successors(from)) : same;
+  }
+
+  private List<SpecStep> along(int edge, List<SpecStep> steps) {
+    return steps.stream()
+        .filter(step -> step.action().name().equals(graph.call(edge).name()))
+        .filter(step -> step.target().fingerprint() == graph.fingerprint(graph.target(edge)))
+        .toList();
   }
 
   private SpecState target(SpecState from, int edge) throws SpecException {

@@ -40,6 +40,7 @@ class UncheckedTest {
       NeverEmpty == stock.a + stock.b > 0
       CountStays == [][got' >= got]_got
       OnlyStock == stock
+      CountsOne == got < 2
       SoldOut == <>(stock.a = 0)
       ====
       """;
@@ -56,6 +57,7 @@ class UncheckedTest {
       Next == Leap \\/ Land
       Short == length <= 2
       NotTwo == length # 2
+      Far == length \\notin 1..2
       ====
       """;
 
@@ -277,6 +279,20 @@ class UncheckedTest {
   void code_that_leaves_the_constraint_unnoticed_is_not_blamed_later() throws Exception {
     assertThat(run("Jump", "CONSTRAINT Short", () -> new Jump(4), OPTIONS).finding()).isEmpty();
     assertThat(run("Jump", "CONSTRAINT Short", () -> new Jump(6), OPTIONS).finding()).isPresent();
+  }
+
+  @Test
+  void an_invariant_is_not_blamed_on_code_that_may_be_outside_the_constraint() throws Exception {
+    TrialReport report = run("Jump", "CONSTRAINT Short INVARIANT Far", () -> new Jump(4), OPTIONS);
+    assertThat(report.finding()).isEmpty();
+    assertThat(report.warnings()).anyMatch(text -> text.contains("Far was not checked"));
+  }
+
+  @Test
+  void under_a_view_the_real_target_of_a_step_is_checked() throws Exception {
+    Supplier<Driver> onlyStock = () -> new Shelf((last, seen) -> seen.remove("got"));
+    assertThat(run("Shelf", "VIEW OnlyStock INVARIANT CountsOne", onlyStock, OPTIONS).finding())
+        .isPresent();
   }
 
   @Test

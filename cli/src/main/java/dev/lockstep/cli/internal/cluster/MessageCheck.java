@@ -54,7 +54,10 @@ final class MessageCheck {
       return Judgement.of(HistoryVerdict.INCONCLUSIVE, "no message is a step of " + spec);
     }
     List<String> details =
-        report.runs().stream().flatMap(run -> LogCheck.explanation(run).stream()).distinct().toList();
+        report.runs().stream()
+            .flatMap(run -> LogCheck.explanation(run).stream())
+            .distinct()
+            .toList();
     return new Judgement(
         HistoryVerdict.HOLDS,
         spec + " allows all " + Output.count(steps, "event"),

@@ -41,7 +41,9 @@ final class ClusterCommandTest {
     assertThat(judge("--format=json")).isEqualTo(run);
     assertThat(ShellNode.run(folder, INIT).err()).contains("never overwritten");
 
-    assertThat(judge("--strict").out()).as("no faults were asked for").doesNotContain("was no fault");
+    assertThat(judge("--strict").out())
+        .as("no faults were asked for")
+        .doesNotContain("was no fault");
     edit("run.json", "\"withoutFaults\" : true,", "");
     CommandRun strict = judge("--strict");
     assertThat(strict.exitCode()).isEqualTo(3);

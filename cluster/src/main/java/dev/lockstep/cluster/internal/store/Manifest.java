@@ -58,6 +58,7 @@ public record Manifest(
   }
 
   Manifest endedBy(End ending) {
-    return new Manifest(version, workload, nodes, seed, timeoutMillis, command, options, withoutFaults, ending);
+    return new Manifest(
+        version, workload, nodes, seed, timeoutMillis, command, options, withoutFaults, ending);
   }
 }

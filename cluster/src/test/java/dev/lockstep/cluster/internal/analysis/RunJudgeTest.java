@@ -30,7 +30,8 @@ final class RunJudgeTest {
   void begin(@TempDir Path path) throws IOException {
     folder = new RunFolder(path);
     journal =
-        new Journal(folder, new Manifest(1, "echo", 2, 1, 1, List.of(), List.of(), false, null), () -> 0);
+        new Journal(
+            folder, new Manifest(1, "echo", 2, 1, 1, List.of(), List.of(), false, null), () -> 0);
   }
 
   /** A reply is the text of an echo, or the code of an error. */
@@ -67,7 +68,8 @@ final class RunJudgeTest {
     journal.event(RunEvent.TAKEOVER, "n1");
     send("n1", "n0", "{'prev_log_index':%s,'entries':[{'term':%s}]}".formatted(previous, term));
 
-    assertThat(end().warnings(true, true).getFirst().contains("conflicting entries")).isEqualTo(warns);
+    assertThat(end().warnings(true, true).getFirst().contains("conflicting entries"))
+        .isEqualTo(warns);
   }
 
   @ParameterizedTest
