@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -393,12 +394,27 @@ public final class Catalog {
    * @throws CatalogException if the pinned file is malformed
    */
   public Optional<ProofSummary> proof(Protocol protocol) {
+    return proofFile(protocol, ProofSummary::read);
+  }
+
+  /**
+   * Returns the module whose specification the proof of {@code protocol} is about, if that is
+   * pinned. It need not be the protocol's spec.
+   *
+   * @throws CatalogException if the pinned file is malformed
+   */
+  public Optional<String> provedModule(Protocol protocol) {
+    return proofFile(protocol, json -> json.path("module").asText(""))
+        .filter(module -> !module.isEmpty());
+  }
+
+  private <T> Optional<T> proofFile(Protocol protocol, Function<JsonNode, T> reader) {
     Optional<URL> file = resource(protocol, ProofSummary.FILE);
     if (file.isEmpty() || !hasProof(protocol)) {
       return Optional.empty();
     }
     try (InputStream in = file.get().openStream()) {
-      return Optional.of(ProofSummary.read(in));
+      return Optional.of(reader.apply(ModelsFile.JSON.readTree(in)));
     } catch (IOException | IllegalArgumentException e) {
       throw new CatalogException(
           "%s of %s cannot be read: `lockstep pin %2$s` writes it anew"

@@ -2,8 +2,6 @@ package dev.lockstep.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -14,15 +12,12 @@ import java.util.stream.Collectors;
  * @param specification the formula that the theorems are about
  * @param assumptions about the constants, in TLA+
  * @param onlyModelChecked the properties that models of the protocol check, and no theorem states
- * @param module the module of the specification, which need not be the protocol's spec; empty if it
- *     is not known
  */
 public record ProofSummary(
     String specification,
     List<Statement> theorems,
     List<String> assumptions,
-    List<String> onlyModelChecked,
-    String module) {
+    List<String> onlyModelChecked) {
 
   /** The name of the file that has it, beside {@code models.json}. */
   public static final String FILE = "proof.json";
@@ -53,20 +48,6 @@ public record ProofSummary(
     onlyModelChecked = List.copyOf(onlyModelChecked);
   }
 
-  /** Creates a summary that does not name the module. */
-  public ProofSummary(
-      String specification,
-      List<Statement> theorems,
-      List<String> assumptions,
-      List<String> onlyModelChecked) {
-    this(specification, theorems, assumptions, onlyModelChecked, "");
-  }
-
-  /** Returns whether the theorems are about another module than the spec of the protocol. */
-  public boolean isAboutOtherModule(Protocol protocol) {
-    return !module.isEmpty() && !module.equals(protocol.spec());
-  }
-
   /** Returns what all theorems state, with each formula between two of {@code quote}. */
   public String theoremsText(String quote) {
     return theorems.stream().map(theorem -> theorem.text(quote)).collect(Collectors.joining("; "));
@@ -89,8 +70,7 @@ public record ProofSummary(
   }
 
   /** Reads a tree: binding to the record would slow down every {@code lockstep list}. */
-  static ProofSummary read(InputStream json) throws IOException {
-    JsonNode node = ModelsFile.JSON.readTree(json);
+  static ProofSummary read(JsonNode node) {
     return new ProofSummary(
         node.required("specification").asText(),
         node.required("theorems")
@@ -98,8 +78,7 @@ public record ProofSummary(
             .map(one -> new Statement(texts(one, "properties"), texts(one, "premises")))
             .toList(),
         texts(node, "assumptions"),
-        texts(node, "onlyModelChecked"),
-        node.path("module").asText(""));
+        texts(node, "onlyModelChecked"));
   }
 
   private static List<String> texts(JsonNode node, String member) {

@@ -105,6 +105,11 @@ public final class ResultsPage {
 
   /** Says on the page what the proof of the protocol states. */
   public void put(ProofSummary summary) {
+    put(summary, protocol.spec());
+  }
+
+  /** Says on the page what the proof states about the specification of the given module. */
+  public void put(ProofSummary summary, String module) {
     proof =
         """
         ## Proof
@@ -124,7 +129,7 @@ public final class ResultsPage {
                 summary.theoremsText("`"),
                 summary.onlyModelCheckedText("`"),
                 ProofSummary.join(summary.assumptions(), "; ", "`"),
-                summary.isAboutOtherModule(protocol) ? " of the module " + summary.module() : "");
+                module.equals(protocol.spec()) ? "" : " of the module " + module);
   }
 
   /** Returns the text of a page as it is without a proof. */

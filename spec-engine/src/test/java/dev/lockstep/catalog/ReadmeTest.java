@@ -2,6 +2,7 @@ package dev.lockstep.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.catalog.internal.PinnedProof;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +40,8 @@ class ReadmeTest {
       properties = Breakable.of(files);
     }
     ResultsPage page = ResultsPage.of(protocol, properties, results);
-    Catalog.load().proof(protocol).ifPresent(page::put);
+    PinnedProof.of(Catalog.load(), protocol)
+        .ifPresent(proof -> page.put(proof.summary(), proof.module().orElseThrow()));
     assertThat(results).as(command).isEqualTo(page.text());
     assertThat(properties)
         .as("each property has a wrong version that breaks it where it holds, or else a reason")

@@ -7,6 +7,7 @@ import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Model.Kind;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.cli.internal.catalog.VerifyResults.Result;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.ProgramName;
@@ -273,7 +274,7 @@ public final class ListCommand implements Callable<Integer> {
         protocol.otherBases().forEach(others::add);
       }
       protocol.problem().ifPresent(problem -> entry.put("problem", problem));
-      catalog.proof(protocol).ifPresent(proof -> entry.set("proof", ProofNotes.json(proof)));
+      PinnedProof.of(catalog, protocol).ifPresent(proof -> entry.set("proof", proof.tree()));
       ArrayNode models = entry.putArray("models");
       protocol.models().forEach(model -> describe(model, models.addObject()));
       ArrayNode results = entry.putArray("verified");

@@ -12,6 +12,7 @@ import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.ResultsPage;
 import dev.lockstep.catalog.ResultsPage.Part;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.cli.internal.check.CheckCommand;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.mutants.MutantsCommand;
@@ -277,9 +278,9 @@ public final class PinCommand implements Callable<Integer> {
           ResultsPage.of(
               files.protocol(), properties, Files.exists(file) ? Files.readString(file) : "");
       if (catalog.hasProof(protocol)) {
-        ProofSummary proof = ProveCommand.summary(files, properties);
+        PinnedProof proof = ProveCommand.summary(files, properties);
         replace(folder.resolve(ProofSummary.FILE), proof.json());
-        page.put(proof);
+        page.put(proof.summary(), proof.module().orElseThrow());
       } else if (!dryRun) {
         Files.deleteIfExists(folder.resolve(ProofSummary.FILE));
       }

@@ -1,10 +1,9 @@
 package dev.lockstep.cli.internal.catalog;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.ProofSummary;
 import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.Output;
 import java.util.Optional;
@@ -23,24 +22,24 @@ final class ProofNotes {
       output.line("  no proof: all properties are only model checked");
       return;
     }
-    Optional<ProofSummary> proof = catalog.proof(protocol);
+    Optional<PinnedProof> proof = PinnedProof.of(catalog, protocol);
     if (proof.isPresent()) {
-      output.line("  with a proof: " + proof.get().theoremsText(""));
-      if (proof.get().isAboutOtherModule(protocol)) {
-        output.line(
-            "  the proof is about the module %s; the protocol's spec is %s"
-                .formatted(proof.get().module(), protocol.spec()));
-      }
-      output.line("  only model checked: " + proof.get().onlyModelCheckedText(""));
+      ProofSummary summary = proof.get().summary();
+      output.line("  with a proof: " + summary.theoremsText(""));
+      proof
+          .get()
+          .otherModule(protocol)
+          .ifPresent(
+              module ->
+                  output.line(
+                      "  the proof is about the module %s; the protocol's spec is %s"
+                          .formatted(module, protocol.spec())));
+      output.line("  only model checked: " + summary.onlyModelCheckedText(""));
     }
     output.line(
         ProgramName.in(
                 "  only `lockstep prove %s` checks the proof; liveness and the Java code have none")
             .formatted(protocol.name()));
-  }
-
-  static JsonNode json(ProofSummary proof) {
-    return new ObjectMapper().valueToTree(proof);
   }
 
   /**
@@ -50,19 +49,20 @@ final class ProofNotes {
     StringBuilder table =
         new StringBuilder("\n\n| protocol | with a proof | only model checked |\n|---|---|---|\n");
     for (Protocol protocol : catalog.protocols()) {
-      catalog.proof(protocol).ifPresent(proof -> table.append(row(protocol, proof)).append('\n'));
+      PinnedProof.of(catalog, protocol)
+          .ifPresent(proof -> table.append(row(protocol, proof)).append('\n'));
     }
     return TABLE.matcher(page).replaceFirst(Matcher.quoteReplacement(table + "\n"));
   }
 
-  private static String row(Protocol protocol, ProofSummary proof) {
+  private static String row(Protocol protocol, PinnedProof proof) {
     return "| [%s](../specs/%s/%s/RESULTS.md#proof) | %s | %s |"
         .formatted(
             protocol.name(),
             protocol.chapter(),
             protocol.name(),
-            (proof.isAboutOtherModule(protocol) ? "of the module " + proof.module() + ": " : "")
-                + proof.theoremsText("`").replace("|", "\\|"),
-            proof.onlyModelCheckedText("`"));
+            proof.otherModule(protocol).map(module -> "of the module " + module + ": ").orElse("")
+                + proof.summary().theoremsText("`").replace("|", "\\|"),
+            proof.summary().onlyModelCheckedText("`"));
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.option.JobCount;
@@ -155,9 +156,8 @@ public final class VerifyCommand implements Callable<Integer> {
       ObjectNode document = document(assessment, answers, elapsed);
       ObjectNode proofs = document.putObject("proofs");
       for (Protocol protocol : protocols) {
-        catalog
-            .proof(protocol)
-            .ifPresent(proof -> proofs.set(protocol.name(), ProofNotes.json(proof)));
+        PinnedProof.of(catalog, protocol)
+            .ifPresent(proof -> proofs.set(protocol.name(), proof.tree()));
       }
       output.print(document);
     } else {

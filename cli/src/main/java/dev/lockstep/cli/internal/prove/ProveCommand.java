@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.Breakable;
 import dev.lockstep.catalog.Catalog;
-import dev.lockstep.catalog.ProofSummary;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.JobCount;
@@ -249,7 +249,7 @@ public final class ProveCommand implements Callable<Integer> {
   }
 
   /** Returns what the proof of a protocol states, without checking it. */
-  public static ProofSummary summary(SpecFiles files, List<Breakable> properties)
+  public static PinnedProof summary(SpecFiles files, List<Breakable> properties)
       throws InputException, IOException, SpecException {
     try {
       return Statements.summary(files, properties);

@@ -3,6 +3,7 @@ package dev.lockstep.prover.internal.run;
 import dev.lockstep.catalog.Breakable;
 import dev.lockstep.catalog.ProofSummary;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.Theorem;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -26,7 +28,7 @@ public final class Statements {
   private Statements() {}
 
   /** Compares the theorems of a protocol with the properties that its models check. */
-  public static ProofSummary summary(SpecFiles files, List<Breakable> properties)
+  public static PinnedProof summary(SpecFiles files, List<Breakable> properties)
       throws IOException, SpecException {
     ProofSource source = ProofSource.of(files);
     Proof proof = source.parse();
@@ -36,14 +38,15 @@ public final class Statements {
             .map(Breakable::property)
             .toList();
     List<ProofSummary.Statement> theorems = theorems(proof, checked);
-    return new ProofSummary(
-        proof.specifications().getFirst().name(),
-        theorems,
-        assumptions(source, proof),
-        checked.stream()
-            .filter(name -> theorems.stream().noneMatch(one -> one.properties().contains(name)))
-            .toList(),
-        proof.specifications().getFirst().module());
+    ProofSummary summary =
+        new ProofSummary(
+            proof.specifications().getFirst().name(),
+            theorems,
+            assumptions(source, proof),
+            checked.stream()
+                .filter(name -> theorems.stream().noneMatch(one -> one.properties().contains(name)))
+                .toList());
+    return new PinnedProof(summary, Optional.of(proof.specifications().getFirst().module()));
   }
 
   /** Returns the conclusions as they are written. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.catalog.Breakable;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.prover.internal.solver.Solver;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
@@ -39,7 +40,7 @@ final class CatalogProofsTest {
   @Tag("ci")
   void what_is_pinned_is_what_the_theorems_state(String protocol) throws Exception {
     try (SpecFiles files = CatalogProofs.files(protocol)) {
-      assertThat(CatalogProofs.CATALOG.proof(files.protocol()))
+      assertThat(PinnedProof.of(CatalogProofs.CATALOG, files.protocol()))
           .as("`./lockstep pin %s` writes it", protocol)
           .contains(Statements.summary(files, Breakable.of(files)));
     }
