@@ -6,7 +6,6 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.conformance.Bindings;
-import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,7 +24,7 @@ class GoldenScenariosTest {
 
   private static final boolean REWRITE = "rewrite".equals(System.getProperty("lockstep.golden"));
 
-  @ProtocolTest(from = Level.QUICK)
+  @ProtocolTest
   void the_scenarios_are_what_happens(String name) throws Exception {
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol(name);

@@ -18,6 +18,7 @@ import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.Verdict;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -34,6 +35,7 @@ class PinnedModelsTest {
   }
 
   @ProtocolTest(having = Having.SPEC)
+  @Tag("ci")
   void tlc_finds_every_model_as_pinned(String name) throws Exception {
     check(name, Level.current() == Level.LONG ? Level.LONG : Level.QUICK, Engine.TLC);
   }
