@@ -44,7 +44,7 @@ final class HistoryBuilder {
   private final SortedSet<String> unused = new TreeSet<>();
   private final List<String> warnings = new ArrayList<>();
   private final List<Fault> faults = new ArrayList<>();
-  private final List<Guess> guesses = new ArrayList<>();
+  private final List<Guess<Operation>> guesses = new ArrayList<>();
   private final Doubts doubts = new Doubts();
   private final StatedOrder byTime = new StatedOrder("time");
   private final StatedOrder byIndex = new StatedOrder("index");
@@ -87,7 +87,7 @@ final class HistoryBuilder {
   }
 
   /** Takes a guess about damaged or ambiguous input. */
-  void guess(Guess guess) {
+  void guess(Guess<Operation> guess) {
     guesses.add(guess);
   }
 
@@ -199,7 +199,7 @@ final class HistoryBuilder {
     }
     return new History(
         file,
-        guesses.isEmpty() ? all : new GuessedOperations(all, guesses),
+        guesses.isEmpty() ? all : new GuessedOperations<>(all, guesses),
         faults.size(),
         warnings);
   }

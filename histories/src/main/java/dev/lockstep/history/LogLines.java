@@ -136,7 +136,7 @@ final class LogLines {
               .formatted(firstDamaged);
       boolean mayHideAnswer = damaged > 1 || builder.awaitsAnswerAt(firstDamaged);
       builder.warn(reason);
-      builder.guess(Guess.aboutDamage(reason, firstDamaged, mayHideAnswer));
+      builder.guess(aboutDamage(reason, firstDamaged, mayHideAnswer));
     }
   }
 
@@ -150,7 +150,7 @@ final class LogLines {
           "line %d has no line end, so its value may have been cut off. End the line if it is whole, or else remove it"
               .formatted(last.line());
       builder.warn(reason);
-      builder.guess(Guess.aboutDamage(reason, last.line(), true));
+      builder.guess(aboutDamage(reason, last.line(), true));
     }
   }
 
@@ -224,5 +224,31 @@ final class LogLines {
       last = count > 0 ? target[offset + count - 1] : last;
       return count;
     }
+  }
+
+  /** Returns a guess whose other reading has only the answers before the damaged line. */
+  private static Guess<Operation> aboutDamage(String reason, int line, boolean mayHideAnswer) {
+    return new Guess<>(
+        reason,
+        mayHideAnswer ? Guess.Kind.DAMAGED_ANSWER : Guess.Kind.DAMAGED_OTHER_LINE,
+        operations -> operations.stream().map(one -> answeredBefore(line, one)).toList());
+  }
+
+  private static Operation answeredBefore(int line, Operation operation) {
+    if (!operation.isOk() || operation.returnedLine() < line) {
+      return operation;
+    }
+    return new Operation(
+        operation.number(),
+        operation.process(),
+        operation.function(),
+        operation.key(),
+        operation.argument(),
+        Value.Nil.NIL,
+        Outcome.PENDING,
+        operation.invoked(),
+        Operation.NEVER,
+        operation.invokedLine(),
+        0);
   }
 }

@@ -76,16 +76,17 @@ final class StatedOrder {
   }
 
   /** Returns the guess that the order in the file is the right one, if the two orders differ. */
-  Optional<Guess> guess() {
+  Optional<Guess<Operation>> guess() {
     if (first == null) {
       return Optional.empty();
     }
     double[] stated = offsets;
     return Optional.of(
-        Guess.between(
+        new Guess<>(
             ("the order of the events by their %s does not confirm the verdict for their order in"
                  + " the file: %s. Sort the events by this field if it is right, or else remove it")
                 .formatted(field, first),
+            Guess.Kind.AMBIGUOUS,
             operations ->
                 Reordering.byTime(operations, at -> at < stated.length ? stated[at] : Double.NaN)));
   }

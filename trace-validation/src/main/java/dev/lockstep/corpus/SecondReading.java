@@ -8,7 +8,7 @@ import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceSource;
-import dev.lockstep.trace.internal.GuessingSource;
+import dev.lockstep.trace.internal.guess.GuessingSource;
 import dev.lockstep.validation.Validation;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import dev.lockstep.catalog.Nearest;
 import dev.lockstep.formats.internal.Json;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
-import dev.lockstep.trace.internal.Doubt;
+import dev.lockstep.trace.internal.guess.Doubt;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -12,7 +12,7 @@ import dev.lockstep.trace.TiedSteps;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.ValuePattern;
-import dev.lockstep.trace.internal.Doubt;
+import dev.lockstep.trace.internal.guess.Doubt;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

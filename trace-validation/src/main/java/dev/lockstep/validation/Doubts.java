@@ -1,7 +1,7 @@
 package dev.lockstep.validation;
 
 import dev.lockstep.trace.TraceSource;
-import dev.lockstep.trace.internal.GuessingSource;
+import dev.lockstep.trace.internal.guess.GuessingSource;
 import java.util.List;
 
 /** Turns a violation into an inconclusive result if it may be due to a guess of a log's reader. */

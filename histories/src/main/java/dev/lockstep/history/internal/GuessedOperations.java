@@ -1,6 +1,5 @@
 package dev.lockstep.history.internal;
 
-import dev.lockstep.history.Operation;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.RandomAccess;
@@ -8,20 +7,22 @@ import java.util.RandomAccess;
 /**
  * An immutable list of operations, with the guesses that were made in reading them. The guesses
  * travel in this list because the components of the record {@code History} are fixed by its API.
+ *
+ * @param <O> the type of the operations
  */
-public final class GuessedOperations extends AbstractList<Operation> implements RandomAccess {
+public final class GuessedOperations<O> extends AbstractList<O> implements RandomAccess {
 
-  private final List<Operation> operations;
-  private final List<Guess> guesses;
+  private final List<O> operations;
+  private final List<Guess<O>> guesses;
 
   /** Copies the lists. */
-  public GuessedOperations(List<Operation> operations, List<Guess> guesses) {
+  public GuessedOperations(List<O> operations, List<Guess<O>> guesses) {
     this.operations = List.copyOf(operations);
     this.guesses = List.copyOf(guesses);
   }
 
   @Override
-  public Operation get(int index) {
+  public O get(int index) {
     return operations.get(index);
   }
 
@@ -30,7 +31,8 @@ public final class GuessedOperations extends AbstractList<Operation> implements 
     return operations.size();
   }
 
-  List<Guess> guesses() {
+  /** Returns the guesses. */
+  public List<Guess<O>> guesses() {
     return guesses;
   }
 }

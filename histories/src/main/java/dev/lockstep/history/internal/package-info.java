@@ -1,6 +1,4 @@
-/**
- * The guesses that a reader made about a damaged or ambiguous log, and their effect on verdicts.
- */
+/** The guesses that a reader made about a damaged or ambiguous log. */
 @NullMarked
 package dev.lockstep.history.internal;
 

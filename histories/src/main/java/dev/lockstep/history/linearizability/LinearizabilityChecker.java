@@ -7,7 +7,7 @@ import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
-import dev.lockstep.history.internal.Guesses;
+import dev.lockstep.history.internal.verdict.Guesses;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.model.ObjectModel;
 import java.util.ArrayList;

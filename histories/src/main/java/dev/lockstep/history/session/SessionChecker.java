@@ -7,7 +7,7 @@ import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
-import dev.lockstep.history.internal.Guesses;
+import dev.lockstep.history.internal.verdict.Guesses;
 import dev.lockstep.history.session.VersionGraph.Edge;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.lockstep.history.transaction;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
-import dev.lockstep.history.internal.Guesses;
+import dev.lockstep.history.internal.verdict.Guesses;
 import dev.lockstep.history.linearizability.Budget;
 import java.util.Arrays;
 import java.util.EnumMap;

@@ -4,7 +4,7 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
-import dev.lockstep.history.internal.Guesses;
+import dev.lockstep.history.internal.verdict.Guesses;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

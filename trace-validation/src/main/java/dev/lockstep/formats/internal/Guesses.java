@@ -1,7 +1,7 @@
 package dev.lockstep.formats.internal;
 
 import dev.lockstep.trace.Origin;
-import dev.lockstep.trace.internal.Doubt;
+import dev.lockstep.trace.internal.guess.Doubt;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

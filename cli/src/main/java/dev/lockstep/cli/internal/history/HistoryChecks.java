@@ -8,7 +8,7 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
-import dev.lockstep.history.internal.Guesses;
+import dev.lockstep.history.internal.verdict.Guesses;
 import dev.lockstep.history.linearizability.Failure;
 import dev.lockstep.history.linearizability.Linearizability;
 import dev.lockstep.history.linearizability.LinearizabilityReport;

@@ -7,7 +7,7 @@ import dev.lockstep.cli.internal.output.Output;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
-import dev.lockstep.history.internal.Guesses;
+import dev.lockstep.history.internal.verdict.Guesses;
 import dev.lockstep.history.picture.Words;
 import dev.lockstep.history.session.Guarantee;
 import dev.lockstep.history.session.SessionChecker;

@@ -1,8 +1,11 @@
-package dev.lockstep.history.internal;
+package dev.lockstep.history.internal.verdict;
 
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.internal.Guess;
+import dev.lockstep.history.internal.GuessedOperations;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,12 +28,18 @@ public final class Guesses {
   /** Returns the reason of the first guess on which the verdict depends, if there is one. */
   public static <E extends Exception> Optional<String> behind(
       HistoryVerdict verdict, History history, Check<E> check) throws HistoryException, E {
-    for (Guess guess : of(history)) {
+    for (Guess<Operation> guess : of(history)) {
       boolean stands =
-          verdict == HistoryVerdict.INCONCLUSIVE
-              || guess.unaffected().contains(verdict)
-              || (guess.confirms().contains(verdict)
-                  && check.of(guess.applyTo(history)) == verdict);
+          switch (verdict) {
+            case INCONCLUSIVE -> true;
+            case VIOLATED -> check.of(otherReading(guess, history)) == verdict;
+            case HOLDS ->
+                switch (guess.kind()) {
+                  case AMBIGUOUS -> check.of(otherReading(guess, history)) == verdict;
+                  case DAMAGED_ANSWER -> false;
+                  case DAMAGED_OTHER_LINE -> true;
+                };
+          };
       if (!stands) {
         return Optional.of(guess.reason());
       }
@@ -43,7 +52,15 @@ public final class Guesses {
     return of(history).stream().map(Guess::reason).toList();
   }
 
-  private static List<Guess> of(History history) {
-    return history.operations() instanceof GuessedOperations read ? read.guesses() : List.of();
+  /** Returns the other reading of a history. It has no guesses of its own. */
+  private static History otherReading(Guess<Operation> guess, History history) {
+    List<Operation> operations = guess.alternative().apply(history.operations());
+    return new History(history.name(), operations, history.skipped(), List.of());
+  }
+
+  private static List<Guess<Operation>> of(History history) {
+    return history.operations() instanceof GuessedOperations<Operation> read
+        ? read.guesses()
+        : List.of();
   }
 }

@@ -1,0 +1,5 @@
+/** Decides whether a verdict depends on a guess about the log. */
+@NullMarked
+package dev.lockstep.history.internal.verdict;
+
+import org.jspecify.annotations.NullMarked;
