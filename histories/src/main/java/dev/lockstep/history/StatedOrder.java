@@ -66,8 +66,8 @@ final class StatedOrder {
     return Optional.ofNullable(first)
         .map(
             pair ->
-                ("the events are not in the order of their %1$s: %2$s%3$s. A verdict needs both"
-                        + " orders to agree on it. If `%1$s` is right, as when the logs of several"
+                ("the events are not in the order of their %1$s: %2$s%3$s. A verdict stands only"
+                        + " if both orders give it. If `%1$s` is right, as when the logs of several"
                         + " clients were joined, sort the events by it and check again")
                     .formatted(
                         field,

@@ -30,6 +30,9 @@ final class Explanation<S> {
   /** The same, if a reason is known without it. */
   private static final long OPTIONAL_STEPS = 20_000;
 
+  /** The search for registers may take this many more steps for each operation. */
+  private static final long REGISTER_STEPS = 50;
+
   private static final int GUESSES = 4;
   private static final int SHOWN_STATES = 5;
   private static final int MOST_AROUND = 40;
@@ -75,6 +78,26 @@ final class Explanation<S> {
     Operation read = conflict.operations().getFirst();
     return failure(
         read, List.of(), List.of(), conflict, Prefixes.answered(operations).indexOf(read));
+  }
+
+  /**
+   * Explains a register that the general search has refuted. If that search used later reads, it
+   * may have stopped long before the wrong answer, which it cannot reach among many timeouts.
+   */
+  Optional<Found> ofRefutedRegister(OrderSearch<S> finished, RegisterHistory register) {
+    OrderSearch<S> plain = finished.hasForesight() ? plainSearch() : finished;
+    if (plain.run(EXPLANATION_STEPS / plain.costOfStep()) == OrderSearch.Answer.NONE) {
+      return Optional.of(failure(plain));
+    }
+    long steps = EXPLANATION_STEPS + REGISTER_STEPS * operations.size();
+    return RegisterSearch.of(register)
+        .filter(search -> search.run(steps) == OrderSearch.Answer.NONE)
+        .map(this::ofRegister)
+        .or(
+            () ->
+                StaleRead.check(register) instanceof DirectCheck.Conflict stale
+                    ? Optional.of(ofAnswer(stale))
+                    : Optional.empty());
   }
 
   /** Explains why the search for registers has found no order. */

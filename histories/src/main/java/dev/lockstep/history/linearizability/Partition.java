@@ -177,7 +177,10 @@ final class Partition<S> {
       return explanation.ofShortSearch().orElseGet(() -> explanation.ofRegister(special));
     }
     if (found == null) {
-      return explanation.ofSearch(search());
+      return asRegister
+          .get()
+          .flatMap(register -> explanation.ofRefutedRegister(search(), register))
+          .orElseGet(() -> explanation.ofSearch(search()));
     }
     return explanation
         .ofShortSearch()

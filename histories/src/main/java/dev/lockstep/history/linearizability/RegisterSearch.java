@@ -29,6 +29,12 @@ final class RegisterSearch {
   /** After getting through, a pass halves its width whenever it has advanced this far. */
   private static final int NARROWING = 32;
 
+  /**
+   * Relaxed passes begin at this level of effort. They are expensive if there are many values, and
+   * a slightly wider restricted pass gets past most dead ends.
+   */
+  private static final int REFUTING_EFFORT = 3;
+
   /** From this level of effort on, the search counts as struggling. */
   private static final int HIGH_EFFORT = 5;
 
@@ -142,6 +148,8 @@ final class RegisterSearch {
     }
     if (sweep.isExact()) {
       answer = Answer.NONE;
+    } else if (effort < REFUTING_EFFORT) {
+      retry();
     } else {
       sweep = RegisterSweep.relaxedFrom(open, windowStart(), width());
     }
@@ -153,8 +161,12 @@ final class RegisterSearch {
     if (!advanced) {
       answer = Answer.NONE;
     } else if (sweep.position() >= end) {
-      sweep = restrictedFrom(Math.max(lastExact, windowStart() / STRIDE));
+      retry();
     }
+  }
+
+  private void retry() {
+    sweep = restrictedFrom(Math.max(lastExact, windowStart() / STRIDE));
   }
 
   private RegisterSweep restrictedFrom(int checkpoint) {

@@ -173,9 +173,9 @@ public final class IsolationChecker {
   }
 
   /**
-   * Returns sentences on the promises of the level that this history cannot test. So far, there is
-   * one: read uncommitted forbids interleaved writes, and registers show the order of two writes
-   * only if the second transaction read the first one's value.
+   * Returns warnings about the promises of the level that this history cannot test. Read
+   * uncommitted forbids interleaved writes, and registers show the order of two writes only if the
+   * second transaction read the first one's value.
    *
    * @throws HistoryException as {@link #check} does
    */
@@ -187,7 +187,7 @@ public final class IsolationChecker {
     }
     try {
       TransactionReader reader = TransactionReader.read(history, false, new Allowance(budget));
-      return UnorderedWrites.warning(reader).stream().toList();
+      return UnorderedWrites.warnings(reader);
     } catch (Allowance.Exhausted e) {
       return List.of("it is not known whether interleaved writes (G0) can show: " + e.getMessage());
     }

@@ -6,20 +6,64 @@ import dev.lockstep.history.transaction.TransactionReader.Write;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Finds the registers whose reads leave the order of their versions open. A cycle of writes (G0)
- * through such a register cannot show, and that is all that read uncommitted excludes.
+ * Finds the interleaved writes to registers that a check for cycles of writes (G0) may miss. Read
+ * uncommitted excludes little else, so its verdict then says less than it seems to.
  */
 final class UnorderedWrites {
 
   private UnorderedWrites() {}
 
-  /** Returns a warning if a history of registers can hide a cycle of writes. */
-  static Optional<String> warning(TransactionReader reader) {
+  /** Returns the warnings for a history of registers. */
+  static List<String> warnings(TransactionReader reader) {
+    Optional<String> intermediate =
+        reader.transactions().stream()
+            .filter(Transaction::isCommitted)
+            .flatMap(transaction -> aboutIntermediateWrites(reader, transaction).stream())
+            .findFirst();
+    return Stream.concat(aboutOpenOrder(reader).stream(), intermediate.stream()).toList();
+  }
+
+  /**
+   * Returns a warning if a transaction overwrites another one's value, and either that value or an
+   * earlier write of its own is intermediate. A list would show a G0 here if the writes alternate.
+   */
+  private static Optional<String> aboutIntermediateWrites(
+      TransactionReader reader, Transaction transaction) {
+    Set<Value> written = new HashSet<>();
+    Set<Value> interleaved = new HashSet<>();
+    for (Step step : transaction.steps()) {
+      Value key = step.key();
+      if (step.kind() == Step.Kind.WRITE) {
+        if (interleaved.contains(key)) {
+          return Optional.of(
+              ("the writes of the transaction in %s to %s may be interleaved with those of another"
+                      + " one. For registers, G0 counts only the last write of each transaction;"
+                      + " use list-append to check all writes")
+                  .formatted(transaction.operation().lines(), key.plain()));
+        }
+        written.add(key);
+        continue;
+      }
+      Write write = reader.writes().getOrDefault(key, Map.of()).get(step.value());
+      if (write != null
+          && write.transaction() != transaction.number()
+          && reader.transactions().get(write.transaction()).isCommitted()
+          && (written.contains(key) || !reader.isInstalled(write))) {
+        interleaved.add(key);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a warning if the reads leave the order of versions open where it can hide a cycle. */
+  private static Optional<String> aboutOpenOrder(TransactionReader reader) {
     Map<Value, Set<Value>> replaced = new HashMap<>();
     Map<Value, Transaction> unordered = new LinkedHashMap<>();
     int writersOfSeveral = 0;
@@ -41,8 +85,8 @@ final class UnorderedWrites {
     Map.Entry<Value, Transaction> first = unordered.entrySet().iterator().next();
     return Optional.of(
         ("interleaved writes (G0) are only partly checked: no read shows the order of the writes to"
-                + " %,d %s, first to %s in %s. Let transactions read what they overwrite, or use"
-                + " list-append")
+             + " %,d %s, beginning with %s in %s. Let transactions read what they overwrite, or use"
+             + " list-append")
             .formatted(
                 unordered.size(),
                 unordered.size() == 1 ? "register" : "registers",

@@ -184,6 +184,40 @@ class RegisterSearchTest {
   }
 
   @Test
+  void the_work_stays_linear_if_hundreds_of_values_repeat() {
+    int count = 30_000;
+    List<Operation> operations =
+        notFailed(new RegisterClients(1).run(count, 20, 0.1, 200).history());
+    RegisterSearch search =
+        RegisterHistory.of(Model.CAS_REGISTER, Value.Nil.NIL, operations)
+            .flatMap(RegisterSearch::of)
+            .orElseThrow();
+
+    assertThat(search.run(20L * count)).isEqualTo(Answer.FOUND);
+  }
+
+  @Test
+  void a_register_that_loses_its_value_among_timeouts_is_blamed_for_that_read() throws Exception {
+    RegisterClients clients = new RegisterClients(1).run(10_000, 20, 0.05, 5);
+    History history = clients.alone("read", -1).run(100, 20, 0.05, 5).history();
+    // The history begins with -1, and nobody writes it again.
+    Value initial = new Value.Int(-1);
+    List<Operation> operations =
+        history.operations().stream()
+            .filter(o -> !o.function().equals("read") || !o.result().isNil())
+            .toList();
+
+    Failure failure =
+        new LinearizabilityChecker(Model.CAS_REGISTER, initial, Budget.DEFAULT, 1)
+            .check(new History("lost", Cases.numbered(operations), 0, List.of()))
+            .failure()
+            .orElseThrow();
+
+    assertThat(failure.stuck().result()).isEqualTo(initial);
+    assertThat(failure.window()).contains(failure.stuck()).hasSizeLessThan(50);
+  }
+
+  @Test
   void a_stale_read_among_timeouts_is_explained_by_its_write_and_the_next_one() throws Exception {
     RegisterClients clients = new RegisterClients(1).run(2_000, 20, 0.05, 5);
     clients.alone("write", -7).alone("write", -8).alone("read", -7).run(2_000, 20, 0.05, 5);

@@ -3,6 +3,7 @@ package dev.lockstep.history.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.history.Histories;
+import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
 import java.util.List;
@@ -84,10 +85,26 @@ class AnomaliesTest {
     assertThat(checker.warnings(Histories.of(serial(first, "[[:r a 1] [:w a 2] [:w b 2]]"))))
         .singleElement()
         .asString()
-        .contains("G0", "1 register, first to b in lines 3 and 4");
+        .contains("G0", "1 register, beginning with b in lines 3 and 4");
     assertThat(
             checker.warnings(Histories.of(serial(first, "[[:r a 1] [:r b 1] [:w a 2] [:w b 2]]"))))
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, [[:w a 1] [:r a 2] [:w a 3]] / [[:w a 2]]",
+    "1, [[:w a 1] [:w a 3]] / [[:r a 1] [:w a 2]]",
+    "0, [[:w a 1] [:r a 1] [:w a 3]] / [[:r a 3] [:w a 2]]",
+  })
+  void a_warning_says_that_intermediate_writes_may_be_interleaved(int warnings, String transactions)
+      throws Exception {
+    IsolationChecker checker =
+        new IsolationChecker(IsolationChecker.Items.REGISTERS, Consistency.READ_UNCOMMITTED);
+    History history = Histories.of(concurrent(transactions.split(" / ", -1)));
+
+    assertThat(checker.check(history).verdict()).isEqualTo(HistoryVerdict.HOLDS);
+    assertThat(checker.warnings(history)).hasSize(warnings);
   }
 
   @Test
