@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * outside of it, and makes an archive whose command runs where it is unpacked.
  */
 @Tag("long")
+@Tag("release")
 class InstallationTest {
 
   /** One of each verb that ends by itself and needs no file of its own. */

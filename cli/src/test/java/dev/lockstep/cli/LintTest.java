@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The build finds what its linters are there to find. */
 @Tag("long")
+@Tag("release")
 class LintTest {
 
   private static final String SOURCES = "core/src/main/java/dev/lockstep/core/";

@@ -36,6 +36,7 @@ class PinnedModelsTest {
 
   @ProtocolTest(having = Having.SPEC)
   @Tag("ci")
+  @Tag("tlc-count")
   void tlc_finds_every_model_as_pinned(String name) throws Exception {
     check(name, Level.current() == Level.LONG ? Level.LONG : Level.QUICK, Engine.TLC);
   }

@@ -14,9 +14,11 @@ import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.parser.Parser;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the archive that this build has made. */
+@Tag("release")
 class ArchiveLinksTest {
 
   @Test
