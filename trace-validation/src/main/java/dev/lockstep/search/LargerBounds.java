@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 /**
  * Finds out whether more hidden steps get a search past the event at which it failed. It doubles
  * the number of further steps until the event is passed, hidden steps lead to no new state, or it
- * has compared as many steps as the search may keep states.
+ * has done its share of work.
  */
 final class LargerBounds {
 
@@ -30,12 +30,32 @@ final class LargerBounds {
     Expander with(int extra, Meter meter);
   }
 
-  private static final int MAX_EXTRA = 1 << 20;
+  /**
+   * Hidden steps may make a state grow, so a series can need the square of its length in memory.
+   */
+  private static final int MAX_EXTRA = 1024;
+
+  /** The number of steps for the first attempt, which is at the failing event. */
+  static final long FIRST_STEPS = 100_000;
+
+  /** The number of steps for each later attempt, which is less likely to succeed. */
+  static final long LATER_STEPS = 25_000;
+
+  /** The number of further steps that an attempt gets for each step of the failed search. */
+  private static final long SHARE = 8;
 
   /** The run need not pass through the states in which the spec has an error. */
   private static final int MAX_ERRORS = 100;
 
   private LargerBounds() {}
+
+  /**
+   * Returns the meter for one attempt. A hidden action that is always enabled, such as the tick of
+   * a clock, uses up any budget, so the budget follows the cost of the search that failed.
+   */
+  static Meter share(Meter failed, long steps, long maxStates) {
+    return failed.part(Math.min(maxStates, steps + SHARE * failed.examined()));
+  }
 
   /** Searches from the level {@code from} up to the event with the number {@code target}. */
   static Result search(Schedule schedule, Level from, long target, Expanders expanders, Meter meter)
@@ -89,9 +109,11 @@ final class LargerBounds {
             if (targets.stream().anyMatch(Node::isSound)) {
               return OptionalInt.of(series.steps());
             }
-            expander.hidden(List.of(series.end()), next.event(), number, reached).stream()
-                .filter(Node::isSound)
-                .forEach(node -> open.push(new Series(node, series.steps() + 1)));
+            if (series.steps() < MAX_EXTRA) {
+              expander.hidden(List.of(series.end()), next.event(), number, reached).stream()
+                  .filter(Node::isSound)
+                  .forEach(node -> open.push(new Series(node, series.steps() + 1)));
+            }
           }
         }
       }

@@ -63,6 +63,10 @@ final class Meter {
     }
   }
 
+  long stepsLeft() {
+    return maxSteps - examined;
+  }
+
   boolean hasTime() {
     return System.nanoTime() - start <= maxTime.toNanos();
   }

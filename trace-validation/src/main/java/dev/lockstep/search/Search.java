@@ -115,7 +115,12 @@ public final class Search {
   /** Searches the whole run. If it fails, tries whether more hidden steps would explain it. */
   public Decision decide(Schedule schedule, Collection<SpecState> initialStates)
       throws TraceException, SpecException {
-    Attempt attempt = new Attempt(schedule, /* givesVerdict= */ true);
+    return decide(schedule, initialStates, new Meter(options));
+  }
+
+  private Decision decide(Schedule schedule, Collection<SpecState> initialStates, Meter meter)
+      throws TraceException, SpecException {
+    Attempt attempt = new Attempt(schedule, meter, /* givesVerdict= */ true);
     Omissions omissions = new Omissions(spec);
     attempt.expander.countOmissionsWith(omissions);
     Outcome outcome = run(attempt, initialStates);
@@ -145,9 +150,12 @@ public final class Search {
     if (options.lookAhead()
         && larger.isExhaustive()
         && attempt.checkpoints.oldest().number() == 0
-        && attempt.meter.hasTime()) {
+        && meter.hasTime()) {
+      // The user did not ask for the wider searches, so together they get a limited number of
+      // steps.
+      Meter rest = meter.part(Math.min(options.maxStates(), meter.stepsLeft()));
       Optional<Decision> later =
-          widened(extra, attempt.meter.timeLeft()).violation(schedule, initialStates, doubt);
+          widened(extra, meter.timeLeft()).violation(schedule, initialStates, rest, doubt);
       if (later.isPresent()) {
         return later.get();
       }
@@ -157,9 +165,10 @@ public final class Search {
 
   /** Returns the violation that this search finds where one with smaller bounds was in doubt. */
   private Optional<Decision> violation(
-      Schedule schedule, Collection<SpecState> initialStates, String doubt) throws TraceException {
+      Schedule schedule, Collection<SpecState> initialStates, Meter meter, String doubt)
+      throws TraceException {
     try {
-      Decision found = decide(schedule, initialStates);
+      Decision found = decide(schedule, initialStates, meter);
       if (found.doubt().isPresent()) {
         return Optional.of(found);
       }
@@ -198,7 +207,7 @@ public final class Search {
   /** Searches the whole run, within the bounds on hidden steps. */
   public Outcome run(Schedule schedule, Collection<SpecState> initialStates)
       throws TraceException, SpecException {
-    return run(new Attempt(schedule, /* givesVerdict= */ false), initialStates);
+    return run(new Attempt(schedule), initialStates);
   }
 
   private Outcome run(Attempt attempt, Collection<SpecState> initialStates)
@@ -217,7 +226,7 @@ public final class Search {
   /** Searches the first {@code events} events of the run. */
   public Outcome upTo(long events, Schedule schedule, Collection<SpecState> initialStates)
       throws TraceException, SpecException {
-    Outcome outcome = new Attempt(schedule, /* givesVerdict= */ false).run(initialStates, events);
+    Outcome outcome = new Attempt(schedule).run(initialStates, events);
     outcome.budget().ifPresent(Search::noteExhausted);
     return outcome;
   }
@@ -323,8 +332,8 @@ public final class Search {
 
   private final class Attempt {
     private final Schedule schedule;
-    private final Meter meter = new Meter(options);
-    private final Expander expander = expander(options, meter);
+    private final Meter meter;
+    private final Expander expander;
     private final Sweep sweep;
     private final Optional<CommonWay> commonWay = options.ways().map(CommonWay::new);
     private Level level = new Level(0);
@@ -354,8 +363,14 @@ public final class Search {
     /** The first level at which every behaviour has violated an invariant or a property. */
     private @Nullable Level violated;
 
-    Attempt(Schedule schedule, boolean givesVerdict) {
+    Attempt(Schedule schedule) {
+      this(schedule, new Meter(options), /* givesVerdict= */ false);
+    }
+
+    Attempt(Schedule schedule, Meter meter, boolean givesVerdict) {
       this.schedule = schedule;
+      this.meter = meter;
+      this.expander = expander(options, meter);
       this.sweep = new Sweep(schedule, expander, meter);
       this.givesVerdict = givesVerdict;
       this.checkpoints = new Checkpoints(schedule, level);
@@ -393,12 +408,14 @@ public final class Search {
       failed
           .reached()
           .forEach(reached -> reached.nodes().forEach(node -> last.add(reached.cut(), node)));
-      LargerBounds.Result near = tryLargerBounds(last, event);
+      LargerBounds.Result near = tryLargerBounds(last, event, LargerBounds.FIRST_STEPS);
       if (near.extra().isPresent()) {
         return near;
       }
       if (!near.isExhaustive()) {
-        Expander deep = expander(options, meter.part(options.maxStates() / 2));
+        Expander deep =
+            expander(
+                options, LargerBounds.share(meter, LargerBounds.LATER_STEPS, options.maxStates()));
         OptionalInt steps =
             TimeLimit.<OptionalInt, TraceException, TraceException>within(
                     meter.timeLeft(), () -> LargerBounds.depthFirst(schedule, last, deep))
@@ -409,12 +426,15 @@ public final class Search {
         }
       }
       LargerBounds.Result far =
-          last.number() == 0 ? near : tryLargerBounds(checkpoints.oldest(), event);
+          last.number() == 0
+              ? near
+              : tryLargerBounds(checkpoints.oldest(), event, LargerBounds.LATER_STEPS);
       return new LargerBounds.Result(
           far.extra(), far.isExhaustive() && checkpoints.coversAllHiddenSteps());
     }
 
-    private LargerBounds.Result tryLargerBounds(Level from, long event) throws TraceException {
+    private LargerBounds.Result tryLargerBounds(Level from, long event, long steps)
+        throws TraceException {
       return TimeLimit.<LargerBounds.Result, TraceException, TraceException>within(
               meter.timeLeft(),
               () ->
@@ -426,7 +446,7 @@ public final class Search {
                         Search wider = widened(extra, options.maxTime());
                         return wider.expander(wider.options, part);
                       },
-                      meter.part(options.maxStates())))
+                      LargerBounds.share(meter, steps, options.maxStates())))
           .orElse(new LargerBounds.Result(OptionalInt.empty(), false));
     }
 
