@@ -21,8 +21,8 @@ public record LogReport(String name, List<RunReport> runs, Optional<TraceExcepti
   }
 
   /**
-   * Returns the errors of runs in which the spec cannot be evaluated, and why the rest could not be
-   * read.
+   * Returns why the log could not be read to its end, after the errors of single runs if the
+   * validator {@linkplain LogValidator#reportingSpecErrors reports those}.
    */
   public List<TraceException> errors() {
     return error.stream()

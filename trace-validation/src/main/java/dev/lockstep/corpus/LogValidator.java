@@ -59,6 +59,7 @@ public final class LogValidator {
   private final Mapping mapping;
   private final SearchOptions options;
   private final Optional<Coverage> coverage;
+  private final boolean reportsSpecErrors;
   private final Map<Spec, Validator> validators = new ConcurrentHashMap<>();
 
   /** Creates a validator of logs that {@code mapping} translates. */
@@ -73,10 +74,29 @@ public final class LogValidator {
    */
   public LogValidator(
       RunSpecs specs, Mapping mapping, SearchOptions options, Optional<Coverage> coverage) {
+    this(specs, mapping, options, coverage, /* reportsSpecErrors= */ false);
+  }
+
+  private LogValidator(
+      RunSpecs specs,
+      Mapping mapping,
+      SearchOptions options,
+      Optional<Coverage> coverage,
+      boolean reportsSpecErrors) {
+    this.reportsSpecErrors = reportsSpecErrors;
     this.coverage = coverage;
     this.specs = specs;
     this.mapping = mapping;
     this.options = options;
+  }
+
+  /**
+   * Returns a validator that goes on with the next run if the spec cannot be evaluated in one,
+   * instead of throwing {@link SpecException}. The error is in {@link LogReport#errors}, and its
+   * run has no {@link RunReport}. An error that every run would have is still thrown.
+   */
+  public LogValidator reportingSpecErrors() {
+    return new LogValidator(specs, mapping, options, coverage, /* reportsSpecErrors= */ true);
   }
 
   /** Validates all runs of a log; a log that cannot be read is part of the report. */
@@ -94,14 +114,15 @@ public final class LogValidator {
       throws SpecException, IOException {
     List<RunReport> runs = new ArrayList<>();
     SpecNames[] names = {SpecNames.NONE};
-    RunErrors errors = new RunErrors();
+    RunErrors errors = new RunErrors(reportsSpecErrors);
     try (TraceSource source = log.open()) {
       TraceSource mapped = mapping.apply(source, () -> names[0]);
       Optional<TraceHeader> header = mapped.nextRun();
       for (int number = 1; header.isPresent(); number++) {
-        Spec spec = prepare(header.get(), name, names);
-        boolean more;
+        // After an error, the next run of a growing log may never begin.
+        boolean more = options.lookAhead();
         try {
+          Spec spec = prepare(header.get(), name, names);
           Validation found = validate(spec, mapped, header.get());
           int current = number;
           Validation validation =
@@ -117,9 +138,9 @@ public final class LogValidator {
           more = listener.goesOn(run);
           runs.add(run.withoutPaths());
         } catch (SpecException e) {
-          errors.add(name, header.get(), e);
-          // The next run of a growing log may never begin.
-          more = options.lookAhead();
+          errors.addOrThrow(name, header.get(), e);
+        } catch (TraceException e) {
+          errors.addOrThrow(e);
         }
         Activity.enter(Activity.READING);
         header = more ? mapped.nextRun() : Optional.empty();
@@ -171,7 +192,7 @@ public final class LogValidator {
     List<RunReport> reports = new ArrayList<>();
     SpecNames[] names = {SpecNames.NONE};
     List<TraceSource> sources = new ArrayList<>();
-    RunErrors errors = new RunErrors();
+    RunErrors errors = new RunErrors(reportsSpecErrors);
     try {
       for (Log log : logs.values()) {
         sources.add(log.open());
@@ -181,9 +202,9 @@ public final class LogValidator {
       MergedRuns runs = new MergedRuns(mapped, order, byNode);
       Optional<TraceHeader> header = runs.nextRun();
       for (int number = 1; header.isPresent(); number++) {
-        Spec spec = prepare(header.get(), logs.firstEntry().getKey(), names);
-        boolean more;
+        boolean more = options.lookAhead();
         try {
+          Spec spec = prepare(header.get(), logs.firstEntry().getKey(), names);
           MissingCauses causes = new MissingCauses(header.get(), sources);
           Validation found = validator(spec).validate(runs.logs(), header.get(), runs::schedule);
           int current = number;
@@ -202,8 +223,9 @@ public final class LogValidator {
           more = listener.goesOn(run);
           reports.add(run.withoutPaths());
         } catch (SpecException e) {
-          errors.add(logs.firstEntry().getKey(), header.get(), e);
-          more = options.lookAhead();
+          errors.addOrThrow(logs.firstEntry().getKey(), header.get(), e);
+        } catch (TraceException e) {
+          errors.addOrThrow(e);
         }
         Activity.enter(Activity.READING);
         header = more ? runs.nextRun() : Optional.empty();

@@ -11,20 +11,38 @@ import java.util.Optional;
 /** Collects the errors of the runs of one log. The first error carries the others as suppressed. */
 final class RunErrors {
 
+  private final boolean reportsSpecErrors;
   private Optional<TraceException> first = Optional.empty();
+
+  RunErrors(boolean reportsSpecErrors) {
+    this.reportsSpecErrors = reportsSpecErrors;
+  }
 
   void add(TraceException error) {
     first.ifPresentOrElse(known -> known.addSuppressed(error), () -> first = Optional.of(error));
   }
 
   /**
+   * Adds the error of a run whose constants the spec rejects.
+   *
+   * @throws TraceException if the error is of another kind, so that the log cannot be read further
+   */
+  void addOrThrow(TraceException error) throws TraceException {
+    if (!reportsSpecErrors || !(error.getCause() instanceof SpecException)) {
+      throw error;
+    }
+    add(error);
+  }
+
+  /**
    * Adds an error of the spec as an error of the run in which it occurred.
    *
-   * @throws SpecException if neither an event nor the header's constants can have caused it, so
-   *     that every run would have it
+   * @throws SpecException if such errors are not to be reported, or if neither an event nor the
+   *     header's constants can have caused it, so that every run would have it
    */
-  void add(String log, TraceHeader header, SpecException error) throws SpecException {
-    if (!(error instanceof EventEvaluationException) && header.constants().isEmpty()) {
+  void addOrThrow(String log, TraceHeader header, SpecException error) throws SpecException {
+    if (!reportsSpecErrors
+        || (!(error instanceof EventEvaluationException) && header.constants().isEmpty())) {
       throw error;
     }
     Origin origin =

@@ -1,6 +1,7 @@
 package dev.lockstep.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
@@ -8,6 +9,7 @@ import dev.lockstep.corpus.RunReport;
 import dev.lockstep.mapping.Mapping;
 import dev.lockstep.search.Hidden;
 import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.LineReader;
@@ -58,10 +60,12 @@ class RequirementsTest {
       MCAdd(n) == x < 20 /\\ Add(n)
       Flip(n) == x >= 1000 /\\ (x \\div 2^n) % 2 = 0 /\\ x' = x + 2^n /\\ UNCHANGED <<ticks, seen>>
       AllFlipped == x = 2^21 - 1 /\\ UNCHANGED vars
+      Late(n) == ticks = n /\\ UNCHANGED vars
       Unused == x' = 0 /\\ UNCHANGED <<ticks, seen>>
       Next == \\/ \\E n \\in Nat : Set(n)
               \\/ \\E n \\in 0..9 : Need(n) \\/ MCAdd(n)
               \\/ \\E n \\in 0..19 : Flip(n)
+              \\/ \\E n \\in {900, 2000} : Late(n)
               \\/ AllFlipped \\/ Tick \\/ Slip \\/ Look \\/ Divide
       Spec == Init /\\ [][Next]_vars /\\ WF_vars(Tick) /\\ []<>(x = 1)
       Plain == x # 11
@@ -204,6 +208,14 @@ class RequirementsTest {
   }
 
   @Test
+  void the_library_throws_an_error_of_the_spec_by_default() {
+    LogValidator validator = new LogValidator(specs, Mapping.NONE, SearchOptions.DEFAULT);
+
+    assertThatThrownBy(() -> validate(validator, log("Set(40) Divide")))
+        .isInstanceOf(SpecException.class);
+  }
+
+  @Test
   void an_error_in_another_action_does_not_replace_a_violation() throws Exception {
     assertThat(run(CHECKING, "Set(40) Need(5)").verdict()).isEqualTo(Verdict.VIOLATED);
   }
@@ -255,6 +267,16 @@ class RequirementsTest {
   }
 
   @Test
+  void a_hidden_action_that_is_always_enabled_is_not_followed_for_ever() throws Exception {
+    SearchOptions options = hidden("Tick", 1).withBudget(200_000, Duration.ofHours(1));
+
+    assertThat(run(options, "Late(900)").verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    Validation beyond = run(options, "Late(2000)");
+    assertThat(beyond.verdict()).isEqualTo(Verdict.VIOLATED);
+    assertThat(beyond.warnings()).anyMatch(warning -> warning.contains("--hidden-max 1;"));
+  }
+
+  @Test
   void a_long_series_of_independent_hidden_steps_is_found() throws Exception {
     assertThat(run(hidden("Flip", 1), "Set(1048576) AllFlipped").exhausted().orElseThrow())
         .contains("not with --hidden-max 20");
@@ -298,10 +320,13 @@ class RequirementsTest {
   }
 
   private static LogReport validate(SearchOptions options, String log) throws Exception {
+    return validate(new LogValidator(specs, Mapping.NONE, options).reportingSpecErrors(), log);
+  }
+
+  private static LogReport validate(LogValidator validator, String log) throws Exception {
     byte[] bytes = log.getBytes(StandardCharsets.UTF_8);
-    return new LogValidator(specs, Mapping.NONE, options)
-        .validate(
-            "log",
-            () -> TraceReader.of(LineReader.of("log", new ByteArrayInputStream(bytes), 1 << 20)));
+    return validator.validate(
+        "log",
+        () -> TraceReader.of(LineReader.of("log", new ByteArrayInputStream(bytes), 1 << 20)));
   }
 }

@@ -44,6 +44,7 @@ public final class LogCheck implements AutoCloseable {
   /** Validates the log. */
   public LogReport validate() throws InputException, SpecException, IOException {
     return new LogValidator(specs, input.names(), input.search())
+        .reportingSpecErrors()
         .validate(log.toString(), input.log(log, input.names()));
   }
 

@@ -86,7 +86,7 @@ final class SliceOption {
     Slicer slicer = new Slicer(input.search());
     List<Slice> slices = new ArrayList<>();
     again.validate(
-        new LogValidator(specs, input.names(), slicer.options()),
+        new LogValidator(specs, input.names(), slicer.options()).reportingSpecErrors(),
         log,
         run -> {
           try {

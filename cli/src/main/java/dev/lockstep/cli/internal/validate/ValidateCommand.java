@@ -208,10 +208,11 @@ public final class ValidateCommand implements Callable<Integer> {
     SearchOptions options = report.isPresent() ? input.search().withPaths() : input.search();
     LogValidator validator =
         new LogValidator(
-            specs,
-            names,
-            options.withProgress(matched -> Activity.note(activity -> activity.count(matched))),
-            analyses.covering());
+                specs,
+                names,
+                options.withProgress(matched -> Activity.note(activity -> activity.count(matched))),
+                analyses.covering())
+            .reportingSpecErrors();
     underWay = new ValidationTracker(output.phases());
     output
         .phases()

@@ -135,7 +135,7 @@ public final class WatchCommand implements Callable<Integer> {
                       progress.show(name + ": " + Output.number(events) + " events match");
                     }
                   });
-      LogValidator validator = new LogValidator(specs, names, options);
+      LogValidator validator = new LogValidator(specs, names, options).reportingSpecErrors();
       ValidationText text = new ValidationText(output, specs.stepNames());
       List<RunReport> runs = new ArrayList<>();
       output.phases().follow(Activity.READING);

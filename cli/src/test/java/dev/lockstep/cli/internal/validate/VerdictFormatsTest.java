@@ -20,8 +20,10 @@ class VerdictFormatsTest {
       """
       ---- MODULE Tank ----
       EXTENDS Integers
+      CONSTANT Size
+      ASSUME Size > 0
       VARIABLE level
-      Init == level = 2
+      Init == level = Size
       Drain(n) == level' = level - n
       Halve == level' = 2 \\div level
       Fill == level' = 2
@@ -40,7 +42,20 @@ class VerdictFormatsTest {
   @BeforeEach
   void writeTheSpec() throws IOException {
     Files.writeString(directory.resolve("Tank.tla"), MODULE);
-    Files.writeString(directory.resolve("Tank.cfg"), "INIT Init NEXT Next INVARIANT NotNegative");
+    Files.writeString(
+        directory.resolve("Tank.cfg"),
+        "CONSTANT Size = 2 INIT Init NEXT Next INVARIANT NotNegative");
+  }
+
+  @Test
+  void a_run_after_one_with_wrong_constants_gets_its_verdict() throws IOException {
+    String log =
+        log("runs", NEGATIVE + HEADER.replace("{}", "{\"Size\":0}") + NEGATIVE + HEADER + NEGATIVE);
+
+    CommandRun result = run("validate", log);
+
+    assertThat(result.out()).contains("run 1: violated", "run 3: violated");
+    assertThat(result.err()).contains(":3: bad input", "Size > 0");
   }
 
   @Test
