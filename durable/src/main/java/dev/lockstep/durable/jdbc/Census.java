@@ -1,6 +1,7 @@
 package dev.lockstep.durable.jdbc;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -116,6 +117,7 @@ final class Census {
                 && container != null
                 && (container instanceof Collection
                     || container instanceof Map
+                    || container instanceof JsonNode
                     || container.getClass().isArray())) {
               found.add(container);
             }

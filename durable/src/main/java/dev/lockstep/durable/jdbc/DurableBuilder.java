@@ -370,9 +370,15 @@ public final class DurableBuilder {
 
   /** Returns an execution that nobody has started yet. */
   Row blank(String id, String program, @Nullable Object input) {
+    return blank(id, program, input, null);
+  }
+
+  /** Returns the same, with a note of the {@link OrderGuard} behind the input. */
+  Row blank(String id, String program, @Nullable Object input, @Nullable String note) {
     String where = "the input of execution \"" + id + "\"";
     Names.checked("the id of an execution", id);
-    return unstarted(id, program, values.write(where, input, known(program, id).inputType()));
+    String text = values.write(where, input, known(program, id).inputType());
+    return unstarted(id, program, OrderGuard.noted(text, note));
   }
 
   /** Returns the same with an input that is JSON. */

@@ -3,7 +3,8 @@ package dev.lockstep.durable.jdbc;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.UUID;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -58,19 +59,25 @@ final class Hashes {
       default ->
           switch (SOURCES.get(value.getClass())) {
             case IDENTITY -> true;
-            case COMPONENTS -> vary(fields(value));
+            case COMPONENTS -> vary(fields(value).values());
             case OWN_METHOD -> false;
           };
     };
   }
 
-  /** Returns the values of those fields of an object's own class that can be read. */
-  static List<Object> fields(Object owner) {
-    List<Object> values = new ArrayList<>();
+  /** Returns whether the hash codes of all elements are known to be the same in each process. */
+  static boolean areStable(Collection<?> elements) {
+    return elements.stream()
+        .allMatch(one -> one instanceof String || one instanceof Number || one instanceof UUID);
+  }
+
+  /** Returns the fields of an object's own class that can be read and are not null, by name. */
+  static Map<String, Object> fields(Object owner) {
+    Map<String, Object> values = new LinkedHashMap<>();
     for (Field field : owner.getClass().getDeclaredFields()) {
       if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
         try {
-          Optional.ofNullable(field.get(owner)).ifPresent(values::add);
+          Optional.ofNullable(field.get(owner)).ifPresent(value -> values.put(field.getName(), value));
         } catch (IllegalAccessException e) {
           throw new IllegalStateException("the field was made accessible: " + field, e);
         }

@@ -134,16 +134,6 @@ final class Json {
     }
   }
 
-  /** Returns a short word for a value that is the same in each process. */
-  String digest(Object value) {
-    try {
-      String text = text("", value, Object.class);
-      return Integer.toHexString(CanonicalJson.of(text, setsIn(value, Object.class)).hashCode());
-    } catch (IOException | ValueException unwritable) {
-      return "0";
-    }
-  }
-
   /** Returns whether this is the first warning about a subject. */
   boolean isFirstWarning(Object subject) {
     return warned.add(subject);

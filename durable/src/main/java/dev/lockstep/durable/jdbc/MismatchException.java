@@ -22,12 +22,13 @@ public final class MismatchException extends DurableException {
   }
 
   /** Describes a step that was recorded for another element of a set or a map. */
-  MismatchException(String execution, int step, StepName name) {
+  MismatchException(String execution, int step) {
     super(
-        ("execution \"%s\", step %d (%s): the step was done for another element of a set or a map"
-                + " than this replay has come to; the execution is halted. %s. Then call"
-                + " proceed(\"%s\"), or fork or cancel the execution")
-            .formatted(execution, step, name, OrderGuard.ADVICE, execution));
+        ("execution \"%s\", step %d was done for another element of a set or a map than this replay"
+                + " has come to. The execution is halted, so that no step is repeated or skipped."
+                + " %s. The recorded steps keep their order, so cancel the execution, and start one"
+                + " for the remaining elements")
+            .formatted(execution, step, OrderGuard.ADVICE));
     this.execution = execution;
     this.step = step;
   }

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.Spliterator;
-import java.util.TreeSet;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +22,15 @@ import org.jspecify.annotations.Nullable;
  * example through {@code Set.copyOf} in a record's constructor. Such a value cannot be refused,
  * because most programs never loop over it.
  *
- * <p>So the result of a step gets a note of the elements that its action has captured, and a replay
- * that comes to the step with another element is halted. An action may also depend on an element
- * without capturing it, which is why the lost order is reported, too.
+ * <p>So the result of a step, and the input of a child, get a note of the values that they were
+ * {@linkplain Capture done with}. A replay is halted if it comes to a recorded step with another
+ * element, or if a loop comes to a value that the journal has at an earlier step. Other differences
+ * prove nothing, since an action may capture the time or the name of its host. An action may also
+ * depend on an element in a way that no field shows, which is why the lost order is reported, too.
  */
 final class OrderGuard {
 
-  private static final String KEY = "elements";
+  private static final String KEY = "captured";
 
   static final String ADVICE =
       "Set.copyOf, Map.copyOf, and a HashSet or HashMap of enums have another order in each"
@@ -40,6 +43,18 @@ final class OrderGuard {
   /** The elements of unordered containers, by class, so that no other object is hashed. */
   private final Map<Class<?>, Set<Object>> watched = new HashMap<>();
 
+  /** The sizes of the unordered containers. */
+  private final Set<Integer> sizes = new HashSet<>();
+
+  /** The recorded values that this replay has not come to at their steps. */
+  private final Map<Missed, Visit> missed = new HashMap<>();
+
+  /** A word of a note, and the place in the program that asked for the step. */
+  private record Missed(Object site, String word) {}
+
+  /** The number of a recorded step, and the variables with which this replay came to it. */
+  private record Visit(int step, Collection<Object> variables) {}
+
   OrderGuard(DurableBuilder settings, String program) {
     this.json = settings.values;
     this.settings = settings;
@@ -49,6 +64,8 @@ final class OrderGuard {
   /** Forgets what was read, since the program begins again. */
   void clear() {
     watched.clear();
+    sizes.clear();
+    missed.clear();
   }
 
   /** Looks at a value that the program is about to get, and that was read from {@code text}. */
@@ -62,11 +79,16 @@ final class OrderGuard {
           || keys.spliterator().hasCharacteristics(Spliterator.ORDERED)) {
         continue;
       }
+      boolean isVarying = varies(container, keys);
+      if (!isVarying && Hashes.areStable(keys)) {
+        continue;
+      }
+      sizes.add(keys.size());
       keys.forEach(this::watch);
       if (container instanceof Map<?, ?> map) {
         map.values().forEach(this::watch);
       }
-      varies |= varies(container, keys);
+      varies |= isVarying;
     }
     if (varies) {
       warn(where, type, !json.isWrittenAs(text, value, type));
@@ -116,40 +138,97 @@ final class OrderGuard {
     }
   }
 
-  /** Returns the text of a step's result, with a note of the elements that its action captures. */
-  String noted(String text, Object action) {
-    Set<String> captured = captured(action);
-    return captured.isEmpty() ? text : Blanks.withPair(text, KEY, String.join(",", captured));
+  /** Returns whether the program has got a set or a map that may have lost its order. */
+  boolean isWatching() {
+    return !watched.isEmpty();
   }
 
-  /** Returns whether a recorded step was done for another element than {@code action} is for. */
-  boolean isForAnotherElement(String text, Object action) {
-    String note = watched.isEmpty() ? null : Blanks.valueOf(text, KEY);
-    if (note == null) {
-      return false;
-    }
-    Set<String> recorded = Set.of(note.split(",", -1));
-    Set<String> captured = captured(action);
-    if (captured.containsAll(recorded) || recorded.containsAll(captured)) {
-      return false;
-    }
-    // If the elements have got a new field meanwhile, all digests differ, and that proves nothing.
-    return watched.values().stream()
-        .flatMap(Set::stream)
-        .map(json::digest)
-        .anyMatch(digest -> recorded.contains(digest) && !captured.contains(digest));
+  /** Returns the variables that a lambda or an object of an inner class has captured. */
+  static Supplier<Collection<Object>> variablesOf(Object action) {
+    return () -> Hashes.fields(action).values();
   }
 
-  private Set<String> captured(Object action) {
-    if (watched.isEmpty()) {
-      return Set.of();
+  /** Returns the note for a step that is done with these variables, or null if it needs none. */
+  @Nullable String note(Supplier<Collection<Object>> variables) {
+    List<Capture> captures = isWatching() ? captures(variables.get()) : List.of();
+    return captures.isEmpty()
+        ? null
+        : captures.stream().map(Capture::word).distinct().collect(Collectors.joining(","));
+  }
+
+  /** Returns a text with a note, if there is one. */
+  static String noted(String text, @Nullable String note) {
+    return note == null ? text : Blanks.withPair(text, KEY, note);
+  }
+
+  /** Returns the note of a recorded text, or null if it has none. */
+  static @Nullable String noteOf(String text) {
+    return Blanks.valueOf(text, KEY);
+  }
+
+  /**
+   * Compares a step with the journal. This goes on after the program has been corrected, because
+   * the steps that are recorded by then still have the order of an earlier process.
+   *
+   * @param site is equal for all steps that one loop asks for
+   * @param note the step's note, or null if it is new or has none
+   * @return the number of a recorded step that was done for another element, if that is evident
+   */
+  OptionalInt misplacedStep(
+      int step, Object site, Supplier<Collection<Object>> captured, @Nullable String note) {
+    if (note == null && missed.isEmpty()) {
+      return OptionalInt.empty();
     }
-    return Hashes.fields(action).stream()
-        .map(value -> value instanceof Map.Entry<?, ?> entry ? entry.getKey() : value)
-        .filter(
-            value ->
-                value != null && watched.getOrDefault(value.getClass(), Set.of()).contains(value))
-        .map(json::digest)
-        .collect(Collectors.toCollection(TreeSet::new));
+    Collection<Object> variables = captured.get();
+    List<Capture> captures = captures(variables);
+    Set<String> recorded = new HashSet<>(note == null ? List.of() : List.of(note.split(",", -1)));
+    List<Capture> unexpected =
+        captures.stream().filter(capture -> !recorded.contains(capture.word())).toList();
+    captures.forEach(capture -> recorded.remove(capture.word()));
+    for (Capture capture : unexpected) {
+      Visit earlier = missed.get(new Missed(site, capture.word()));
+      if (earlier != null && !isShared(capture.holder(), earlier.variables())) {
+        return OptionalInt.of(earlier.step());
+      }
+      if (capture.isOfElement() && replacesElement(capture, captures, recorded)) {
+        return OptionalInt.of(step);
+      }
+    }
+    recorded.forEach(word -> missed.putIfAbsent(new Missed(site, word), new Visit(step, variables)));
+    return OptionalInt.empty();
+  }
+
+  /** An object that several steps share is a service, whose fields may change at any time. */
+  @SuppressWarnings("ReferenceEquality") // Equal objects may have been made for each step.
+  private static boolean isShared(@Nullable Object holder, Collection<Object> variables) {
+    return variables.stream().anyMatch(variable -> variable == holder);
+  }
+
+  /** Returns whether the place of a capture was recorded with an element that is missing now. */
+  private boolean replacesElement(Capture capture, List<Capture> all, Set<String> missing) {
+    String prefix = capture.place() + ':';
+    Set<String> digests =
+        missing.stream()
+            .filter(word -> word.startsWith(prefix))
+            .map(word -> word.substring(prefix.length()))
+            .collect(Collectors.toCollection(HashSet::new));
+    // A new version of the program may capture the same values in another order.
+    all.forEach(other -> digests.remove(other.digest()));
+    return !digests.isEmpty()
+        && watched.values().stream()
+            .flatMap(Set::stream)
+            .flatMap(element -> captures(List.of(element)).stream())
+            .anyMatch(part -> digests.contains(part.digest()));
+  }
+
+  private List<Capture> captures(Collection<Object> variables) {
+    return Capture.of(
+        variables,
+        this::isWatched,
+        sizes::contains);
+  }
+
+  private boolean isWatched(Object value) {
+    return watched.getOrDefault(value.getClass(), Set.of()).contains(value);
   }
 }

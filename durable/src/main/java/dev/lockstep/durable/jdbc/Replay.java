@@ -8,6 +8,9 @@ import dev.lockstep.durable.jdbc.ReplayJournal.Result;
 import dev.lockstep.durable.jdbc.StepName.Kind;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -176,10 +179,8 @@ final class Replay implements Context {
   private <T> T run(String name, Retry retry, Type type, Callable<? extends T> action) {
     StepName step = begin(Kind.RUN, name);
     int i = journal.next();
-    if (!journal.isThere(i, step)) {
+    if (!isRecorded(i, step, action)) {
       actions.run(i, step, retry, type, action);
-    } else {
-      checkElement(i, step, action);
     }
     return value(i, () -> outcome(i, step, type, type));
   }
@@ -197,20 +198,29 @@ final class Replay implements Context {
   private <T> T transact(String name, Type type, InTransaction<? extends T> action) {
     StepName step = begin(Kind.RUN, name);
     int i = journal.next();
-    if (!journal.isThere(i, step)) {
+    if (!isRecorded(i, step, action)) {
       actions.transact(i, step, type, action);
-    } else {
-      checkElement(i, step, action);
     }
     return value(i, () -> outcome(i, step, type, type));
   }
 
+  /** Returns whether the journal has a step, after it has checked the order of the loop. */
+  private boolean isRecorded(int i, StepName step, Object action) {
+    boolean isThere = journal.isThere(i, step);
+    String note =
+        isThere && journal.promise(i).state() == PromiseState.RESOLVED
+            ? OrderGuard.noteOf(journal.promise(i).value().name())
+            : null;
+    checkOrder(i, action.getClass(), OrderGuard.variablesOf(action), note);
+    return isThere;
+  }
+
   /** Halts a replay that goes through a set or a map in another order than the first run did. */
-  private void checkElement(int i, StepName step, Object action) {
-    Promise promise = journal.promise(i);
-    if (promise.state() == PromiseState.RESOLVED
-        && orders.isForAnotherElement(promise.value().name(), action)) {
-      throw journal.halted(new MismatchException(row.id(), i, step));
+  private void checkOrder(
+      int i, Object site, Supplier<Collection<Object>> variables, @Nullable String note) {
+    OptionalInt misplaced = orders.misplacedStep(i, site, variables, note);
+    if (misplaced.isPresent()) {
+      throw journal.halted(new MismatchException(row.id(), misplaced.getAsInt()));
     }
   }
 
@@ -242,7 +252,14 @@ final class Replay implements Context {
     String id = row.id() + "/" + name;
     // A child that was started needs nothing of this process, which may not have its program.
     boolean isStarted = journal.isNext(new StepName(Kind.CALL, name));
-    Row child = isStarted ? null : worker.settings().blank(id, program, input).childOf(row, name);
+    Supplier<Collection<Object>> variables = () -> Stream.ofNullable(input).toList();
+    boolean isCompared = isStarted && orders.isWatching();
+    String recorded = isCompared ? journal.unfailing(() -> worker.childNotes().of(row, id)) : null;
+    checkOrder(journal.taken() + 1, program, variables, recorded);
+    Row child =
+        isStarted
+            ? null
+            : worker.settings().blank(id, program, input, orders.note(variables)).childOf(row, name);
     Registered<?, ?> writer = worker.settings().programs.get(program);
     return call(name, within, writer == null ? type : writer.resultType(), type, child);
   }

@@ -59,6 +59,8 @@ final class ReplayActions {
       long start,
       @Nullable TimedAttempt before) {
     String where = where(i, name);
+    // The action may change what it has captured.
+    String note = orders.note(OrderGuard.variablesOf(action));
     int attempt = before == null ? 0 : before.position().attempt();
     // In a queue, it still has the place that the next attempt would need.
     if (before != null && (attempt >= retry.attempts() || replay.isOfQueue())) {
@@ -98,7 +100,7 @@ final class ReplayActions {
       }
       if (failure == null && !thread.isLost()) {
         // What was done is recorded, also while this process closes.
-        return written(where, value, type, action);
+        return written(where, value, type, note);
       }
       // What a process throws that closes, or a thread left behind, is not what came of the step.
       replay.check();
@@ -109,10 +111,10 @@ final class ReplayActions {
   }
 
   /** Returns what is recorded of an action that has returned. Another attempt would not help. */
-  private Result written(String where, @Nullable Object value, Type type, Object action) {
+  private Result written(String where, @Nullable Object value, Type type, @Nullable String note) {
     try {
       return new Result(
-          PromiseState.RESOLVED, orders.noted(json.write(where, value, type), action));
+          PromiseState.RESOLVED, OrderGuard.noted(json.write(where, value, type), note));
     } catch (ValueException refused) {
       return Result.failed(json, refused);
     } catch (RuntimeException | Error e) {
@@ -152,6 +154,7 @@ final class ReplayActions {
     private final Type type;
     private final InTransaction<?> action;
     private final int before;
+    private final @Nullable String note;
 
     /** Whether the action was done in the latest attempt. */
     private boolean isDone;
@@ -162,6 +165,7 @@ final class ReplayActions {
       this.type = type;
       this.action = action;
       this.before = before;
+      this.note = orders.note(OrderGuard.variablesOf(action));
     }
 
     /** Does it, unless an earlier attempt was committed that nobody heard of. */
@@ -172,7 +176,7 @@ final class ReplayActions {
       isDone = transaction.isHeldBy(row) && transaction.get().execution().steps().size() < i;
       if (isDone) {
         value =
-            orders.noted(json.write(where(i, name), done(transaction.connection()), type), action);
+            OrderGuard.noted(json.write(where(i, name), done(transaction.connection()), type), note);
       }
       Asked asked = journal.execute(i, name, new Result(PromiseState.RESOLVED, value));
       journal.note(null, asked.action());

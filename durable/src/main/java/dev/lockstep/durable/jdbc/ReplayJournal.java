@@ -95,7 +95,7 @@ final class ReplayJournal {
    * Returns how many steps the program has taken. One that threw before it was in the journal does
    * not count: after a gap, the store would record nothing, and the last step would be the result.
    */
-  private int taken() {
+  int taken() {
     return Math.min(position, run.steps().size());
   }
 

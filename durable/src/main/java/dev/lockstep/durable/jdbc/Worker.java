@@ -36,6 +36,7 @@ final class Worker {
   private volatile boolean mayWait = true;
 
   private final Requests requests;
+  private final ChildNotes childNotes;
   private final Claims claims;
   private final Poller poller;
   private final Thread polling;
@@ -45,6 +46,7 @@ final class Worker {
 
   Worker(Store store, DurableBuilder settings, String name) {
     this.store = store;
+    this.childNotes = new ChildNotes(store);
     this.settings = settings;
     this.name = new NodeId(name);
     long begin = store.read(Tables::time);
@@ -140,6 +142,10 @@ final class Worker {
   }
 
   /** Returns whom runs ask for what comes next. */
+  ChildNotes childNotes() {
+    return childNotes;
+  }
+
   Requests requests() {
     return requests;
   }

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A program sees sets and maps in the recorded order, or is told that it does not. */
@@ -224,6 +225,73 @@ class SetOrderTest {
       durable.resolve("sorted", "go on", "yes");
       assertThat(sorted.get(PATIENCE)).isEqualTo("sent");
       assertThat(fixture.problems.peek()).hasMessageContaining("not keep the recorded order");
+    }
+  }
+
+  /** A mutable value that is made for each step. */
+  static class Letter {
+    public String to = "";
+  }
+
+  private static void send(Context context, Shuffled input, int index, List<String> sent) {
+    List<Month> months = List.copyOf(input.months());
+    String address = months.get(index) + "@example.org";
+    Letter letter = new Letter();
+    letter.to = address;
+    Due due = new Due(months.get(index));
+    // It differs in each run, and says nothing about the order.
+    String host = "host " + Objects.hashCode(Shuffled.ORDER.get());
+    boolean isDue = input.months().contains(Month.of(index + 1));
+    switch (context.id()) {
+      case "derived" -> context.run("send", Boolean.class, () -> sent.add(address + index));
+      case "bean" -> context.run("send", Boolean.class, () -> sent.add(letter.to));
+      case "record" -> context.run("send", Boolean.class, () -> sent.add(due.toString()));
+      case "index" -> context.run("send", Boolean.class, () -> sent.add(months.get(index).name()));
+      case "child" -> context.startChild("send " + index, "echo", address, LONG, String.class);
+      default -> context.run("send", Boolean.class, () -> isDue && sent.add(host + index));
+    }
+  }
+
+  @Test
+  void a_lost_order_is_noticed_in_what_a_step_is_done_with() throws Exception {
+    List<String> loops = List.of("derived", "bean", "record", "index", "child");
+    List<String> sent = new CopyOnWriteArrayList<>();
+    Shuffled.ORDER.set(MONTHS);
+    try (Fixture fixture = new Fixture(Database.H2)) {
+      Durable durable =
+          fixture.start(
+              fixture
+                  .builder()
+                  .program("echo", String.class, String.class, (context, input) -> input)
+                  .program(
+                      "p",
+                      Shuffled.class,
+                      String.class,
+                      (context, input) -> {
+                        send(context, input, 0, sent);
+                        context.call("go on", LONG, String.class).await();
+                        send(context, input, 1, sent);
+                        return "sent";
+                      }));
+      List<String> ids = Stream.concat(loops.stream(), Stream.of("contains")).toList();
+      for (String id : ids) {
+        Handle<String> handle = durable.run(id, "p", new Shuffled(Set.of()), LONG);
+        Fixture.until(() -> handle.status().taskState() == TaskState.SUSPENDED);
+      }
+      List<Month> other = new ArrayList<>(MONTHS);
+      Collections.swap(other, 0, 1);
+      Shuffled.ORDER.set(other);
+      sent.clear();
+
+      for (String id : loops) {
+        durable.resolve(id, "go on", "yes");
+        Fixture.until(() -> durable.status(id).taskState() == TaskState.HALTED);
+        assertThat(durable.status(id).problem()).as(id).contains("step 1", "another element");
+      }
+      assertThat(sent).isEmpty();
+      durable.resolve("contains", "go on", "yes");
+      Fixture.until(() -> durable.status("contains").hasEnded());
+      assertThat(sent).hasSize(1);
     }
   }
 

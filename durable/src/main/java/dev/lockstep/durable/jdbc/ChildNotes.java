@@ -1,0 +1,48 @@
+package dev.lockstep.durable.jdbc;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the notes that the {@link OrderGuard} has left behind the inputs of children. It keeps them,
+ * so that a parent does not ask the database for each child in each replay.
+ */
+final class ChildNotes {
+
+  private static final int MAX_NOTES = 20_000;
+
+  private record Child(String id, long parentStartedAt) {}
+
+  private final Store store;
+  private final Map<Child, Optional<String>> notes = new ConcurrentHashMap<>();
+
+  ChildNotes(Store store) {
+    this.store = store;
+  }
+
+  /** Returns the note of a child that was started, or null if it has none. */
+  @Nullable String of(Row parent, String id) {
+    Child child = new Child(id, parent.origin().startedAt());
+    Optional<String> note = notes.get(child);
+    if (note == null) {
+      note = read(parent, id);
+      if (notes.size() >= MAX_NOTES) {
+        notes.clear();
+      }
+      notes.put(child, note);
+    }
+    return note.orElse(null);
+  }
+
+  private Optional<String> read(Row parent, String id) {
+    try {
+      return Optional.ofNullable(store.glance(id).row())
+          .filter(row -> row.isChildOf(parent))
+          .map(row -> OrderGuard.noteOf(row.input()));
+    } catch (UnknownExecutionException deletedOrForked) {
+      return Optional.empty();
+    }
+  }
+}
