@@ -21,10 +21,10 @@ import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
-import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.TrustedReduction;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.validation.RunSpecs;
@@ -73,8 +73,7 @@ class LatitudeTest {
       SpecSource wider = wider(files, files.model(model), numbers, folder);
 
       ModelChecker.Result result =
-          ModelChecker.search(
-                  wider, ModelChecker.Options.deterministic(), Search.PLAIN, Engine.AUTO)
+          TrustedReduction.search(wider, ModelChecker.Options.deterministic(), Engine.AUTO)
               .result();
 
       assertThat(result.verdict()).as("%s", result).isEqualTo(Verdict.HOLDS);

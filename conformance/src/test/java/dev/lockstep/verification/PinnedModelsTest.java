@@ -15,7 +15,9 @@ import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.TrustedReduction;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -49,9 +51,12 @@ class PinnedModelsTest {
     try (SpecFiles files = catalog.extract(protocol)) {
       for (Model model : models) {
         String title = name + " " + model.name();
+        SpecSource source = files.withInvariants(model);
+        // Testing the SYMMETRY of a small model takes several times as long as its search.
         EngineResult found =
-            ModelChecker.search(
-                files.withInvariants(model), Options.deterministic(), Search.PLAIN, engine);
+            level == Level.QUICK
+                ? TrustedReduction.search(source, Options.deterministic(), engine)
+                : ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine);
         PinnedCheck check = PinnedCheck.of(model, found.result(), true);
 
         assertThat(found.engine())
@@ -59,6 +64,7 @@ class PinnedModelsTest {
             .isEqualTo(
                 engine == Engine.TLC || LEFT_TO_TLC.contains(title) ? Engine.TLC : Engine.LOCKSTEP);
         assertThat(check.differences()).as(title).isEmpty();
+        assertThat(check.result().warnings()).as(title).noneMatch(w -> w.contains("not preserve"));
         assertThat(check.verdict()).as(title).isEqualTo(Verdict.HOLDS);
         assertThat(check.result().trace().isEmpty()).isEqualTo(model.verdict() == Verdict.HOLDS);
         assertThat(check.result().trace().stream().skip(1))

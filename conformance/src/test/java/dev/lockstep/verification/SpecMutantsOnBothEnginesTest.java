@@ -12,13 +12,12 @@ import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
 import dev.lockstep.testing.ProtocolTest.Having;
 import dev.lockstep.tlc.Engine;
-import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.TrustedReduction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,7 +82,7 @@ class SpecMutantsOnBothEnginesTest {
       throws InterruptedException {
     Result result;
     try {
-      result = ModelChecker.search(source, options, Search.PLAIN, engine).result();
+      result = TrustedReduction.search(source, options, engine).result();
     } catch (SpecException e) {
       // TLC may append a second error, which it meets while it looks for the place of the first.
       return "error: " + String.valueOf(e.getMessage()).split("; ", 2)[0];

@@ -5,6 +5,7 @@ import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.TrustedReduction;
 import java.util.OptionalInt;
 
 /** The spec's properties, checked by TLC: sees what is wrong with the spec, and no code at all. */
@@ -23,7 +24,7 @@ public final class TlcLayer implements KillLayer {
             .withFingerprintBytes(1L << 25);
     Result result;
     try {
-      result = ModelChecker.check(subject.model().source(), options);
+      result = TrustedReduction.check(subject.model().source(), options);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while TLC was checking", e);

@@ -10,6 +10,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.TrustedReduction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -308,7 +309,7 @@ public final class MutationRun {
   private ModelChecker.Result check(SpecMutant mutant, MutationModel model, SpecSource source)
       throws SpecException, InterruptedException {
     try {
-      return ModelChecker.check(
+      return TrustedReduction.check(
           source,
           ModelChecker.Options.deterministic()
               .withFingerprintBytes(FINGERPRINT_BYTES)

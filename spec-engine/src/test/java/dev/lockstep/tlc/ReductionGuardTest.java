@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.internal.TrustedReduction;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -52,11 +54,15 @@ class ReductionGuardTest {
       Short == Len(past) < 4
       AlwaysShort == []Short
       GrowsLittle == [][Len(past') < 4]_vars
+      GrowsSome == [][Len(past') < 5]_vars
       NeverHuge == [][Len(past') < 1000000]_vars
       Recent == Len(past) < 2
       Empties == []<>(in = {})
       Returns == []<>(n = 0)
       Shallow == TLCGet("level") < 5
+      Brief == TLCGet("distinct") < 50
+      Grow == past' = Append(past, n) /\\ UNCHANGED <<in, n>>
+      Modest == Assert(Len(past) < 400, "a property of all pairs would take long now")
       ====
       """;
 
@@ -127,7 +133,7 @@ class ReductionGuardTest {
         "the value of Last sets apart",
         "SPECIFICATION Tagged VIEW Visible PROPERTY Returns",
         "not preserve the temporal formulas",
-        MOVE + "CONSTRAINT Shallow",
+        MOVE + "CONSTRAINT Brief",
         "it was not tested whether SYMMETRY preserves");
   }
 
@@ -165,9 +171,40 @@ class ReductionGuardTest {
     assertThat(result.warnings()).as(description).isEmpty();
   }
 
+  @Test
+  void a_bound_on_the_level_applies_to_the_sample() throws Exception {
+    Result within = check(LOG + "CONSTRAINT Shallow PROPERTY GrowsSome", Engine.AUTO);
+    Result hidden = check(MOVE + "CONSTRAINT Shallow INVARIANT OnlyBoss", Engine.AUTO);
+
+    assertThat(within.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(within.warnings()).isEmpty();
+    assertThat(hidden.verdict()).isEqualTo(Verdict.VIOLATED);
+  }
+
+  @Test
+  void a_history_that_a_property_reads_stays_short() throws Exception {
+    Result result = check("INIT Init NEXT Grow VIEW Visible INVARIANT Modest", Engine.AUTO);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.warnings()).singleElement().asString().contains("leaves out past");
+  }
+
+  @Test
+  void a_trusted_reduction_is_not_tested_but_the_next_one_is() throws Exception {
+    SpecSource source = source(MOVE + "INVARIANT OnlyBoss");
+
+    assertThat(TrustedReduction.check(source, Options.deterministic()).verdict())
+        .isEqualTo(Verdict.HOLDS);
+    assertThat(ModelChecker.check(source, Options.deterministic()).verdict())
+        .isEqualTo(Verdict.VIOLATED);
+  }
+
+  private SpecSource source(String config) throws Exception {
+    return TestSpecs.source(directory, "Club", MODULE, config + " CONSTANTS Node = {a, b, c}");
+  }
+
   private Result check(String config, Engine engine) throws Exception {
-    SpecSource source =
-        TestSpecs.source(directory, "Club", MODULE, config + " CONSTANTS Node = {a, b, c}");
-    return ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine).result();
+    return ModelChecker.search(source(config), Options.deterministic(), Search.PLAIN, engine)
+        .result();
   }
 }

@@ -1,7 +1,7 @@
 package dev.lockstep.durable.jdbc;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the notes that the {@link OrderGuard} has left behind the inputs of children. It keeps them,
- * so that a parent does not ask the database for each child in each replay.
+ * Reads the notes that the {@link OrderGuard} has left behind the inputs of children. It keeps
+ * them, so that a parent does not ask the database for each child in each replay.
  */
 final class ChildNotes {
 

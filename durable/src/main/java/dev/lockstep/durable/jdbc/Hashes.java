@@ -3,13 +3,13 @@ package dev.lockstep.durable.jdbc;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.LinkedHashMap;
-import java.util.UUID;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the values whose hash codes are different in each process, as those of enums are. */
@@ -77,7 +77,8 @@ final class Hashes {
     for (Field field : owner.getClass().getDeclaredFields()) {
       if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
         try {
-          Optional.ofNullable(field.get(owner)).ifPresent(value -> values.put(field.getName(), value));
+          Optional.ofNullable(field.get(owner))
+              .ifPresent(value -> values.put(field.getName(), value));
         } catch (IllegalAccessException e) {
           throw new IllegalStateException("the field was made accessible: " + field, e);
         }

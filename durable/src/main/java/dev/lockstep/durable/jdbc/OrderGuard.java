@@ -10,9 +10,9 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.Spliterator;
-import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -194,7 +194,8 @@ final class OrderGuard {
         return OptionalInt.of(step);
       }
     }
-    recorded.forEach(word -> missed.putIfAbsent(new Missed(site, word), new Visit(step, variables)));
+    recorded.forEach(
+        word -> missed.putIfAbsent(new Missed(site, word), new Visit(step, variables)));
     return OptionalInt.empty();
   }
 
@@ -222,10 +223,7 @@ final class OrderGuard {
   }
 
   private List<Capture> captures(Collection<Object> variables) {
-    return Capture.of(
-        variables,
-        this::isWatched,
-        sizes::contains);
+    return Capture.of(variables, this::isWatched, sizes::contains);
   }
 
   private boolean isWatched(Object value) {

@@ -9,15 +9,15 @@ import dev.lockstep.durable.jdbc.StepName.Kind;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.OptionalInt;
-import java.util.stream.Stream;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -259,7 +259,10 @@ final class Replay implements Context {
     Row child =
         isStarted
             ? null
-            : worker.settings().blank(id, program, input, orders.note(variables)).childOf(row, name);
+            : worker
+                .settings()
+                .blank(id, program, input, orders.note(variables))
+                .childOf(row, name);
     Registered<?, ?> writer = worker.settings().programs.get(program);
     return call(name, within, writer == null ? type : writer.resultType(), type, child);
   }

@@ -176,7 +176,8 @@ final class ReplayActions {
       isDone = transaction.isHeldBy(row) && transaction.get().execution().steps().size() < i;
       if (isDone) {
         value =
-            OrderGuard.noted(json.write(where(i, name), done(transaction.connection()), type), note);
+            OrderGuard.noted(
+                json.write(where(i, name), done(transaction.connection()), type), note);
       }
       Asked asked = journal.execute(i, name, new Result(PromiseState.RESOLVED, value));
       journal.note(null, asked.action());

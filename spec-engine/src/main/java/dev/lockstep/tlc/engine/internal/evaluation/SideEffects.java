@@ -37,6 +37,7 @@ public final class SideEffects {
   private @Nullable Use writes;
   private @Nullable Use exits;
   private @Nullable Use reads;
+  private @Nullable Use readsOtherThanLevel;
   private @Nullable Use draws;
   private @Nullable Use files;
 
@@ -91,6 +92,11 @@ public final class SideEffects {
   /** Returns where a register or a figure of the checker is read, with {@code TLCGet}. */
   public Optional<Use> reads() {
     return Optional.ofNullable(reads);
+  }
+
+  /** Returns where {@code TLCGet} is used for something else than the level of a state. */
+  public Optional<Use> readsOtherThanLevel() {
+    return Optional.ofNullable(readsOtherThanLevel);
   }
 
   /** Says whether anything is used that has its value only in a search by TLC. */
@@ -157,14 +163,14 @@ public final class SideEffects {
     Use use = new Use(name, at.getLocation());
     if (name.startsWith("TLCSet") || name.equals("TLCGetAndSet")) {
       writes = writes == null ? use : writes;
-      if (exits == null
-          && at instanceof OpApplNode call
-          && call.getArgs()[0] instanceof StringNode register
-          && register.getRep().toString().equals("exit")) {
+      if (exits == null && hasFirstArgument(at, "exit")) {
         exits = new Use("TLCSet(\"exit\", …)", at.getLocation());
       }
     } else if (name.startsWith("TLCGet")) {
       reads = reads == null ? use : reads;
+      if (readsOtherThanLevel == null && !hasFirstArgument(at, "level")) {
+        readsOtherThanLevel = use;
+      }
     } else if (name.startsWith("Random")) {
       draws = draws == null ? use : draws;
     } else if (name.matches("IO.*|CSV.*|.*(?i:serialize)")) {
@@ -172,6 +178,12 @@ public final class SideEffects {
     } else if (meant instanceof OpDefNode definition) {
       add(definition.getBody());
     }
+  }
+
+  private static boolean hasFirstArgument(SemanticNode node, String text) {
+    return node instanceof OpApplNode call
+        && call.getArgs()[0] instanceof StringNode argument
+        && argument.getRep().toString().equals(text);
   }
 
   /**

@@ -20,14 +20,15 @@ import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
 import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import dev.lockstep.tlc.engine.internal.reduction.Sampler.Suspect;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.TrustedReduction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
+import tlc2.util.IdThread;
 
 /**
  * Decides the result of a search that has found no violation. If the model has a SYMMETRY or a
@@ -61,7 +62,7 @@ public final class ReductionGuard {
 
   /** Returns the result, with the sample evaluated by TLC. */
   public Result result() {
-    return result(() -> new TlcStateSpace(spec));
+    return result(readsLevel -> new TlcStateSpace(spec, readsLevel));
   }
 
   /**
@@ -75,26 +76,27 @@ public final class ReductionGuard {
       List<SampledState> sample,
       Function<List<Value[]>, List<TLCState>> replay) {
     return tool.livenessIsTrue()
-        ? result(() -> new CompiledStateSpace(tool, model, values, sample, replay))
+        ? result(readsLevel -> new CompiledStateSpace(tool, model, values, sample, replay))
         : result();
   }
 
-  private <S> Result result(Supplier<StateSpace<S>> space) {
+  /** Returns the result; the function is told whether the spec reads the level of a state. */
+  private <S> Result result(Function<Boolean, StateSpace<S>> space) {
     Result holds = StepChecker.nothing(counts);
-    if ((!hasView && !hasSymmetry) || counts.distinct() == 0) {
+    if ((!hasView && !hasSymmetry) || counts.distinct() == 0 || TrustedReduction.isTrusted()) {
       return holds;
     }
     // What the spec prints from now on belongs to no step of the search.
     TlcCompatibility.printTo(new PrintBuffer());
     SideEffects effects = new SideEffects(spec);
     Optional<SideEffects.Use> use =
-        effects.writes().or(effects::reads).or(effects::draws).or(effects::files);
+        effects.writes().or(effects::readsOtherThanLevel).or(effects::draws).or(effects::files);
     if (use.isPresent()) {
       warnUntested("the spec uses " + use.get().name());
       return holds;
     }
     try {
-      return sample(space.get()).orElse(holds);
+      return sample(space.apply(effects.reads().isPresent())).orElse(holds);
     } catch (EngineErrors.Disagreement e) {
       throw e;
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
@@ -103,20 +105,24 @@ public final class ReductionGuard {
       }
       warnUntested("the test failed (" + EvaluationFailure.sentence(e.toString()) + ")");
       return holds;
+    } finally {
+      IdThread.resetCurrentState();
     }
   }
 
   private <S> Optional<Result> sample(StateSpace<S> space) {
     StateComparison<S> comparison =
         new StateComparison<>(space, hasView, tool.getModelConfig().getCheckDeadlock(), cancelled);
-    Sampler<S> sampler = new Sampler<>(space, comparison, hasView);
+    ReductionWarnings warnings = new ReductionWarnings(spec);
+    int usualDepth = warnings.readsHiddenVariables() ? counts.depth() : Integer.MAX_VALUE;
+    Sampler<S> sampler = new Sampler<>(space, comparison, hasView, usualDepth);
     sampler.run(counts.generated());
     Optional<Suspect<S>> suspect = sampler.suspect();
     if (suspect.isPresent()) {
       return judge(space.confirmed(suspect.get().run()), suspect.get().fault().subject());
     }
     comparison.difference().ifPresent(difference -> warn(space, difference));
-    new ReductionWarnings(spec).warn(sampler.isComplete());
+    warnings.warn(sampler.isComplete());
     return Optional.empty();
   }
 

@@ -48,10 +48,23 @@ final class ReductionWarnings {
       }
       warnOfAsymmetry(values);
     }
-    if (tool.getViewSpec() != null && !isEveryStateChecked) {
-      warnOfHiddenVariables("invariant", tool.getModelConfig().getInvariants());
-      warnOfHiddenVariables("property", tool.getModelConfig().getProperties());
+    if (!isEveryStateChecked) {
+      warningsOfHiddenVariables().forEach(spec.diagnosis()::warn);
     }
+  }
+
+  /** Returns whether an invariant or a property reads a variable that the view leaves out. */
+  boolean readsHiddenVariables() {
+    return !warningsOfHiddenVariables().isEmpty();
+  }
+
+  private List<String> warningsOfHiddenVariables() {
+    List<String> warnings = new ArrayList<>();
+    if (tool.getViewSpec() != null) {
+      addWarnings("invariant", tool.getModelConfig().getInvariants(), warnings);
+      addWarnings("property", tool.getModelConfig().getProperties(), warnings);
+    }
+    return warnings;
   }
 
   /** The formulas can tell apart the model values that a constant sets apart. */
@@ -75,7 +88,7 @@ final class ReductionWarnings {
     }
   }
 
-  private void warnOfHiddenVariables(String kind, Vect<?> names) {
+  private void addWarnings(String kind, Vect<?> names, List<String> warnings) {
     Set<String> visible = new TreeSet<>();
     addVariables((ExprNode) tool.getViewSpec(), visible);
     for (int i = 0; i < names.size(); i++) {
@@ -87,10 +100,9 @@ final class ReductionWarnings {
       }
       hidden.removeAll(visible);
       if (!hidden.isEmpty()) {
-        spec.diagnosis()
-            .warn(
-                "the VIEW leaves out %s: %s %s was only checked in one of the states that look alike"
-                    .formatted(String.join(", ", hidden), kind, name));
+        warnings.add(
+            "the VIEW leaves out %s: %s %s was only checked in one of the states that look alike"
+                .formatted(String.join(", ", hidden), kind, name));
       }
     }
   }

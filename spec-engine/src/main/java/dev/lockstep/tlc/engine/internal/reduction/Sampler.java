@@ -40,15 +40,18 @@ final class Sampler<S> {
   /** The tables are emptied after so much work, which bounds their memory. */
   private static final long MAX_ROUND_WORK = 50_000;
 
+  private static final int PAIRS_PER_UNIT_OF_WORK = 16;
+
   /** A run from an initial state to a state in or after which something is wrong. */
   record Suspect<S>(List<S> run, Fault fault) {}
 
   /** A reachable state. The parent of an initial state is null. */
-  private record Node<S>(S state, long group, @Nullable Node<S> parent) {}
+  private record Node<S>(S state, long group, @Nullable Node<S> parent, int depth) {}
 
   private final StateSpace<S> space;
   private final StateComparison<S> comparison;
   private final boolean hasView;
+  private final int usualDepth;
   private final Random random = new Random(0);
   private final List<Node<S>> roots = new ArrayList<>();
 
@@ -61,7 +64,16 @@ final class Sampler<S> {
   private @Nullable Suspect<S> suspect;
   private boolean isComplete;
 
-  Sampler(StateSpace<S> space, StateComparison<S> comparison, boolean hasView) {
+  /** The size of the largest state that is no deeper than {@link #usualDepth}. */
+  private long usualSize;
+
+  /**
+   * Creates a sampler.
+   *
+   * @param usualDepth the depth beyond which a growing state makes the properties expensive
+   */
+  Sampler(StateSpace<S> space, StateComparison<S> comparison, boolean hasView, int usualDepth) {
+    this.usualDepth = usualDepth;
     this.space = space;
     this.comparison = comparison;
     this.hasView = hasView;
@@ -94,9 +106,12 @@ final class Sampler<S> {
       // That lets the walks reach each class, and compare it with one other state.
       sample = Math.max(sample, (long) (searchWork * 3));
     }
+    if (space.hasLevels()) {
+      searchBreadthFirst(queue, comparison.work() + sample);
+    }
     isComplete = queue.isEmpty() && hasAllRoots;
-    if (isComplete) {
-      compareUnreachedImages(comparison.work() + most);
+    if (isComplete || space.hasLevels()) {
+      compareUnreachedImages(comparison.work() + (isComplete ? most : sample / 3));
       return;
     }
     compareSearchSample(comparison.work() + sample / 3);
@@ -118,7 +133,7 @@ final class Sampler<S> {
             new Suspect<>(List.of(state), new Fault(step.violated(), "it is false in the first"));
       }
       if (identities.add(space.identity(state)) && step.isInModel()) {
-        roots.add(new Node<>(state, comparison.group(state), null));
+        roots.add(new Node<>(state, comparison.group(state), null, 1));
       }
     }
     if (initial.size() == limit) {
@@ -171,7 +186,21 @@ final class Sampler<S> {
     return roots;
   }
 
+  /** A property of a history often looks at all pairs of its entries. */
+  private void chargeForGrowth(Node<S> node) {
+    long size = space.size(node.state());
+    if (node.depth() <= usualDepth) {
+      usualSize = Math.max(usualSize, size);
+    } else {
+      long growth = Math.clamp(size - usualSize, 0, MAX_COMPLETE_WORK);
+      comparison.charge(growth * growth / PAIRS_PER_UNIT_OF_WORK);
+    }
+  }
+
   private List<Target<S>> evaluate(Node<S> node) {
+    if (usualDepth < Integer.MAX_VALUE) {
+      chargeForGrowth(node);
+    }
     Evaluation<S> evaluation = comparison.evaluate(node.state());
     if (evaluation.fault() != null && suspect == null) {
       List<S> run = new ArrayList<>();
@@ -188,7 +217,7 @@ final class Sampler<S> {
     List<Node<S>> fresh = new ArrayList<>();
     for (Target<S> target : evaluate(node)) {
       if (generated.add(space.identity(target.state()))) {
-        Node<S> next = new Node<>(target.state(), target.group(), node);
+        Node<S> next = new Node<>(target.state(), target.group(), node, node.depth() + 1);
         firsts.putIfAbsent(next.group(), next);
         fresh.add(next);
       }

@@ -46,6 +46,10 @@ final class StateComparison<S> {
   private final boolean checksDeadlock;
   private final BooleanSupplier cancelled;
   private final Map<Long, Behaviour<S>> behaviours = new HashMap<>();
+
+  /** The classes of states, by their identities. */
+  private final Map<Long, Long> groups = new HashMap<>();
+
   private @Nullable Difference<S> difference;
   private long work;
   private long steps;
@@ -69,7 +73,8 @@ final class StateComparison<S> {
     return steps == 0 ? 1 : (double) work / steps;
   }
 
-  private void charge(long amount) {
+  /** Counts work, and ends the sample if the check was cancelled. */
+  void charge(long amount) {
     work += amount;
     throwIfCancelled();
   }
@@ -99,6 +104,7 @@ final class StateComparison<S> {
   /** Frees the states that were evaluated so far; later ones are not compared with them. */
   void forget() {
     behaviours.clear();
+    groups.clear();
   }
 
   /**
@@ -107,6 +113,13 @@ final class StateComparison<S> {
    * not count as a difference.
    */
   long group(S state) {
+    // Most states are generated several times, and trying the permutations takes long.
+    return space.permutations() == 1 || space.hasLevels()
+        ? computeGroup(state)
+        : groups.computeIfAbsent(space.identity(state), identity -> computeGroup(state));
+  }
+
+  private long computeGroup(S state) {
     if (!hasView || space.permutations() == 1) {
       return space.fingerprint(state);
     }

@@ -53,6 +53,14 @@ interface StateSpace<S> {
   /** Returns about how many values a state consists of. */
   long size(S state);
 
+  /**
+   * Returns whether formulas read the level of a state. Then only a breadth-first search gives
+   * states their right levels, and a class has only states of one level.
+   */
+  default boolean hasLevels() {
+    return false;
+  }
+
   /** Returns how many steps of Lockstep's engine take as long as a step here, roughly. */
   int stepCost();
 

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.checking.LiveExpressions;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
@@ -15,6 +16,7 @@ import tlc2.tool.impl.FastTool;
 import tlc2.tool.liveness.LiveExprNode;
 import tlc2.util.Context;
 import tlc2.util.FP64;
+import tlc2.util.IdThread;
 import tlc2.value.IMVPerm;
 import tlc2.value.IValue;
 import tlc2.value.impl.FcnRcdValue;
@@ -38,8 +40,10 @@ final class TlcStateSpace implements StateSpace<TLCState> {
   private final FastTool tool;
   private final IMVPerm[] permutations;
   private final List<LiveExprNode> temporalPredicates;
+  private final boolean hasLevels;
 
-  TlcStateSpace(LoadedSpec spec) {
+  TlcStateSpace(LoadedSpec spec, boolean hasLevels) {
+    this.hasLevels = hasLevels;
     this.spec = spec;
     this.tool = spec.tool();
     this.permutations = Reductions.permutations(tool);
@@ -49,6 +53,7 @@ final class TlcStateSpace implements StateSpace<TLCState> {
   @Override
   public List<Step<TLCState>> initialStates(int limit) {
     List<TLCState> states = new ArrayList<>();
+    enter(atLevel(TLCState.Empty.createEmpty(), 0));
     try {
       tool.getInitStates(
           state -> {
@@ -64,6 +69,7 @@ final class TlcStateSpace implements StateSpace<TLCState> {
     List<Step<TLCState>> steps = new ArrayList<>();
     for (TLCState state : states) {
       spec.settled(state);
+      enter(atLevel(state, 1));
       String violated =
           firstFalse(tool.getImpliedInits(), tool.getImpliedInitNames(), state, TLCState.Empty);
       steps.add(new Step<>(state, tool.isInModel(state), violated, new BitSet()));
@@ -74,12 +80,15 @@ final class TlcStateSpace implements StateSpace<TLCState> {
   @Override
   public List<Step<TLCState>> steps(TLCState from) {
     List<Step<TLCState>> steps = new ArrayList<>();
+    enter(from);
     for (Action action : tool.getActions()) {
       StateVec found = tool.getNextStates(action, from);
       for (int i = 0; i < found.size(); i++) {
         TLCState to = found.elementAt(i);
-        spec.settled(to, from);
-        boolean isInModel = tool.isInModel(to) && tool.isInActions(from, to);
+        spec.settled(atLevel(to, from.getLevel() + 1), from);
+        boolean isWithinBounds = satisfiesConstraints(to);
+        enter(from);
+        boolean isInModel = isWithinBounds && tool.isInActions(from, to);
         String violated = firstFalse(tool.getImpliedActions(), tool.getImpliedActNames(), from, to);
         steps.add(new Step<>(to, isInModel, violated, isInModel ? labels(from, to) : new BitSet()));
       }
@@ -87,8 +96,33 @@ final class TlcStateSpace implements StateSpace<TLCState> {
     return steps;
   }
 
+  private TLCState atLevel(TLCState state, int level) {
+    if (hasLevels) {
+      // The field is a short in one release of TLC and an int in another.
+      TlcInternals.set(TLCState.class, "level", state, (short) level);
+    }
+    return state;
+  }
+
+  /** Makes {@code TLCGet("level")} refer to a state. */
+  private void enter(TLCState state) {
+    if (hasLevels) {
+      IdThread.setCurrentState(state);
+    }
+  }
+
+  private long withLevel(long hash, TLCState state) {
+    return hasLevels ? FP64.Extend(hash, state.getLevel()) : hash;
+  }
+
+  @Override
+  public boolean hasLevels() {
+    return hasLevels;
+  }
+
   @Override
   public BitSet stutteringLabels(TLCState state) {
+    enter(state);
     return labels(state, state);
   }
 
@@ -107,6 +141,7 @@ final class TlcStateSpace implements StateSpace<TLCState> {
 
   @Override
   public @Nullable String violatedInvariant(TLCState state) {
+    enter(state);
     return firstFalse(tool.getInvariants(), tool.getInvNames(), state, TLCState.Empty);
   }
 
@@ -122,6 +157,7 @@ final class TlcStateSpace implements StateSpace<TLCState> {
 
   @Override
   public boolean satisfiesConstraints(TLCState state) {
+    enter(state);
     return tool.isInModel(state);
   }
 
@@ -142,12 +178,15 @@ final class TlcStateSpace implements StateSpace<TLCState> {
 
   @Override
   public long fingerprint(TLCState state) {
-    return state.fingerPrint();
+    enter(state);
+    return withLevel(state.fingerPrint(), state);
   }
 
   @Override
   public long view(TLCState state) {
-    return tool.eval(tool.getViewSpec(), Context.Empty, state).fingerPrint(FP64.New());
+    enter(state);
+    IValue view = tool.eval(tool.getViewSpec(), Context.Empty, state);
+    return withLevel(view.fingerPrint(FP64.New()), state);
   }
 
   @Override
@@ -160,7 +199,7 @@ final class TlcStateSpace implements StateSpace<TLCState> {
     if (permutation == 0) {
       return state;
     }
-    TLCState image = TLCState.Empty.createEmpty();
+    TLCState image = atLevel(TLCState.Empty.createEmpty(), state.getLevel());
     for (OpDeclNode variable : state.getVars()) {
       IValue value = state.lookup(variable.getName()).permute(permutations[permutation - 1]);
       value.deepNormalize();
@@ -211,6 +250,7 @@ final class TlcStateSpace implements StateSpace<TLCState> {
 
   @Override
   public List<TLCState> confirmed(List<TLCState> run) {
+    enter(run.getLast());
     return run;
   }
 }
