@@ -16,10 +16,19 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The verdict on the messages. What the spec does not understand is not held against the nodes. */
 final class MessageCheck {
+
+  /**
+   * The warnings that every run gets, because the cluster itself adds times, {@code init} and the
+   * clients' messages to the log. They stay in the details, or no node could pass {@code --strict}.
+   */
+  private static final Pattern UNAVOIDABLE =
+      Pattern.compile(
+          "in the log, but without part in the verdict:|\\d+ events? left out as not modelled:");
 
   private MessageCheck() {}
 
@@ -68,6 +77,7 @@ final class MessageCheck {
 
   private static List<String> warnings(RunReport run) {
     return Stream.concat(run.warnings().stream(), run.validation().warnings().stream())
+        .filter(warning -> !UNAVOIDABLE.matcher(warning).lookingAt())
         .map(warning -> "messages: " + warning)
         .toList();
   }

@@ -192,7 +192,9 @@ final class ClusterCommandTest {
       assertThat(judge("--no-invariants").out())
           .contains("messages: holds")
           .containsPattern("warning: messages: .*Small")
-          .containsOnlyOnce("Small");
+          .containsOnlyOnce("Small")
+          .contains("left out as not modelled")
+          .doesNotContainPattern("warning: messages: .*(not modelled|without part)");
       assertThat(
               Json.MAPPER
                   .readTree(judge("--no-invariants", "--format=json").out())
