@@ -130,7 +130,6 @@ public final class LogValidator {
                   spec,
                   found,
                   List.of(mapped),
-                  List.of(log),
                   again -> mapping.apply(again, () -> names[0]),
                   again -> validateAgain(spec, new MergedRuns(again, Order.AUTO, false), current));
           RunReport run =
@@ -213,7 +212,6 @@ public final class LogValidator {
                   spec,
                   causes.judge(found, runs.order()),
                   mapped,
-                  logs.values(),
                   again -> mapping.apply(again, () -> names[0]),
                   again -> validateAgain(spec, new MergedRuns(again, order, byNode), current));
           List<String> warnings = new ArrayList<>(specs.warnings(header.get(), spec));

@@ -12,7 +12,6 @@ import dev.lockstep.trace.internal.guess.GuessingSource;
 import dev.lockstep.validation.Validation;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +44,6 @@ final class SecondReading {
       Spec spec,
       Validation found,
       List<TraceSource> read,
-      Collection<LogValidator.Log> logs,
       UnaryOperator<TraceSource> mapping,
       Validate validate)
       throws IOException {
@@ -63,17 +61,18 @@ final class SecondReading {
                         .filter(reason -> reason.endsWith(line.doubt().reason()))
                         .isPresent())
             .findFirst();
-    if (last.isEmpty()
-        || found.furthest().isEmpty()
-        || !read.stream()
-            .allMatch(
-                source -> source instanceof GuessingSource guessing && guessing.isRegularFile())) {
+    if (last.isEmpty() || found.furthest().isEmpty()) {
       return found;
     }
     List<TraceSource> again = new ArrayList<>();
     try {
-      for (LogValidator.Log log : logs) {
-        again.add(mapping.apply(log.open()));
+      for (TraceSource source : read) {
+        Optional<TraceSource> reopened =
+            source instanceof GuessingSource guessing ? guessing.reopen() : Optional.empty();
+        if (reopened.isEmpty()) {
+          return found;
+        }
+        again.add(mapping.apply(reopened.get()));
         ((GuessingSource) again.getLast()).omitUncertainValue();
       }
       Validation second = validate.of(again).orElse(found);

@@ -27,6 +27,8 @@ final class CutCheck {
     Optional<TraceEvent> of(LineFields line) throws TraceException;
   }
 
+  static final String MAY_BE_CUT = "no line end, so the last value may have been cut off";
+
   private static final int MAX_NAMES = 1000;
   private static final String CUT = "the log seems to be cut off in its last line: ";
 
@@ -79,6 +81,15 @@ final class CutCheck {
   Optional<TraceEvent> asWritten(
       LineFields line, Guesses.Unended unended, Defaults defaults, Translation translation)
       throws TraceException {
+    if (layout.at().containsKey("name")) {
+      if (!line.hasPart("name")) {
+        line.noteAbsence();
+      } else if (line.part("name").orElse(null) instanceof Json.Atom key
+          && key.written().isEmpty()) {
+        // In logfmt, a key without a value stands for true.
+        throw line.inconclusive(CUT + "it ends before the name of its event");
+      }
+    }
     String name = line.text("name").orElse("");
     Integer fewest = fewestFields.get(name);
     if (fewest != null && used.count(line.line()) < fewest) {
@@ -103,9 +114,7 @@ final class CutCheck {
       throw line.inconclusive(CUT + "it lacks a field that its event needs");
     }
     if (unended.value().isPresent()) {
-      translator
-          .notes()
-          .add("no line end, so the last value may have been cut off", unended.line());
+      translator.notes().add(MAY_BE_CUT, unended.line());
     }
     if (event.isPresent()
         && (unended.value().isPresent() || hasDefaults || line.wasAbsenceUsed())) {
@@ -114,7 +123,11 @@ final class CutCheck {
               line.origin(),
               "it has no line end, so it may have been cut off; if it is complete, add the line"
                   + " end");
-      doubtful = Optional.of(new GuessingSource.LastLine(doubt, number(event.get(), unended)));
+      // A cut may have taken absent fields, too, and then the number alone does not decide.
+      doubtful =
+          Optional.of(
+              new GuessingSource.LastLine(
+                  doubt, number(event.get(), unended).filter(number -> !line.wasAbsenceUsed())));
     }
     return event;
   }

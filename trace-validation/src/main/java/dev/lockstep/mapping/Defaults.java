@@ -15,10 +15,12 @@ final class Defaults {
 
   private record Default(FieldPath field, LoggedValue value) {}
 
+  private final Shape shape;
   private final List<Default> ofAllLines = new ArrayList<>();
   private final List<Default> ofEvents = new ArrayList<>();
 
-  Defaults(Layout layout) {
+  Defaults(Layout layout, Shape shape) {
+    this.shape = shape;
     List<FieldPath> selecting = layout.selectingFields();
     layout.defaults().stream()
         .map(given -> new Default(layout.field(given.field(), given.word()), given.value()))
@@ -39,15 +41,15 @@ final class Defaults {
     return addAll(ofEvents, event);
   }
 
-  private static boolean addAll(List<Default> defaults, Json.Fields line) {
+  private boolean addAll(List<Default> defaults, Json.Fields line) {
     boolean added = false;
     for (Default one : defaults) {
-      added |= add(line, one.field().keys(), one.value());
+      added |= add(line, one.field().keys(), one);
     }
     return added;
   }
 
-  private static boolean add(Json outer, List<String> keys, LoggedValue value) {
+  private boolean add(Json outer, List<String> keys, Default given) {
     String key = keys.getFirst();
     List<String> rest = keys.subList(1, keys.size());
     if (key.equals(Shape.EACH) && !rest.isEmpty()) {
@@ -59,30 +61,28 @@ final class Defaults {
           };
       boolean added = false;
       for (Json element : elements) {
-        added |= add(element, rest, value);
+        added |= add(element, rest, given);
       }
       return added;
     }
     Optional<Json> inner = outer.at(List.of(key)).filter(found -> !isEmptyCell(found));
     if (inner.isPresent() && (rest.isEmpty() || !inner.get().isNull())) {
-      return !rest.isEmpty() && add(inner.get(), rest, value);
+      return !rest.isEmpty() && add(inner.get(), rest, given);
     }
     if (!(outer instanceof Json.Fields fields) || keys.contains(Shape.EACH)) {
       return false;
     }
     if (rest.isEmpty()) {
-      fields
-          .values()
-          .put(
-              key,
-              value instanceof LoggedValue.Whole whole
-                  ? new Json.Numeral(whole.toString(), outer.position())
-                  : JsonValues.json(value));
+      Json value =
+          given.value() instanceof LoggedValue.Whole whole
+              ? new Json.Numeral(whole.toString(), outer.position())
+              : JsonValues.json(given.value());
+      fields.values().put(key, shape.typed(given.field().keys(), value));
       return true;
     }
     Json.Fields created = new Json.Fields(new LinkedHashMap<>(), outer.position());
     fields.values().put(key, created);
-    return add(created, rest, value);
+    return add(created, rest, given);
   }
 
   private static boolean isEmptyCell(Json value) {

@@ -50,10 +50,16 @@ final class Join {
 
   private Optional<Doubt> lasting = Optional.empty();
 
+  /** The first answer to a request that was already answered. */
+  private Optional<Doubt> repeated = Optional.empty();
+
+  /** The first such answer that differs from the earlier one in a link field. */
+  private Optional<Doubt> repeatedDifferently = Optional.empty();
+
   Join(JoinRule rule, Translator translator) {
     this.rule = rule;
     this.links = rule.links();
-    this.linkFields = rule.linkFields();
+    this.linkFields = links.isEmpty() ? rule.keptFields() : rule.linkFields();
     this.translator = translator;
   }
 
@@ -101,19 +107,16 @@ final class Join {
     }
     List<Candidate> preferred = narrowed(all, rule.prefer());
     Optional<Meaning> meaning = common(answer, key.orElseThrow(), preferred, translation);
-    if (links.isEmpty()) {
-      return meaning;
-    }
-    String link = key(linkFields, answer).orElse("");
+    String link = link(answer);
     List<Candidate> linked = narrowed(preferred, links);
-    if (meaning.isPresent()
-        && linked.stream()
-            .allMatch(
-                one ->
-                    requests
-                        .answer(one.request())
-                        .filter(earlier -> !earlier.equals(link))
-                        .isPresent())) {
+    boolean isRepeated =
+        meaning.isPresent()
+            && linked.stream().allMatch(one -> requests.answer(one.request()).isPresent());
+    boolean isDifferent =
+        isRepeated
+            && linked.stream()
+                .noneMatch(one -> requests.answer(one.request()).equals(Optional.of(link)));
+    if (isDifferent && !links.isEmpty()) {
       return withoutRequest(
           answer,
           true,
@@ -126,8 +129,13 @@ final class Join {
                   + " may be missing or another one",
           translation);
     }
+    if (isRepeated) {
+      noteRepeated(answer, key.get(), isDifferent, translation);
+    }
     for (Candidate later : all.subList(all.indexOf(preferred.getLast()) + 1, all.size())) {
-      if (requests.answer(later.request()).isEmpty() && differs(meaning, later, translation)) {
+      if (!links.isEmpty()
+          && requests.answer(later.request()).isEmpty()
+          && differs(meaning, later, translation)) {
         passOver(later.request(), answer, key.get());
       }
     }
@@ -136,6 +144,63 @@ final class Join {
       passedOver.remove(linked.getFirst().request());
     }
     return meaning;
+  }
+
+  /** Returns the values of the link fields in {@code answer}. */
+  private String link(LoggedFields answer) throws TraceException {
+    if (!links.isEmpty()) {
+      return key(linkFields, answer).orElse("");
+    }
+    StringJoiner values = new StringJoiner(", ");
+    for (FieldPath field : linkFields) {
+
+      // Most answers lack these fields, and to ask for one would look like a sign of a cut.
+      boolean isAbsent = answer instanceof LineFields line && !line.has(field);
+      values.add(
+          isAbsent
+              ? ""
+              : answer.written(new Reference.Field(field)).flatMap(Json::written).orElse(""));
+    }
+    return values.toString();
+  }
+
+  /** Notes a further answer to a request, if its meaning depends on that request. */
+  private void noteRepeated(
+      LoggedFields answer, String key, boolean isDifferent, Translation translation)
+      throws TraceException {
+    if ((isDifferent ? repeatedDifferently : repeated).isPresent()) {
+      return;
+    }
+    try {
+      withoutRequest(answer, true, () -> "", translation);
+    } catch (TraceException e) {
+      if (!e.isInconclusive()) {
+        throw e;
+      }
+      Optional<Doubt> doubt =
+          Optional.of(
+              new Doubt(
+                  answer.origin(),
+                  "the event "
+                      + described(key)
+                      + " was already answered, so its id may have been used again, and the request"
+                      + " that this line answers may be missing"));
+      if (isDifferent) {
+        repeatedDifferently = doubt;
+      } else {
+        repeated = doubt;
+      }
+    }
+  }
+
+  /**
+   * Returns the first answer whose real request may be missing from the log. Networks duplicate
+   * messages, so a second answer is suspect only if the log shows that ids are used again.
+   */
+  Optional<Doubt> suspectAnswer() {
+    return Stream.concat(
+            repeatedDifferently.stream(), repeated.filter(first -> requests.reusesKeys()).stream())
+        .min(Comparator.comparingInt(doubt -> doubt.origin().line()));
   }
 
   /** Returns the first answer that may belong to a later request which has no answer of its own. */

@@ -113,6 +113,21 @@ record JoinRule(
     return links().stream().flatMap(JoinRule::fieldsOf).filter(path -> !gives(path)).toList();
   }
 
+  /**
+   * Returns the fields that are kept of a request as they are. An answer may repeat them, as it
+   * does a term.
+   */
+  List<FieldPath> keptFields() {
+    return fields.values().stream()
+        .flatMap(
+            template ->
+                template instanceof Template.Of of
+                        && of.reference() instanceof Reference.Field field
+                    ? Stream.of(field.path())
+                    : Stream.empty())
+        .toList();
+  }
+
   private static Stream<FieldPath> fieldsOf(Condition condition) {
     return Stream.concat(
         Stream.of(condition.path()),

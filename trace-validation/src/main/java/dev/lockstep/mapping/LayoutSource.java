@@ -3,6 +3,7 @@ package dev.lockstep.mapping;
 import dev.lockstep.formats.internal.Guesses;
 import dev.lockstep.formats.internal.LogRecord;
 import dev.lockstep.formats.internal.RecordReader;
+import dev.lockstep.formats.internal.Shape;
 import dev.lockstep.trace.Causality;
 import dev.lockstep.trace.LineReader;
 import dev.lockstep.trace.LoggedValue;
@@ -41,9 +42,13 @@ final class LayoutSource implements TraceSource, GuessingSource {
    * A line that is an event.
    *
    * @param damage the damage in it, and in the lines between it and the event before
+   * @param isInitial whether it is the first state of an ITF trace, to which no step has led
    */
   private record Entry(
-      LineFields line, List<Guesses.Damage> damage, Optional<Guesses.Unended> unended) {}
+      LineFields line,
+      List<Guesses.Damage> damage,
+      Optional<Guesses.Unended> unended,
+      boolean isInitial) {}
 
   private final LineReader lines;
   private final Layout layout;
@@ -74,7 +79,8 @@ final class LayoutSource implements TraceSource, GuessingSource {
     this.names = new EventNames(layout);
     this.state = new StateFields(layout, translator, values);
     this.unnamed = new UnnamedLines(layout, translator, used, names, state, lines.leavesOutText());
-    this.defaults = new Defaults(layout);
+    Shape shape = layout.shape(translator);
+    this.defaults = new Defaults(layout, shape);
     this.cuts = new CutCheck(layout, translator, used);
     this.guesses = new Guesses(lines.name(), cuts::isComplete);
     FieldPath name = layout.oneOfBatch() ? null : layout.at().get("name");
@@ -82,7 +88,7 @@ final class LayoutSource implements TraceSource, GuessingSource {
         new RecordReader(
             lines,
             layout.format(),
-            layout.shape(translator),
+            shape,
             name == null ? List.of() : name.keys(),
             this::isEvent,
             translator.notes(),
@@ -91,6 +97,7 @@ final class LayoutSource implements TraceSource, GuessingSource {
 
   /** Reads {@code lines} without translating anything. */
   static LayoutSource of(LineReader lines, Layout layout, Mapping.Parts nothing) {
+    lines.keepCopy();
     return new LayoutSource(lines, layout, new Translator(nothing, () -> SpecNames.NONE));
   }
 
@@ -153,8 +160,8 @@ final class LayoutSource implements TraceSource, GuessingSource {
   }
 
   @Override
-  public boolean isRegularFile() {
-    return lines.isRegularFile();
+  public Optional<TraceSource> reopen() throws TraceException {
+    return lines.reopen().map(again -> of(again, layout, new Mapping.Parts()));
   }
 
   @Override
@@ -295,9 +302,25 @@ final class LayoutSource implements TraceSource, GuessingSource {
   }
 
   private LineFields fields(LogRecord record) {
+    LineFields fields =
+        new LineFields(
+            new Origin(name(), record.line()), record.fields(), layout, translator, values);
+    if (guesses.unended(record.line()).isPresent() && lacksSelectingField(fields)) {
+      fields.noteAbsence();
+    }
     defaults.addSelecting(record.fields());
-    return new LineFields(
-        new Origin(name(), record.line()), record.fields(), layout, translator, values);
+    return fields;
+  }
+
+  private boolean lacksSelectingField(LineFields fields) {
+    return layout.where().stream()
+        .anyMatch(
+            condition ->
+                fields
+                    .line()
+                    .at(condition.path().keys())
+                    .filter(value -> !JsonValues.isNothing(value))
+                    .isEmpty());
   }
 
   private Optional<TraceHeader> header(LogRecord record) throws TraceException {
@@ -373,9 +396,17 @@ final class LayoutSource implements TraceSource, GuessingSource {
         }
       } else if (!Condition.all(layout.where(), fields.raw())) {
         notSelected++;
+        guesses
+            .unended(record.get().line())
+            .filter(last -> last.value().isPresent() || fields.wasAbsenceUsed())
+            .ifPresent(last -> translator.notes().add(CutCheck.MAY_BE_CUT, last.line()));
       } else if (fields.hasPart("name") || endsAtUnnamed() || unnamedSteps(fields).isPresent()) {
         return Optional.of(
-            new Entry(fields, guesses.takeDamage(), guesses.unended(record.get().line())));
+            new Entry(
+                fields,
+                guesses.takeDamage(),
+                guesses.unended(record.get().line()),
+                records.isInitialState(record.get())));
       }
     }
     return Optional.empty();
@@ -456,7 +487,10 @@ final class LayoutSource implements TraceSource, GuessingSource {
   /** Ends the run as inconclusive at the first damage that may hide or change an event. */
   private void endAt(List<Guesses.Damage> damage) throws TraceException {
     for (Guesses.Damage found : damage) {
-      if (found.event().map(translator::isAction).orElse(true)) {
+      if (found
+          .event()
+          .map(found.mayChangeOthers() ? translator::isMentioned : translator::isAction)
+          .orElse(true)) {
         throw TraceException.inconclusive(new Origin(name(), found.line()), found.problem());
       }
     }
@@ -465,17 +499,20 @@ final class LayoutSource implements TraceSource, GuessingSource {
   private Optional<TraceEvent> translate(Entry entry) throws TraceException {
     if (entry.unended().isEmpty()) {
       cuts.whole(entry.line());
-      return event(withDefaults(entry));
+      return event(withDefaults(entry), entry.isInitial());
     }
+    CutCheck.Translation translation = line -> event(line, entry.isInitial());
     return guesses.omitsUncertainValue()
-        ? cuts.certainPart(entry.line(), this::event)
-        : cuts.asWritten(entry.line(), entry.unended().get(), defaults, this::event);
+        ? cuts.certainPart(entry.line(), translation)
+        : cuts.asWritten(entry.line(), entry.unended().get(), defaults, translation);
   }
 
-  private Optional<TraceEvent> event(LineFields line) throws TraceException {
+  private Optional<TraceEvent> event(LineFields line, boolean isInitial) throws TraceException {
     Optional<String> name = line.text("name");
     Meaning meaning;
-    if (name.isEmpty()) {
+    if (isInitial && name.filter(translator::isMentioned).isEmpty()) {
+      meaning = Meaning.of(Steps.NONE);
+    } else if (name.isEmpty()) {
       if (endsAtUnnamed()) {
         throw line.inconclusive("this line lacks " + names.field());
       }

@@ -67,6 +67,14 @@ final class LineFields implements LoggedFields {
     return value;
   }
 
+  /**
+   * Notes that the line was selected as an event, or left out, without one of the fields that
+   * decide this.
+   */
+  void noteAbsence() {
+    wasAbsenceUsed = true;
+  }
+
   /** Returns whether a condition, a join or a pattern has asked for a field that the line lacks. */
   boolean wasAbsenceUsed() {
     return wasAbsenceUsed;

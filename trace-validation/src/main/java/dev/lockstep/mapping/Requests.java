@@ -37,11 +37,23 @@ final class Requests {
   /** For each request that was answered, the values by which its first answer was linked to it. */
   private final IdentityHashMap<Request, String> answers = new IdentityHashMap<>();
 
+  private boolean reusesKeys;
   private int count;
   private long characters;
 
+  /**
+   * Returns whether different requests had one key although their sender had not restarted between
+   * them.
+   */
+  boolean reusesKeys() {
+    return reusesKeys;
+  }
+
   void add(String key, Request request) {
     List<Request> earlier = withKey(key);
+    reusesKeys |=
+        earlier.stream()
+            .anyMatch(other -> other.restarts() == request.restarts() && !other.equals(request));
     int same = earlier.indexOf(request);
     if (same >= 0) {
       // A request that is sent again is the latest with its key, and awaits another answer.

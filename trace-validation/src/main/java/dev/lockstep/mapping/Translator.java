@@ -298,7 +298,7 @@ final class Translator {
    */
   Optional<Doubt> uncertainJoin() {
     return joins.values().stream()
-        .flatMap(join -> join.doubt().stream())
+        .flatMap(join -> Stream.concat(join.doubt().stream(), join.suspectAnswer().stream()))
         .min(Comparator.comparingInt(doubt -> doubt.origin().line()));
   }
 
@@ -338,7 +338,10 @@ final class Translator {
 
   /** Ends a run. It is inconclusive if the request of an answer has remained uncertain. */
   void endRun() throws TraceException {
-    Optional<Doubt> doubt = uncertainJoin();
+    Optional<Doubt> doubt =
+        joins.values().stream()
+            .flatMap(join -> join.doubt().stream())
+            .min(Comparator.comparingInt(first -> first.origin().line()));
     if (doubt.isPresent()) {
       throw TraceException.inconclusive(doubt.get().origin(), doubt.get().reason());
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.trace;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.util.function.BooleanSupplier;
 public final class LineReader implements Closeable {
 
   private static final int BUFFER_BYTES = 1 << 16;
+  private static final int MAX_COPY_BYTES = 1 << 22;
   private static final int MAX_PEEK_BYTES = 256;
   private static final char BAD_BYTE = '\udcff';
 
@@ -40,7 +43,13 @@ public final class LineReader implements Closeable {
   private boolean begun;
   private boolean lineEnded;
   private boolean isUtf8;
-  private boolean isRegularFile;
+  private Optional<Path> regularFile = Optional.empty();
+
+  /** All text that was read from a stream, as long as it is short. */
+  private Optional<ByteArrayOutputStream> copy = Optional.empty();
+
+  private boolean isAtEnd;
+  private boolean isRotated;
   private boolean isCutOff;
   private boolean endsInsideLine;
   private BooleanSupplier goesOn = () -> false;
@@ -65,7 +74,7 @@ public final class LineReader implements Closeable {
     }
     try {
       LineReader reader = new LineReader(name, Files.newInputStream(file), maxLineBytes);
-      reader.isRegularFile = Files.isRegularFile(file);
+      reader.regularFile = Optional.of(file).filter(Files::isRegularFile);
       return reader;
     } catch (NoSuchFileException e) {
       throw new TraceException(name, 0, 0, "there is no such file; check the path", e);
@@ -97,6 +106,7 @@ public final class LineReader implements Closeable {
    */
   public LineReader rotated(BooleanSupplier nextFile) {
     goesOn = nextFile;
+    isRotated = true;
     return this;
   }
 
@@ -154,9 +164,23 @@ public final class LineReader implements Closeable {
     return endsInsideLine;
   }
 
-  /** Returns whether the text is a regular file, which can be read a second time. */
-  public boolean isRegularFile() {
-    return isRegularFile;
+  /** Keeps up to 4 MiB of a stream, of which nothing was read yet, for {@link #reopen}. */
+  public void keepCopy() {
+    if (regularFile.isEmpty() && !isRotated && !begun) {
+      copy = Optional.of(new ByteArrayOutputStream());
+    }
+  }
+
+  /**
+   * Returns a new reader of the same text, if it is a regular file or a whole copy of it was kept.
+   */
+  public Optional<LineReader> reopen() throws TraceException {
+    Optional<LineReader> again =
+        regularFile.isPresent()
+            ? Optional.of(open(regularFile.get(), maxLineBytes))
+            : copy.filter(text -> isAtEnd)
+                .map(text -> of(name, new ByteArrayInputStream(text.toByteArray()), maxLineBytes));
+    return events.isPresent() ? again.map(LineReader::onlyObjects) : again;
   }
 
   /** Returns the next line that is not blank, without its end. */
@@ -322,6 +346,9 @@ public final class LineReader implements Closeable {
       if (!begun) {
         begin();
       }
+      isAtEnd = limit == 0;
+      copy = copy.filter(text -> text.size() + limit <= MAX_COPY_BYTES);
+      copy.ifPresent(text -> text.write(buffer, 0, limit));
       return limit > 0;
     } catch (SavedText.PackedException e) {
       throw new TraceException(name, 0, 0, String.valueOf(e.getMessage()), e);

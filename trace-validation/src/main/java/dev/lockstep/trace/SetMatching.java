@@ -76,7 +76,7 @@ final class SetMatching {
       }
       case LoggedValue.Fields fields -> {
         Map<String, Long> hashes = new HashMap<>();
-        fields.values().forEach((key, value) -> hashes.put(key, hash(value)));
+        fields.values().forEach((key, value) -> add(hashes, key, hash(value)));
         yield sum(hashes);
       }
     };
@@ -92,17 +92,22 @@ final class SetMatching {
       case TlaValue.SequenceOf sequence -> sum(hashes(sequence.elements()));
       case TlaValue.RecordOf record -> {
         Map<String, Long> hashes = new HashMap<>();
-        record.fields().forEach((key, field) -> hashes.put(key, hash(field)));
+        record.fields().forEach((key, field) -> add(hashes, key, hash(field)));
         yield sum(hashes);
       }
       case TlaValue.FunctionOf function -> {
         Map<String, Long> hashes = new HashMap<>();
         function
             .mappings()
-            .forEach((key, image) -> hashes.put(LoggedValue.keyText(key), hash(image)));
+            .forEach((key, image) -> add(hashes, LoggedValue.keyText(key), hash(image)));
         yield sum(hashes);
       }
     };
+  }
+
+  /** A compound key has more than one spelling, so its text must not affect the hash. */
+  private static void add(Map<String, Long> hashes, String key, long hash) {
+    hashes.merge(LoggedValue.isCompoundKey(key) ? "<<>>" : key, hash, Long::sum);
   }
 
   private static Set<Long> hashes(Collection<TlaValue> values) {

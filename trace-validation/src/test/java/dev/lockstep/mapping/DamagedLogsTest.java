@@ -16,6 +16,7 @@ import dev.lockstep.trace.TraceReader;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.Validation;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -154,6 +155,9 @@ class DamagedLogsTest {
           op,who,note~Close,bo,~Open,bo,'5~Open,al,7'~      | VIOLATED     | 2
           op,who,note~Open,bo,'to~Oslo, Norway, today'~     | HOLDS        | 0
           note,op,who~'two~lines',Open,bo~                  | HOLDS        | 0
+          op=Open who=bo~left=-1                            | INCONCLUSIVE | 2
+          {'op':'Open','who':'bo'}~{~ 'op':'Close',~        | INCONCLUSIVE | 2
+          op=Open who=bo~who=bo op                          | INCONCLUSIVE | 2
           {'op':'Open','who':'bo'}~{'op':'Open','who':'al'} | VIOLATED     | 2
           {'op':'Open','who':'bo'}~{'op':'Open','wh         | INCONCLUSIVE | 2
           {'op':'Close','who':'bo'}~{'op':'Open','wh        | VIOLATED     | 1
@@ -162,6 +166,88 @@ class DamagedLogsTest {
   void a_verdict_does_not_rest_on_a_cut_or_on_stray_quotes(String log, Verdict verdict, int line)
       throws Exception {
     assertResult(validate(LAYOUT, log), verdict, line);
+  }
+
+  @Test
+  void a_cut_may_have_taken_the_text_that_leaves_a_line_out() throws Exception {
+    String patterns =
+        "'name':'op','format':{'pattern':['^Open"
+            + " (?<op>failed)$','^.*(?<op>Sell)','^(?<op>[A-Za-z]+)']}";
+    for (String where :
+        List.of(",'where':{'dry':null}", ",'where':{'dry':false},'defaults':{'dry':false}")) {
+      assertResult(
+          validate(LAYOUT + where, "op=Open who=bo~op=Open who=bo"), Verdict.INCONCLUSIVE, 2);
+      assertResult(
+          validate(LAYOUT + where, "op=Open who=bo~op=Open dry=false who=bo"),
+          where.contains("null") ? Verdict.HOLDS : Verdict.VIOLATED,
+          2);
+    }
+    assertResult(validate(patterns, "Open~Open fail"), Verdict.INCONCLUSIVE, 2);
+    assertResult(validate(patterns, "Open~Open again"), Verdict.VIOLATED, 2);
+  }
+
+  @Test
+  void a_stream_gets_the_verdict_of_a_file() throws Exception {
+    Mapping mapping = mapping(LAYOUT);
+    for (String seller : List.of("bo", "alma")) {
+      byte[] log = bytes("op=Open who=bo~op=Sell who=" + seller + " n=1 left=1");
+      LogReport report =
+          new LogValidator(specs, mapping, SearchOptions.DEFAULT)
+              .validate("log", () -> mapping.open("pipe", new ByteArrayInputStream(log), 1 << 20));
+
+      assertResult(only(report), seller.equals("bo") ? Verdict.INCONCLUSIVE : Verdict.VIOLATED, 2);
+    }
+  }
+
+  @Test
+  void stray_quotes_may_merge_an_event_with_a_row_that_is_no_step() throws Exception {
+    Mapping ignoring =
+        Mapping.parse(
+            "mapping",
+            ("{'lockstep-mapping':1,'layout':{" + LAYOUT + "},'actions':{'stats':null}}")
+                .replace('\'', '"'));
+    String runs = LAYOUT + ",'runs':{'where':{'op':'boot'}}";
+
+    assertResult(
+        only(report(ignoring, bytes("op,note,who~Open,'5,al~stats,7',bo~Close,,al~"), false)),
+        Verdict.INCONCLUSIVE,
+        2);
+    assertResult(
+        validate(runs, "op,who,note~boot,,~Open,al,'5~boot,,7'~Open,bo,~"),
+        Verdict.INCONCLUSIVE,
+        3);
+    assertThat(validate(LAYOUT, "op,who,note~Open,al,'5~Steal,bo,7'~").warnings())
+        .anyMatch(warning -> warning.startsWith("line 3: looks like a row"));
+  }
+
+  @Test
+  void a_second_answer_is_not_blamed_if_its_id_may_have_been_used_again() throws Exception {
+    Mapping mapping =
+        Mapping.parse(
+            "mapping",
+            """
+            {"lockstep-mapping": 1, "layout": {"name": "op"},
+             "joins": {"ok": {"request": "ask", "key": {"id": "id"}, "fields": {"who": "who", "day": "day"}}},
+             "actions": {"ask": null, "ok": {"action": "Open", "args": {"w": "request.who"}}}}
+            """);
+    String first = "op=ask id=1 who=bo day=1~op=ok id=1 day=1~";
+    String reused = "op=ask id=2 who=bo day=1~op=ask id=2 who=al day=1~";
+
+    assertResult(
+        only(report(mapping, bytes(first + "op=ok id=1 day=1~"), false)), Verdict.VIOLATED, 3);
+    assertResult(
+        only(report(mapping, bytes(first + "op=ok id=1 day=2~"), false)), Verdict.INCONCLUSIVE, 3);
+    assertResult(
+        only(report(mapping, bytes(first + reused + "op=ok id=1 day=1~"), false)),
+        Verdict.INCONCLUSIVE,
+        5);
+  }
+
+  @Test
+  void a_default_has_the_type_of_its_field() throws Exception {
+    String layout = LAYOUT + ",'types':{'left':'integer'},'defaults':{'left':'0'}";
+
+    assertResult(validate(layout, "op=Open who=bo left=12~op=Sell who=bo n=12~"), Verdict.HOLDS, 0);
   }
 
   @Test

@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,8 @@ class ItfReaderTest {
       VARIABLES sold, last
       Init == sold = [s \\in Row \\X {{2, 10}} |-> 0] /\\ last = [tag |-> "None", value |-> <<>>]
       Sell(n) == sold' = [s \\in DOMAIN sold |-> n] /\\ last' = [tag |-> "Some", value |-> {n}]
-      Next == \\E n \\in 1..2 : Sell(n)
+      Reset(f) == sold' = f /\\ last' = {[s \\in DOMAIN f |-> n] : n \\in 1..9}
+      Next == (\\E n \\in 1..2 : Sell(n)) \\/ \\E f \\in [Row \\X {{2, 10}} -> {7}] : Reset(f)
       ====
       """;
   private static final String TRACE =
@@ -123,6 +126,33 @@ class ItfReaderTest {
       Mapping mapping = Mapping.parse("mapping", text.replace('\'', '"'));
       assertThat(report(mapping, renamed).verdict()).contains(Verdict.HOLDS);
       assertThat(report(mapping, renamed.replace("], 2]]", "], 3]]")).verdict())
+          .contains(Verdict.VIOLATED);
+    }
+  }
+
+  @Test
+  void a_function_with_compound_keys_may_be_an_argument_or_in_a_large_set() throws Exception {
+    String function = "{'#map': [[['a', {'#set': [2, 10]}], %d]]}";
+    String set =
+        IntStream.rangeClosed(1, 9).mapToObj(function::formatted).collect(Collectors.joining(","));
+    String trace =
+        "{'states': [{'sold': %1$s}, {'#meta': {'action': 'Reset', 'args': [%2$s]}, 'sold': %2$s, 'last': {'#set': [%3$s]}}]}"
+            .formatted(function.formatted(0), function.formatted(7), set);
+
+    assertThat(report(Mapping.NONE, trace).verdict()).contains(Verdict.HOLDS);
+  }
+
+  @Test
+  void no_step_leads_to_the_first_state_in_a_layout() throws Exception {
+    for (String name : List.of("", "'name':'states.*.#meta.action',")) {
+      Mapping mapping =
+          Mapping.parse(
+              "mapping",
+              ("{'lockstep-mapping':1,'layout':{" + name + "'state':{'sold':'states.*.sold'}}}")
+                  .replace('\'', '"'));
+
+      assertThat(report(mapping, TRACE).verdict()).contains(Verdict.HOLDS);
+      assertThat(report(mapping, TRACE.replace("{'#bigint': '0'}", "1")).verdict())
           .contains(Verdict.VIOLATED);
     }
   }

@@ -5,8 +5,10 @@ import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -16,6 +18,7 @@ import java.util.regex.Pattern;
  */
 final class CsvRecords implements Source<LogRecord> {
 
+  private static final int MAX_NAMES = 1000;
   private static final String SEPARATORS = ",;\t|";
 
   /** What Markdown and the shells of databases draw below a header. */
@@ -24,6 +27,11 @@ final class CsvRecords implements Source<LogRecord> {
   private final PushbackLines lines;
   private final Reading reading;
   private final boolean hasHeader;
+  private final String nameColumn;
+
+  /** The names of the events so far. */
+  private final Set<String> names = new HashSet<>();
+
   private char separator;
   private List<String> columns;
   private boolean isBelowHeader;
@@ -35,6 +43,7 @@ final class CsvRecords implements Source<LogRecord> {
     this.separator = format.separator().orElse('\0');
     this.columns = format.columns();
     this.hasHeader = columns.isEmpty();
+    this.nameColumn = String.join(".", reading.name());
   }
 
   /** Returns the separator with which {@code line} names a column that every event has. */
@@ -113,6 +122,11 @@ final class CsvRecords implements Source<LogRecord> {
       if (!columns.get(column).isEmpty() || !texts.get(column).isEmpty()) {
         fields.add(columns.get(column), cells.get(column));
       }
+    }
+    if (names.size() < MAX_NAMES
+        && fields.values().get(nameColumn) instanceof Json.Untyped name
+        && !name.text().isEmpty()) {
+      names.add(name.text());
     }
     if (!row.line.ended()) {
       reading.unended(
@@ -236,19 +250,28 @@ final class CsvRecords implements Source<LogRecord> {
     /** Two quotes that a program did not escape make one cell of all rows between them. */
     private void checkNoRow() {
       List<String> cells = asPlainRow(line);
-      int name = columns.indexOf(String.join(".", reading.name()));
+      int name = columns.indexOf(nameColumn);
       boolean mayBeRow = name < 0 ? cells.size() == columns.size() : cells.size() >= columns.size();
       // Had the quote been an ordinary character, the first line would be a whole row, too.
       if (mayBeRow && cells.size() > 1 && asPlainRow(first).size() >= columns.size()) {
         reading
             .guesses()
-            .damagedIfEvent(
+            .mergedIfEvent(
                 first.number(),
                 "line "
                     + line.number()
                     + " looks like a row, but is part of a cell whose quote opens here; put a cell"
                     + " that contains a quote in quotes, and write that quote twice",
-                name < 0 ? Optional.empty() : Optional.of(cells.get(name)));
+                name < 0 || names.contains(cells.get(name))
+                    ? Optional.empty()
+                    : Optional.of(cells.get(name)));
+        if (cells.size() == columns.size()) {
+          reading
+              .notes()
+              .add(
+                  "looks like a row, but is part of a cell, whose quote opens on an earlier line",
+                  line.number());
+        }
       }
     }
 

@@ -21,8 +21,9 @@ public final class Guesses {
    *
    * @param event the name of an event that may be hidden there; it is no damage if no event has
    *     this name. Empty if the damage is certain
+   * @param mayChangeOthers whether it is damage even if the mapping leaves that event out
    */
-  public record Damage(int line, String problem, Optional<String> event) {}
+  public record Damage(int line, String problem, Optional<String> event, boolean mayChangeOthers) {}
 
   /**
    * A record without a line end in a format that does not show whether a line is whole.
@@ -50,11 +51,18 @@ public final class Guesses {
   }
 
   void damaged(int line, String problem) {
-    damage.add(new Damage(line, problem, Optional.empty()));
+    damage.add(new Damage(line, problem, Optional.empty(), false));
   }
 
   void damagedIfEvent(int line, String problem, Optional<String> event) {
-    damage.add(new Damage(line, problem, event));
+    damage.add(new Damage(line, problem, event, false));
+  }
+
+  /**
+   * Notes that two records may have been read as one, if {@code second} is the name of any event.
+   */
+  void mergedIfEvent(int line, String problem, Optional<String> second) {
+    damage.add(new Damage(line, problem, second, true));
   }
 
   /** Returns the damage that was found since the last call. */

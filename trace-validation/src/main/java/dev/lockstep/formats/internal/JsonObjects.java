@@ -1,5 +1,6 @@
 package dev.lockstep.formats.internal;
 
+import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ final class JsonObjects {
 
   private final PushbackLines lines;
   private final Reading reading;
+  private boolean endsInsideRecord;
   private Optional<Position> openArray = Optional.empty();
 
   JsonObjects(PushbackLines lines, Reading reading) {
@@ -81,7 +83,11 @@ final class JsonObjects {
       if (!reading.isMixed()
           || (Quoted.openBrackets(whole.text()) > 0
               && reading.shape().mentionsField(whole.text()))) {
-        throw reading.fail(e.position, e.problem());
+        throw endsInsideRecord && e.index >= whole.text().stripTrailing().length()
+            ? TraceException.inconclusive(
+                new Origin(reading.file().name(), line.number()),
+                "the log ends inside the JSON object that begins here, so it was cut off")
+            : reading.fail(e.position, e.problem());
       }
       return inText(whole);
     }
@@ -116,6 +122,7 @@ final class JsonObjects {
     while (open > 0) {
       Optional<Line> next = lines.next();
       if (next.isEmpty()) {
+        endsInsideRecord = true;
         break;
       }
       String more = next.get().text();

@@ -62,6 +62,30 @@ public final class LinePattern {
     return find(pattern, line, from, reading);
   }
 
+  /**
+   * Returns whether {@code line} looks like the beginning of a match from the index {@code start}.
+   * A pattern that skips any text, as {@code .*} does, could go on from every line, and so says
+   * nothing.
+   */
+  boolean beginsMatch(Line line, int start) {
+    return needsMore(line.text(), start) && !needsMore(line.text() + "\0 \0 \0", start);
+  }
+
+  @SuppressWarnings("JdkObsolete") // Only hitEnd tells whether more text could make a match.
+  private boolean needsMore(String text, int start) {
+    try {
+      Matcher matcher =
+          pattern
+              .matcher(new Counted(text))
+              .region(start, text.length())
+              .useAnchoringBounds(false)
+              .useTransparentBounds(true);
+      return !matcher.lookingAt() && matcher.hitEnd();
+    } catch (TooSlow | StackOverflowError e) {
+      return true;
+    }
+  }
+
   /** Says whether {@code line} has a further match, as where a line end was lost. */
   boolean matchesBeside(MatchResult match, Line line, Reading reading) throws TraceException {
     if (match.end() < line.text().length()) {

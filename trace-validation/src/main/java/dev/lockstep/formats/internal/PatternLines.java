@@ -78,6 +78,19 @@ final class PatternLines implements Source<Line> {
   private Line matched(Line line, LinePattern pattern, MatchResult match) throws TraceException {
     Map<String, Json> fields = pattern.fields(line, match).values();
     int length = line.text().length();
+    if (!line.ended()
+        && format.patterns().stream()
+            .takeWhile(earlier -> !earlier.equals(pattern))
+            .anyMatch(
+                earlier ->
+                    earlier.beginsMatch(line, 0) || earlier.beginsMatch(line, match.start()))) {
+      reading
+          .guesses()
+          .doubt(
+              line.number(),
+              "it has no line end, and may be the beginning of a line for an earlier pattern; if it"
+                  + " is complete, add the line end");
+    }
     if (!line.ended() && (isLast || match.end() == length) && !line.text().endsWith("}")) {
       List<String> last = new ArrayList<>(pattern.namesEndingAt(length, match));
       if (!isLast) {

@@ -34,6 +34,7 @@ public final class RecordReader {
   private final Optional<Otlp> otlp;
   private final Deque<LogRecord> ready = new ArrayDeque<>();
   private @Nullable Source<LogRecord> records;
+  private Optional<Position> initialState = Optional.empty();
   private boolean hadRecord;
   private boolean isCutOff;
 
@@ -79,6 +80,13 @@ public final class RecordReader {
     return Optional.of(ready.remove());
   }
 
+  /** Returns whether {@code record}, which was just read, is the first state of an ITF trace. */
+  public boolean isInitialState(LogRecord record) {
+    return initialState.isPresent()
+        && initialState.equals(
+            record.fields().at(List.of(Itf.STATES, Shape.EACH)).map(Json::position));
+  }
+
   /** Reads a record. A last line that is broken and has no end was cut off, and ends the log. */
   private Optional<LogRecord> read(Source<LogRecord> source) throws TraceException {
     try {
@@ -106,6 +114,7 @@ public final class RecordReader {
   private void split(LogRecord batch, Collection<LogRecord> into) throws TraceException {
     if (Itf.isTrace(batch.fields())) {
       Itf.decodeStates(batch.fields(), reading.notes());
+      initialState = batch.fields().at(List.of(Itf.STATES, "0")).map(Json::position);
     }
     boolean isOtlp = otlp.isPresent() && otlp.get().isBatch(batch);
     for (LogRecord record : isOtlp ? otlp.get().records(batch) : List.of(batch)) {

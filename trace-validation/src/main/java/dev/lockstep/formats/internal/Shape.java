@@ -127,6 +127,18 @@ public final class Shape {
         .anyMatch(name -> name.length() > start.length() && name.startsWith(start));
   }
 
+  /** Returns {@code value} as it is read if a record has it at {@code path}. */
+  public Json typed(List<String> path, Json value) {
+    Node node = root;
+    FieldType outer = null;
+    for (String key : path) {
+      FieldType type = node.type == null ? outer : node.type;
+      outer = type == FieldType.JSON ? null : type;
+      node = inner(node, key);
+    }
+    return apply(value, node, outer);
+  }
+
   /** Changes {@code record} so that the paths find what they mean. */
   void apply(Json.Fields record) {
     apply(record, root, null);

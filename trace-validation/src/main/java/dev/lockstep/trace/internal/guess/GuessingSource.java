@@ -2,6 +2,7 @@ package dev.lockstep.trace.internal.guess;
 
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
+import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceSource;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +25,9 @@ public interface GuessingSource {
     return Optional.empty();
   }
 
-  /** Returns whether the log is a regular file, which can be read a second time. */
-  default boolean isRegularFile() {
-    return false;
+  /** Opens the log a second time, without its translation, if that is possible. */
+  default Optional<TraceSource> reopen() throws TraceException {
+    return Optional.empty();
   }
 
   /** Leaves out of a last line without a line end whatever a cut may have changed. */

@@ -246,9 +246,9 @@ public final class Candidates {
     } else if (sketch instanceof Sketch.Fields fields) {
       Map<String, Sketch> known = fields.fields();
       Set<String> there = Set.copyOf(keys);
-      // A log may write an index with zeros in front.
       if (!near
-          && !known.keySet().stream().allMatch(key -> there.contains(key) || key.startsWith("0"))) {
+          && !known.keySet().stream()
+              .allMatch(key -> there.contains(key) || hasOtherSpellings(key))) {
         return LazyEnumerations.of();
       }
       parts = keys.stream().map(key -> known.getOrDefault(key, Sketch.ANY)).toList();
@@ -258,6 +258,11 @@ public final class Candidates {
       return LazyEnumerations.of();
     }
     return LazyEnumerations.product(factors(sets, parts), make);
+  }
+
+  /** A log may write an index with zeros in front, and ITF has its own form of a compound key. */
+  private static boolean hasOtherSpellings(String key) {
+    return !key.isEmpty() && "0{<(".indexOf(key.charAt(0)) >= 0;
   }
 
   private List<ValueEnumeration> factors(List<Value> sets, List<Sketch> parts)
