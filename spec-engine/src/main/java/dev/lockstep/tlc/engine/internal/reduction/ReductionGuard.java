@@ -86,7 +86,7 @@ public final class ReductionGuard {
     if ((!hasView && !hasSymmetry) || counts.distinct() == 0 || TrustedReduction.isTrusted()) {
       return holds;
     }
-    // What the spec prints from now on belongs to no step of the search.
+    // Output of the spec from now on belongs to no step of the search.
     TlcCompatibility.printTo(new PrintBuffer());
     SideEffects effects = new SideEffects(spec);
     Optional<SideEffects.Use> use =
