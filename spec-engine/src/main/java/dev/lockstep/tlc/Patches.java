@@ -33,6 +33,7 @@ final class Patches {
           "BagCounts",
           "BoundTuple",
           "CapturedName",
+          "ConjunctOwner",
           "CopiedFunction",
           "Division",
           "EmptyFunction",

@@ -130,6 +130,35 @@ final class MachineClosureTest extends SmallModels {
   }
 
   @Test
+  void fairness_of_unrecognized_subactions_keeps_a_violation_without_a_loop() throws Exception {
+    String model =
+        """
+        VARIABLE count
+        Add(p) == count' = [count EXCEPT ![p] = @ + 1]
+        Next == \\E p \\in DOMAIN count : Add(p)
+        Spec == count = <<0, 0>> /\\ [][Next]_count /\\ \\A p \\in 1 .. 2 : SF_count(Add(p))
+        Small == count[1] < 3
+        """;
+    Result result = check(model, "SPECIFICATION Spec INVARIANT Small");
+
+    assertThat(result.property()).as(result.reason()).contains("Small");
+    assertThat(result.warnings()).singleElement().asString().contains("SF_count(Add(p))", "tested");
+  }
+
+  @Test
+  void a_fair_action_that_no_step_can_take_is_not_taken_for_a_subaction() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Spec == x = 0 /\\ [][x' = x + 1 + 0 * (1 \\div (9 - x))]_x /\\ WF_x(x > 2 /\\ x' = 0)
+        Small == x < 3
+        """;
+
+    assertThat(check(model, "SPECIFICATION Spec INVARIANT Small").verdict())
+        .isEqualTo(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
   void the_fairness_of_an_instance_needs_no_search() throws Exception {
     module("Inner", "VARIABLE v\nTick == v' = v + 1\nSpec == v = 0 /\\ [][Tick]_v /\\ WF_v(Tick)");
     String model = "VARIABLE x\nINSTANCE Inner WITH v <- x\nSmall == x < 3";

@@ -507,6 +507,29 @@ class TlcFaultsTest extends SmallModels {
   }
 
   @Test
+  @Patch("ConjunctOwner")
+  void properties_that_share_a_definition_keep_their_names() throws Exception {
+    module("Inner", "CONSTANT K\nVARIABLE n\nAvoids == [][n' # K]_n\nSpec == n = 0 /\\ Avoids");
+    String model =
+        """
+        VARIABLE x
+        Inner(k) == INSTANCE Inner WITH n <- x, K <- k
+        Spec == x = 0 /\\ [][x' = 1]_x /\\ WF_x(x' = 1)
+        Reaches(k) == <>(x = k)
+        ReachesOne == Reaches(1)
+        ReachesTwo == Reaches(2)
+        AvoidsTwo == Inner(2)!Spec
+        AvoidsOne == Inner(1)!Spec
+        """;
+    String config = "SPECIFICATION Spec PROPERTIES ";
+
+    assertThat(check(model, config + "ReachesOne ReachesTwo").property()).contains("ReachesTwo");
+    Violation refinement = check(model, config + "AvoidsTwo AvoidsOne").violation().orElseThrow();
+    assertThat(refinement.property()).isEqualTo("AvoidsOne");
+    assertThat(refinement.kind()).isEqualTo(Kind.REFINEMENT);
+  }
+
+  @Test
   @Patch("NamesakeLevel")
   void a_definition_with_the_name_of_an_outer_variable_keeps_its_level() throws Exception {
     module("Inner", "VARIABLE n\ndone == <>(n = 1)\nEnds == \\A i \\in {1} : done");

@@ -71,6 +71,7 @@ final class BehaviourGraph {
   private final Random random = new Random(0);
   private @Nullable Node walker;
   private @Nullable Throwable failure;
+  private boolean blocksFairAction;
   private long generated;
   private long distinct;
   private long outsideOfConstraints;
@@ -173,6 +174,8 @@ final class BehaviourGraph {
         edges.add(new Edge(target.key, step));
       }
     }
+    blocksFairAction |=
+        isEvaluated && !labels.takeEnabledActions(edges.stream().map(Edge::label).toList());
     return edges;
   }
 
@@ -259,6 +262,11 @@ final class BehaviourGraph {
 
   private Node get(long key) {
     return Objects.requireNonNull(nodes.get(key));
+  }
+
+  /** Returns whether a fair action is enabled in a state from which no step takes it. */
+  boolean blocksFairAction() {
+    return blocksFairAction;
   }
 
   boolean isExhausted() {

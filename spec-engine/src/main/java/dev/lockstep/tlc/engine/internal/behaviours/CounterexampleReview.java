@@ -41,6 +41,9 @@ public final class CounterexampleReview {
   /** The most states in which to look for the rest of a behaviour, where they may have no end. */
   private static final int MAX_UNCONSTRAINED_STATES = 100_000;
 
+  /** The number of states in which fair actions are tested to be parts of the next-state relation. */
+  private static final int FAIRNESS_TEST_STATES = 10_000;
+
   private static final int BYTES_PER_STATE = 4_000;
 
   /** The search can neither find a behaviour nor show that there is none. */
@@ -107,7 +110,7 @@ public final class CounterexampleReview {
                     : "violates " + violation.property());
     String reason;
     try {
-      return decide(run, found);
+      return decide(run, conjuncts, found);
     } catch (Undecided e) {
       reason = e.getMessage();
     } catch (OutOfMemoryError e) {
@@ -122,7 +125,7 @@ public final class CounterexampleReview {
                     .formatted(found, reason)));
   }
 
-  private Optional<Result> decide(List<TLCState> run, String found)
+  private Optional<Result> decide(List<TLCState> run, String doubtful, String found)
       throws Undecided, SpecException {
     long limit = Runtime.getRuntime().maxMemory() / BYTES_PER_STATE;
     long shortLimit = Math.min(limit, MAX_UNCONSTRAINED_STATES);
@@ -133,7 +136,7 @@ public final class CounterexampleReview {
       if (!run.isEmpty()) {
         BehaviourGraph extensions = new BehaviourGraph(spec, labels, conjuncts);
         extensions.addCounterexample(run);
-        if (search(extensions, shortLimit).isPresent()) {
+        if (extendsToBehaviour(extensions, shortLimit, doubtful)) {
           return Optional.empty();
         }
       }
@@ -168,10 +171,34 @@ public final class CounterexampleReview {
             : clean(graph, found));
   }
 
+  /**
+   * Returns whether a behaviour begins with the counterexample of a graph. A run with an unbounded
+   * counter has no loop, so no search finds its behaviour. But a scheduler can satisfy all fairness
+   * conditions if the next-state relation can take each fair action wherever that is enabled.
+   */
+  private boolean extendsToBehaviour(BehaviourGraph graph, long limit, String doubtful)
+      throws Undecided {
+    if (MachineClosure.hasOnlyFairness(tool)) {
+      try {
+        return search(graph, Math.min(limit, FAIRNESS_TEST_STATES)).isPresent();
+      } catch (Undecided e) {
+        if (!isCancelled.getAsBoolean() && !graph.blocksFairAction()) {
+          spec.diagnosis()
+              .warn(
+                  ("the verdict assumes that %s is fairness of parts of the next-state relation."
+                          + " This was tested in states after the counterexample, but not proved")
+                      .formatted(doubtful));
+          return true;
+        }
+      }
+    }
+    return search(graph, limit).isPresent();
+  }
+
   /** Returns a behaviour that violates a safety property, or nothing if there is none. */
   private Optional<Behaviour> search(BehaviourGraph graph, long limit) throws Undecided {
     Temporal violates = Temporal.proposition(StepLabels.AFTER_VIOLATION).eventually();
-    for (long round = 1; ; round *= 2) {
+    for (long round = Math.max(1, graph.size()); ; round *= 2) {
       boolean isFull = false;
       for (long i = 0; i < round && !isFull && !graph.isExhausted(); i++) {
         if (isCancelled.getAsBoolean()) {

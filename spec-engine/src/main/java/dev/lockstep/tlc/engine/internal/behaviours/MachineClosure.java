@@ -28,7 +28,10 @@ public final class MachineClosure {
   private final Tool tool;
   private final FormulaComparison comparison;
 
-  private MachineClosure(Tool tool) {
+  private final boolean needsProof;
+
+  private MachineClosure(Tool tool, boolean needsProof) {
+    this.needsProof = needsProof;
     this.tool = tool;
     this.comparison = new FormulaComparison(tool);
   }
@@ -40,9 +43,17 @@ public final class MachineClosure {
 
   /** Returns the temporal conjuncts that may rule out a finite run. */
   static List<Action> otherConjuncts(Tool tool) {
-    MachineClosure closure = new MachineClosure(tool);
+    return new MachineClosure(tool, /* needsProof= */ true).unrecognized();
+  }
+
+  /** Returns whether all temporal conjuncts are weak or strong fairness, of whatever actions. */
+  static boolean hasOnlyFairness(Tool tool) {
+    return new MachineClosure(tool, /* needsProof= */ false).unrecognized().isEmpty();
+  }
+
+  private List<Action> unrecognized() {
     return Arrays.stream(tool.getTemporals())
-        .filter(conjunct -> !closure.isFairness(new Formula(conjunct.pred, conjunct.con)))
+        .filter(conjunct -> !isFairness(new Formula(conjunct.pred, conjunct.con)))
         .toList();
   }
 
@@ -60,8 +71,8 @@ public final class MachineClosure {
     }
     return switch (formula.opcode()) {
       case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf ->
-          isSubstitutionHarmless(formula.context())
-              && new SubactionProof(tool, comparison).proves(formula.operands().getLast());
+          !needsProof || (isSubstitutionHarmless(formula.context())
+              && new SubactionProof(tool, comparison).proves(formula.operands().getLast()));
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
           formula.operands().stream().allMatch(this::isFairness);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->

@@ -2,8 +2,8 @@ package dev.lockstep.tlc.engine.internal.checking;
 
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Violation;
+import dev.lockstep.tlc.engine.internal.scoping.Contexts;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -11,9 +11,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.AssumeNode;
-import tla2sany.semantic.ExprOrOpArgNode;
-import tla2sany.semantic.LabelNode;
-import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
@@ -24,18 +21,14 @@ import tla2sany.semantic.SymbolNode;
 import tla2sany.semantic.ThmOrAssumpDefNode;
 import tlc2.output.EC;
 import tlc2.tool.Action;
-import tlc2.tool.BuiltInOPs;
 import tlc2.tool.TLCState;
-import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
-import tlc2.util.Vect;
 
 /**
  * Which property of the configuration fell. TLC takes each property apart into conjuncts on the
  * first state, on steps and on whole runs, and names the conjunct, or for whole runs nothing at
- * all. Here the way from the property down to its conjuncts is walked once more, to find the way
- * back up.
+ * all. {@link PropertyNames} leads from the conjunct back to its property.
  */
 public final class ViolatedProperties {
 
@@ -43,18 +36,9 @@ public final class ViolatedProperties {
   private record Property(String name, boolean instance) {}
 
   private final Tool tool;
-  private final IdentityHashMap<SemanticNode, Property> owners = new IdentityHashMap<>();
 
   public ViolatedProperties(Tool tool) {
     this.tool = tool;
-    Vect<?> names = tool.getModelConfig().getProperties();
-    for (int i = 0; i < names.size(); i++) {
-      String name = (String) names.elementAt(i);
-      OpDefNode definition = tool.getSpecProcessor().getRootModule().getOpDef(name);
-      if (definition != null) {
-        walk(new Property(name, false), definition.getBody());
-      }
-    }
   }
 
   /**
@@ -266,71 +250,10 @@ public final class ViolatedProperties {
     return owner(conjunct).map(Property::name);
   }
 
-  private Optional<Property> owner(Action conjunct) {
-    return Optional.ofNullable(owners.get(inside(conjunct.pred)));
-  }
-
-  /** Notes {@code property} for all the nodes that TLC may take for a conjunct of it. */
-  private void walk(Property property, SemanticNode node) {
-    if (node instanceof SubstInNode substitution) {
-      walk(new Property(property.name(), true), substitution.getBody());
-      return;
-    }
-    owners.putIfAbsent(node, property);
-    switch (node) {
-      case LetInNode let -> walk(property, let.getBody());
-      case LabelNode label -> walk(property, label.getBody());
-      case OpApplNode application -> walk(property, application);
-      default -> {}
-    }
-  }
-
-  private void walk(Property property, OpApplNode application) {
-    SymbolNode operator = application.getOperator();
-    switch (BuiltInOPs.getOpCode(operator.getName())) {
-      case 0 -> {
-        if (tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition
-            && definition.getBody() != null
-            && !(definition.getInRecursive() && owners.containsKey(definition.getBody()))
-            && (definition.getArity() == 0 || isTemporal(application))) {
-          walk(property, definition.getBody());
-          walkArguments(property, application);
-        }
-      }
-      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land, ToolGlobals.OPCODE_nop ->
-          walkArguments(property, application);
-      case ToolGlobals.OPCODE_bf,
-          ToolGlobals.OPCODE_ite,
-          ToolGlobals.OPCODE_implies,
-          ToolGlobals.OPCODE_case,
-          ToolGlobals.OPCODE_pair -> {
-        if (isTemporal(application)) {
-          walkArguments(property, application);
-        }
-      }
-      case ToolGlobals.OPCODE_box -> owners.putIfAbsent(inside(application.getArgs()[0]), property);
-      default -> {}
-    }
-  }
-
-  private void walkArguments(Property property, OpApplNode application) {
-    for (ExprOrOpArgNode argument : application.getArgs()) {
-      if (argument != null) {
-        walk(property, (SemanticNode) argument);
-      }
-    }
-  }
-
-  private static boolean isTemporal(OpApplNode application) {
-    return application.getLevel() == LevelConstants.TemporalLevel;
-  }
-
-  private static SemanticNode inside(SemanticNode node) {
-    SemanticNode inner = node;
-    while (inner instanceof SubstInNode substitution) {
-      inner = substitution.getBody();
-    }
-    return inner;
+  private static Optional<Property> owner(Action conjunct) {
+    boolean isInInstance =
+        conjunct.pred instanceof SubstInNode || Contexts.hasSubstitution(conjunct.con);
+    return PropertyNames.of(conjunct).map(name -> new Property(name, isInInstance));
   }
 
   private static int first(int end, IntPredicate condition) {

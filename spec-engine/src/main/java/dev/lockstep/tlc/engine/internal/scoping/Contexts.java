@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.util.Context;
@@ -41,6 +42,16 @@ public final class Contexts {
       }
     }
     return null;
+  }
+
+  /** Returns whether an instance has substituted a constant or a variable in a context. */
+  public static boolean hasSubstitution(Context context) {
+    for (Context at = context; at != Context.Empty; at = next(at)) {
+      if (name(at) instanceof OpDeclNode) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -1,0 +1,50 @@
+package dev.lockstep.tlc.engine.patch;
+
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.checking.PropertyNames;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+import tlc2.tool.Action;
+import tlc2.tool.impl.SpecProcessor;
+import tlc2.util.Vect;
+
+/**
+ * Notes the property of each conjunct while TLC takes the properties apart. TLC keeps only the name
+ * of the innermost definition, which several properties can share.
+ *
+ * <p>This patch comes before {@link NestedSpec} in the list, so that its hooks enclose that one's.
+ */
+final class ConjunctOwner {
+
+  /** For each unfinished call of TLC's recursion, the sizes that the lists had at its start. */
+  private static final ThreadLocal<Deque<int[]>> SIZES = ThreadLocal.withInitial(ArrayDeque::new);
+
+  private ConjunctOwner() {}
+
+  @Before("tlc2.tool.impl.SpecProcessor.processConfigProps")
+  static boolean enter(SpecProcessor spec) {
+    SIZES.get().push(conjuncts(spec).stream().mapToInt(Vect::size).toArray());
+    return false;
+  }
+
+  /** The outermost call has the configuration's name, and is the last to return. */
+  @After("tlc2.tool.impl.SpecProcessor.processConfigProps")
+  static void leave(SpecProcessor spec, String name) {
+    int[] sizes = SIZES.get().pop();
+    List<Vect<?>> lists = conjuncts(spec);
+    for (int kind = 0; kind < sizes.length; kind++) {
+      Vect<?> list = lists.get(kind);
+      for (int i = sizes[kind]; i < list.size(); i++) {
+        PropertyNames.put((Action) list.elementAt(i), name);
+      }
+    }
+  }
+
+  private static List<Vect<?>> conjuncts(SpecProcessor spec) {
+    return Stream.of("invVec", "impliedInitVec", "impliedActionVec", "impliedTemporalVec")
+        .<Vect<?>>map(field -> (Vect<?>) TlcInternals.get(SpecProcessor.class, field, spec))
+        .toList();
+  }
+}
