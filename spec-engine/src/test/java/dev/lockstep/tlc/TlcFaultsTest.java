@@ -567,7 +567,13 @@ class TlcFaultsTest extends SmallModels {
         Either(n) == n < 0 \\/ ([]<><<Turn(n)>>_x /\\ Either(n - 1))
         Each(n) == <>(x = n) /\\ \\A m \\in 0 .. n - 1 : Each(m)
         Above(n) == IF x = n THEN n > 0 ELSE Above(n + 1)
-        All == Visits(2) /\\ Cases(2) /\\ Implied(2) /\\ Either(2) /\\ Each(2) /\\ []<>Above(0)
+        RECURSIVE Local(_)
+        Local(S) ==
+          LET n == CHOOSE m \\in S : TRUE
+              rest == Local(S \\ {n})
+          IN IF S = {} THEN TRUE ELSE []<>(x = n) /\\ rest
+        All == /\\ Visits(2) /\\ Cases(2) /\\ Implied(2) /\\ Either(2) /\\ Each(2)
+               /\\ []<>Above(0) /\\ Local(0 .. 2)
         TooMany == Visits(3)
         """;
 

@@ -51,6 +51,22 @@ final class RecursiveFormula {
   }
 
   /**
+   * Lets the parser compute the level of a definition again. It has raised all definitions inside
+   * of a temporal recursion to that level, and would refuse {@code LET e == 1 IN <>(x = e)} there.
+   */
+  @Before("tla2sany.semantic.OpDefNode.levelCheck")
+  static void resetLevel(OpDefNode definition, int pass) {
+    if (definition.levelChecked < pass
+        && definition.level == LevelConstants.TemporalLevel
+        && !definition.getInRecursive()
+        && definition.getBody() != null
+        && (int) TlcInternals.get(OpDefNode.class, "recursiveSection", definition) >= 0) {
+      definition.levelChecked = 0;
+      definition.level = LevelConstants.ConstantLevel;
+    }
+  }
+
+  /**
    * The parser gives all operators of one {@code RECURSIVE} statement the highest of their levels.
    */
   private static int level(Tool tool, Formula call) {

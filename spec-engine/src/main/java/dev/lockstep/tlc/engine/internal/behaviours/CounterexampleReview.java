@@ -41,7 +41,9 @@ public final class CounterexampleReview {
   /** The most states in which to look for the rest of a behaviour, where they may have no end. */
   private static final int MAX_UNCONSTRAINED_STATES = 100_000;
 
-  /** The number of states in which fair actions are tested to be parts of the next-state relation. */
+  /**
+   * The number of states in which fair actions are tested to be parts of the next-state relation.
+   */
   private static final int FAIRNESS_TEST_STATES = 10_000;
 
   private static final int BYTES_PER_STATE = 4_000;

@@ -71,8 +71,9 @@ public final class MachineClosure {
     }
     return switch (formula.opcode()) {
       case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf ->
-          !needsProof || (isSubstitutionHarmless(formula.context())
-              && new SubactionProof(tool, comparison).proves(formula.operands().getLast()));
+          !needsProof
+              || (isSubstitutionHarmless(formula.context())
+                  && new SubactionProof(tool, comparison).proves(formula.operands().getLast()));
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
           formula.operands().stream().allMatch(this::isFairness);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->
