@@ -133,7 +133,11 @@ public final class LogValidator {
                   again -> mapping.apply(again, () -> names[0]),
                   again -> validateAgain(spec, new MergedRuns(again, Order.AUTO, false), current));
           RunReport run =
-              new RunReport(number, header.get(), validation, specs.warnings(header.get(), spec));
+              new RunReport(
+                  number,
+                  header.get(),
+                  specs.withoutOwnAssumptions(spec, validation),
+                  specs.warnings(header.get(), spec));
           more = listener.goesOn(run);
           runs.add(run.withoutPaths());
         } catch (SpecException e) {
@@ -217,7 +221,12 @@ public final class LogValidator {
           List<String> warnings = new ArrayList<>(specs.warnings(header.get(), spec));
           warnings.addAll(runs.warnings());
           RunReport run =
-              new RunReport(number, header.get(), validation, warnings, Optional.of(runs.order()));
+              new RunReport(
+                  number,
+                  header.get(),
+                  specs.withoutOwnAssumptions(spec, validation),
+                  warnings,
+                  Optional.of(runs.order()));
           more = listener.goesOn(run);
           reports.add(run.withoutPaths());
         } catch (SpecException e) {

@@ -9,6 +9,7 @@ import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -130,6 +131,11 @@ final class Omissions {
     if (index != null) {
       set.set(index);
     }
+  }
+
+  /** Returns whether any event omits a variable, even one that no event mentions. */
+  boolean hasOmittedVariables() {
+    return Arrays.stream(values).anyMatch(count -> count.events > 0);
   }
 
   /** Returns the warnings. Variables that no event mentions have a warning of their own. */

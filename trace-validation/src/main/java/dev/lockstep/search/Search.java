@@ -103,12 +103,19 @@ public final class Search {
    * @param outcome what the search found
    * @param doubt if present, the run fails only because of a bound on hidden steps, which it names
    * @param warnings the omissions of a run that is accepted, or the bounds that limit a failure
+   * @param showsAllChanges whether the run did not fail, and its events mention each variable that
+   *     their steps change
    */
-  public record Decision(Outcome outcome, Optional<String> doubt, List<String> warnings) {
+  public record Decision(
+      Outcome outcome, Optional<String> doubt, List<String> warnings, boolean showsAllChanges) {
 
     /** Copies the warnings. */
     public Decision {
       warnings = List.copyOf(warnings);
+    }
+
+    private Decision(Outcome failed, Optional<String> doubt, List<String> warnings) {
+      this(failed, doubt, warnings, /* showsAllChanges= */ false);
     }
   }
 
@@ -130,7 +137,8 @@ public final class Search {
           Optional.empty(),
           outcome.ending() == Outcome.Ending.EXHAUSTED
               ? List.of()
-              : omissions.warnings(schedule.start().logs() > 1));
+              : omissions.warnings(schedule.start().logs() > 1),
+          !attempt.hasHiddenSteps() && !omissions.hasOmittedVariables());
     }
     if (outcome.budget().isPresent() || !attempt.hasHiddenSteps()) {
       return new Decision(outcome, Optional.empty(), List.of());
@@ -380,11 +388,11 @@ public final class Search {
       return !options.hidden().actions().isEmpty() || expander.hasTiedSteps();
     }
 
-    /** Searches the whole run. An error or a lack of budget does not undo an earlier violation. */
+    /** Searches the whole run. An error, a budget or a bound does not hide an earlier violation. */
     Outcome runToEnd(Collection<SpecState> initialStates) throws TraceException, SpecException {
       try {
         Outcome outcome = run(initialStates, Long.MAX_VALUE);
-        if (violated == null || outcome.ending() != Outcome.Ending.EXHAUSTED) {
+        if (violated == null || !mayBeDueToBound(outcome)) {
           return outcome;
         }
       } catch (TraceException | SpecException e) {
@@ -393,6 +401,14 @@ public final class Search {
         }
       }
       return outcome(Outcome.Ending.STOPPED, level, List.of());
+    }
+
+    private boolean mayBeDueToBound(Outcome outcome) {
+      return switch (outcome.ending()) {
+        case EXHAUSTED -> true;
+        case BLOCKED -> givesVerdict && (hasHiddenSteps() || !spec.boundedActions().isEmpty());
+        case ACCEPTED, STOPPED -> false;
+      };
     }
 
     /** Returns the number of the first event after which no behaviour is left that holds. */

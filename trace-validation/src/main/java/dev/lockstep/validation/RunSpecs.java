@@ -15,6 +15,7 @@ import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.evaluation.Requirements;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
@@ -390,6 +391,17 @@ public final class RunSpecs implements AutoCloseable {
       configuration = known;
     }
     return known;
+  }
+
+  /**
+   * Returns a result as it is to be shown. A spec of the catalog assumes things about the future,
+   * such as an end of all faults. The user did not ask to check these, so they get no warning.
+   */
+  public Validation withoutOwnAssumptions(Spec spec, Validation found) {
+    return files.isEmpty()
+        ? found
+        : found.withoutWarnings(
+            Warnings.unchecked(Requirements.of(spec), /* checksInvariants= */ true));
   }
 
   /** Returns how to draw a run, if the catalog says so. */

@@ -245,13 +245,13 @@ final class Stops {
     }
     for (Reason.FalseConjunct guard : step.conjuncts()) {
       String action = guard.instance().name().replaceFirst("^MC", "");
+      ActionCall call = new ActionCall(action, guard.instance().arguments());
       try {
         if (spec.boundedActions().contains(action)
-            && spec.isBeyondBounds(
-                stop.nearest().get(), new ActionCall(action, guard.instance().arguments()))) {
+            && spec.isBeyondBounds(stop.nearest().get(), call)) {
           return Optional.of(
               "a bound of the model decides event %d (line %d): the spec allows %s, but MC%s does not; raise the bound, or validate against the spec without the model"
-                  .formatted(stop.number(), stop.event().line(), step.call(), action));
+                  .formatted(stop.number(), stop.event().line(), call, action));
         }
       } catch (SpecException e) {
         // The action has an error beyond the bound, so it does not explain the event.

@@ -73,6 +73,22 @@ public record Validation(
             elapsed);
   }
 
+  Validation withoutWarnings(List<String> dropped) {
+    List<String> kept = warnings.stream().filter(warning -> !dropped.contains(warning)).toList();
+    return new Validation(
+        verdict,
+        matched,
+        stopped,
+        furthest,
+        exhausted,
+        nodes,
+        stateCount,
+        peakStates,
+        examined,
+        kept,
+        elapsed);
+  }
+
   /** Returns the same without the ways to the states, which keep a long run in memory. */
   public Validation withoutPaths() {
     return new Validation(

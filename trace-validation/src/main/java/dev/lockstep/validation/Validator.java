@@ -130,6 +130,7 @@ public final class Validator {
     private final EventLines lines;
     private final long start = System.nanoTime();
     private boolean strangeStart;
+    private boolean showsAllChanges;
     private List<String> searchWarnings = List.of();
 
     Run(List<CheckedSource> sources, TraceHeader header, Schedule schedule, EventLines lines) {
@@ -169,6 +170,7 @@ public final class Validator {
       Search.Decision decision = search.decide(schedule, starts);
       Outcome outcome = decision.outcome();
       searchWarnings = decision.warnings();
+      showsAllChanges = decision.showsAllChanges();
       // Of several logs, the unread rest of one may have the step that another is waiting for.
       Validation validation =
           unread().isPresent() && (sources.size() > 1 || holds(outcome))
@@ -289,7 +291,11 @@ public final class Validator {
 
     private List<String> warnings(
         Verdict verdict, Outcome outcome, Optional<Validation.Stop> stop) {
-      List<String> warnings = new ArrayList<>(new Warnings(spec, sources).of(verdict, outcome));
+      // The recorder of a catalog protocol leaves out the variables that only its extensions
+      // change.
+      boolean isComplete = header.protocol().isPresent() && showsAllChanges && outcome.peak() == 1;
+      List<String> warnings =
+          new ArrayList<>(new Warnings(spec, sources).of(verdict, outcome, isComplete));
       warnings.addAll(searchWarnings);
       if (verdict != Verdict.VIOLATED) {
         warnings.addAll(Warnings.unchecked(requirements, options.checkInvariants()));

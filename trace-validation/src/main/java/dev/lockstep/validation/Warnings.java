@@ -28,10 +28,15 @@ final class Warnings {
     this.sources = sources;
   }
 
-  List<String> of(Verdict verdict, Outcome outcome) {
+  /**
+   * Returns the warnings about the logs.
+   *
+   * @param isComplete whether the variables that no event observes need no warning
+   */
+  List<String> of(Verdict verdict, Outcome outcome, boolean isComplete) {
     List<String> warnings = new ArrayList<>();
     if (verdict == Verdict.HOLDS) {
-      addUnobserved(warnings, outcome);
+      addUnobserved(warnings, outcome, isComplete);
       addUndetermined(warnings, outcome);
       addBrokenInvariants(warnings, outcome);
       addFields(warnings);
@@ -63,7 +68,7 @@ final class Warnings {
     return warnings;
   }
 
-  private void addUnobserved(List<String> warnings, Outcome outcome) {
+  private void addUnobserved(List<String> warnings, Outcome outcome, boolean isComplete) {
     SortedSet<String> observed = new TreeSet<>();
     sources.forEach(source -> observed.addAll(source.observed()));
     List<String> never =
@@ -73,7 +78,7 @@ final class Warnings {
             .toList();
     // A spec that is written for logs keeps a record of the events, which no program has to show.
     boolean isRecord = spec.imports(Wording.MODULE) && observed.isEmpty() && outcome.peak() == 1;
-    if (!never.isEmpty() && !isRecord) {
+    if (!never.isEmpty() && !isRecord && !isComplete) {
       warnings.add("never observed, so anything goes for: " + String.join(", ", never));
     }
     if (sources.stream().noneMatch(CheckedSource::anyAction)) {

@@ -286,7 +286,16 @@ class RequirementsTest {
   void the_bound_of_a_model_is_not_blamed_on_the_log() throws Exception {
     for (String action : List.of("Add", "MCAdd")) {
       assertThat(run(CHECKING, "Set(20) " + action + "(1)").exhausted().orElseThrow())
-          .contains("MCAdd does not");
+          .contains("allows Add(1), but MCAdd does not");
+    }
+  }
+
+  @Test
+  void an_event_beyond_a_bound_does_not_hide_an_earlier_violation() throws Exception {
+    for (Validation found :
+        List.of(
+            run(CHECKING, "Set(11) Set(20) Add(1)"), run(hidden("Tick", 1), "Set(11) Late(900)"))) {
+      assertThat(found.stopped().orElseThrow().number()).isEqualTo(1);
     }
   }
 

@@ -10,8 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the options that decide a verdict, and that all formats of a result agree. */
 class VerdictFormatsTest {
@@ -45,6 +48,24 @@ class VerdictFormatsTest {
     Files.writeString(
         directory.resolve("Tank.cfg"),
         "CONSTANT Size = 2 INIT Init NEXT Next INVARIANT NotNegative");
+  }
+
+  /** Raft has a variable that never changes, and the spec of SWIM has liveness conjuncts. */
+  @ParameterizedTest
+  @Tag("ci")
+  @ValueSource(strings = {"raft", "swim-group"})
+  void a_simulated_log_holds_with_strict(String protocol) {
+    String out = directory.toString();
+    CommandRun.of("simulate", protocol, "--seed=1", "--runs=1", "--budget-steps=40", "--out", out);
+
+    CommandRun result =
+        CommandRun.of(
+            "validate",
+            protocol,
+            directory.resolve(protocol + "-1-0.ndjson").toString(),
+            "--strict");
+
+    assertThat(result.out()).contains(": holds").doesNotContain("warning");
   }
 
   @Test
