@@ -175,6 +175,22 @@ final class ProveCommandTest {
   }
 
   @Test
+  void large_constants_are_made_small_for_the_model_check() throws IOException {
+    Files.writeString(folder.resolve("My.cfg"), "CONSTANTS Client = {c1} Max = 2000000000");
+
+    CommandRun run =
+        prove(
+            """
+            INSTANCE Naturals
+            CONSTANT Max ASSUME Max \\in Nat
+            THEOREM Spec => [](TypeOK /\\ \\A i \\in 1..Max : free => i > 0)""",
+            "--strict");
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.OK);
+    assertThat(run.out()).contains("(complete)", "Max = 3");
+  }
+
+  @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the solver is a shell script")
   void a_proof_that_the_model_checker_refutes_is_reported_as_a_bug() throws IOException {
     Path solver =

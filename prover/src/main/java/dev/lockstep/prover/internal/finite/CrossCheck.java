@@ -18,11 +18,11 @@ import java.util.function.Consumer;
 final class CrossCheck {
 
   /** The number of generated states times the number of terms that each of them costs. */
-  private static final int WORK = 400_000;
+  private static final int WORK = 200_000;
 
-  private static final int MIN_STATES = 150;
+  private static final int MIN_STATES = 50;
   private static final int MAX_STATES = 5_000;
-  private static final int MAX_RANDOM_STEPS = 300;
+  private static final int RANDOM_STEPS = 400;
 
   /** A check, with the reasons for which claims or actions were left out of it. */
   private record Attempt(Optional<ModelCheck> check, List<String> errors) {
@@ -72,9 +72,14 @@ final class CrossCheck {
           "%s could not be model checked: %s"
               .formatted(
                   unchecked.isEmpty() ? "Some steps" : String.join(", ", unchecked),
-                  attempt.errors().getFirst().strip().replaceAll("\\s+", " ")));
+                  readable(attempt.errors().getFirst())));
     }
     return attempt.check();
+  }
+
+  /** Returns an error on one line, without the name of a generated definition. */
+  private static String readable(String error) {
+    return error.strip().replaceAll("\\s+", " ").replaceFirst("cannot evaluate Small_\\d+: ", "");
   }
 
   private Attempt attempt(ModelConfig config) throws InterruptedException {
@@ -86,7 +91,7 @@ final class CrossCheck {
       }
       Optional<Counterexample> found = runs.breadthFirst(states);
       if (found.isEmpty() && runs.isTruncated()) {
-        found = runs.randomWalks(Math.min(states / 2, MAX_RANDOM_STEPS));
+        found = runs.randomWalks(RANDOM_STEPS);
       }
       List<String> errors =
           runs.errors().stream().map(error -> String.valueOf(error.getMessage())).toList();

@@ -109,15 +109,36 @@ public final class SmallModel {
     return List.copyOf(warnings);
   }
 
-  /** Model checks the theorems with the constants that {@link #witnesses} has found before. */
+  /**
+   * Model checks the theorems with the constants that {@link #witnesses} has found before, or with
+   * smaller ones if those are large.
+   */
   public List<ModelCheck> modelChecks() throws InterruptedException {
     List<ModelCheck> checks = new ArrayList<>();
     for (TheoremGroup group : TheoremGroup.of(proof)) {
+      ModelConfig config = Objects.requireNonNull(witnessed.get(group.premises()));
       new CrossCheck(group, seed, warnings::add)
-          .run(Objects.requireNonNull(witnessed.get(group.premises())), given)
+          .run(smaller(config, group).orElse(config), given)
           .ifPresent(checks::add);
     }
     return checks;
+  }
+
+  /** Replaces large constants, with which each state may cost as much as a whole search. */
+  private Optional<ModelConfig> smaller(ModelConfig config, TheoremGroup group)
+      throws InterruptedException {
+    if (StateLimit.areSmall(config.values().values())) {
+      return Optional.empty();
+    }
+    try {
+      return ask(
+          config.withoutConstants(),
+          group,
+          (other, model) ->
+              model.initialStates().isEmpty() ? Optional.empty() : Optional.of(other));
+    } catch (SpecException beyondTlc) {
+      return Optional.empty();
+    }
   }
 
   /**

@@ -24,6 +24,7 @@ record StateLimit(Set<String> exponential, Set<String> ranged, int maxElements) 
   private static final int MOST_ELEMENTS = 200;
   private static final int MAX_ELEMENTS_WHEN_TIGHT = 40;
   private static final int MOST_IN_EXPONENT = 9;
+  private static final int MAX_SMALL_NUMBER = 100;
 
   static StateLimit of(Proof proof) {
     return new StateLimit(variables(proof, StateLimit::isExponential), Set.of(), MOST_ELEMENTS);
@@ -46,6 +47,11 @@ record StateLimit(Set<String> exponential, Set<String> ranged, int maxElements) 
                         theorem ->
                             Terms.mentions(theorem.formula(), term -> test.test(term, variable))))
         .collect(Collectors.toSet());
+  }
+
+  /** Returns whether ranges and subsets of such constants are small enough for a long search. */
+  static boolean areSmall(Collection<TlaValue> constants) {
+    return fit(constants, MOST_IN_EXPONENT, MAX_SMALL_NUMBER);
   }
 
   boolean admits(SpecState state) {

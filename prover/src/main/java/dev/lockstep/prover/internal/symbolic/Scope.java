@@ -42,7 +42,7 @@ public final class Scope {
   private List<Expr> parameters = List.of();
   private Place place = new Place("", 0, 0);
   private int unspecified;
-  private int namesComparedWithSets;
+  private final List<Value> setsComparedWithNames = new ArrayList<>();
 
   public List<Expr> variables() {
     return List.copyOf(variables);
@@ -179,9 +179,14 @@ public final class Scope {
     return guessedSets.contains(value);
   }
 
-  void noteComparedName(Expr name, Value.Kind other) {
+  void noteComparedName(Expr name) {
     comparedNames.add(name);
-    namesComparedWithSets += other == Value.Kind.SET ? 1 : 0;
+  }
+
+  void noteComparedWithName(Value value) {
+    if (isGuessedSet(value)) {
+      setsComparedWithNames.add(value);
+    }
   }
 
   /** Returns the strings and model values that were taken to differ from values of other kinds. */
@@ -189,8 +194,8 @@ public final class Scope {
     return Set.copyOf(comparedNames);
   }
 
-  /** Returns how often a string or model value was taken to differ from a set. */
-  public int namesComparedWithSets() {
-    return namesComparedWithSets;
+  /** Returns a view of the guessed sets that were taken to differ from a name, once for each time. */
+  public List<Value> setsComparedWithNames() {
+    return Collections.unmodifiableList(setsComparedWithNames);
   }
 }

@@ -120,7 +120,7 @@ public final class Values {
         return scope.unspecified(); // In TLA+, the empty string is the empty sequence.
       }
       if (!scalar.opaque()) {
-        scope.noteComparedName(scalar.term(), other);
+        scope.noteComparedName(scalar.term());
         return FALSE;
       }
       if (Shapes.isConstant(scalar.term())) {
@@ -139,9 +139,13 @@ public final class Values {
 
   private static Expr equalCases(Scope scope, Value a, Value b) {
     if (!areComparable(Kind.of(a), Kind.of(b))) {
-      return Kind.of(a) == Kind.ATOM
-          ? mismatch(scope, a, Kind.of(b))
-          : mismatch(scope, b, Kind.of(a));
+      Value one = Kind.of(a) == Kind.ATOM ? a : b;
+      Value other = Kind.of(a) == Kind.ATOM ? b : a;
+      Expr result = mismatch(scope, one, Kind.of(other));
+      if (result.isFalse()) {
+        scope.noteComparedWithName(other);
+      }
+      return result;
     }
     if (a instanceof Scalar x && b instanceof Scalar y) {
       return eq(x.term(), y.term());

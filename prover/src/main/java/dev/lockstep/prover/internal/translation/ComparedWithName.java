@@ -2,6 +2,8 @@ package dev.lockstep.prover.internal.translation;
 
 import dev.lockstep.prover.internal.symbolic.Value;
 import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.tlc.internal.term.Operator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,9 +15,37 @@ final class ComparedWithName extends RuntimeException {
   private final Value constant;
   private final Optional<Term> isName;
 
-  ComparedWithName(Value constant, Optional<Term> isName) {
+  ComparedWithName(Value constant, Closure comparison) {
     this.constant = constant;
-    this.isName = isName;
+    this.isName = isClosed(comparison) ? affirmative(comparison) : Optional.empty();
+  }
+
+  /** Returns whether a term depends neither on variables nor on names that a quantifier binds. */
+  static boolean isClosed(Closure closure) {
+    List<Term> terms =
+        closure.term() instanceof Term.Operation ? operands(closure) : List.of(closure.term());
+    return terms.stream().allMatch(term -> Terms.isConstant(term) && !Terms.hasFreeNames(term));
+  }
+
+  /** Unfolds only what it must, since a configuration may replace a definition by its name. */
+  private static List<Term> operands(Closure operation) {
+    return operation.operands().stream()
+        .map(one -> (Terms.hasFreeNames(one.term()) ? one.unfold() : one).term())
+        .toList();
+  }
+
+  private static Optional<Term> affirmative(Closure comparison) {
+    if (!(comparison.term() instanceof Term.Operation operation)) {
+      return Optional.empty();
+    }
+    Optional<Operator> operator =
+        switch (operation.operator()) {
+          case EQUAL, NOT_EQUAL -> Optional.of(Operator.EQUAL);
+          case IN, NOT_IN -> Optional.of(Operator.IN);
+          case SUBSETEQ -> Optional.of(Operator.SUBSETEQ);
+          default -> Optional.empty();
+        };
+    return operator.map(one -> new Term.Operation(one, operands(comparison), operation.place()));
   }
 
   Value constant() {

@@ -251,6 +251,12 @@ public final class Constants {
         Shape shape = shapeBy(conjunct, isIt);
         // Only now, after those that it builds on: an undefined one must not hide behind another.
         declarations.add(conjunct);
+        // A guessed set stays one under another name.
+        if (conjunct.is(Operator.EQUAL)
+            && conjunct.operand(1).unfold().term() instanceof Term.Constant other
+            && scope.isGuessedSet(value(other.name()))) {
+          values.putIfAbsent(name, value(other.name()));
+        }
         return shape;
       }
     }

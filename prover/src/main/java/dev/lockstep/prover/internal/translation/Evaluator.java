@@ -115,7 +115,21 @@ public final class Evaluator {
     return value(Closure.of(term));
   }
 
+  /**
+   * Evaluates a term, and reports it if it asks whether a guessed set is a name. Only constant terms
+   * count: a variable may well hold a name in one state and a constant set in another.
+   */
   Value value(Closure closure) {
+    List<Value> compared = scope.setsComparedWithNames();
+    int before = compared.size();
+    Value value = evaluate(closure);
+    if (compared.size() > before && (state.isEmpty() || ComparedWithName.isClosed(closure))) {
+      throw new ComparedWithName(compared.getLast(), closure);
+    }
+    return value;
+  }
+
+  private Value evaluate(Closure closure) {
     return switch (closure.term()) {
       case Term.Numeral numeral -> Value.of(number(numeral.value()));
       case Term.Text text -> Value.of(Expr.atom(text.value()));
@@ -232,14 +246,12 @@ public final class Evaluator {
       case STEP_AND_CHANGE ->
           Value.of(scope.andThen(formula(operands.get(0)), () -> not(unchanged(operands.get(1)))));
       case EQUAL, NOT_EQUAL, LESS, AT_MOST, GREATER, AT_LEAST ->
-          comparison(
+          Operations.apply(
+              scope,
               operator,
-              operands,
               List.of(
                   compared(operands.get(0), operands.get(1)),
                   compared(operands.get(1), operands.get(0))));
-      case IN, NOT_IN ->
-          comparison(operator, operands, operands.stream().map(this::value).toList());
       case CHOOSE_OUTSIDE -> throw unboundedChoice(scope.place());
       case ALWAYS, EVENTUALLY, LEADS_TO, WEAK_FAIRNESS, STRONG_FAIRNESS ->
           throw new Refusal(
@@ -248,38 +260,6 @@ public final class Evaluator {
                   + " Leave liveness and fairness to lockstep check.");
       default -> Operations.apply(scope, operator, operands.stream().map(this::value).toList());
     };
-  }
-
-  /**
-   * Applies a comparison, and reports it if it asks whether a guessed set is a name. Only
-   * comparisons of constants count: a variable may well hold a name in one state and a constant set
-   * in another.
-   */
-  private Value comparison(Operator operator, List<Closure> operands, List<Value> values) {
-    int before = scope.namesComparedWithSets();
-    Value result = Operations.apply(scope, operator, values);
-    if (scope.namesComparedWithSets() == before) {
-      return result;
-    }
-    boolean membership = operator == Operator.IN || operator == Operator.NOT_IN;
-    for (Value value : membership ? values.subList(0, 1) : values) {
-      if (value instanceof SetValue && scope.isGuessedSet(value)) {
-        // A term as it is written keeps the names of definitions, which a configuration may
-        // replace.
-        List<Term> terms =
-            operands.stream()
-                .map(one -> (Terms.hasFreeNames(one.term()) ? one.unfold() : one).term())
-                .toList();
-        boolean closed =
-            terms.stream().allMatch(term -> Terms.isConstant(term) && !Terms.hasFreeNames(term));
-        if (closed || state.isEmpty()) {
-          Term isName =
-              new Term.Operation(membership ? Operator.IN : Operator.EQUAL, terms, scope.place());
-          throw new ComparedWithName(value, closed ? Optional.of(isName) : Optional.empty());
-        }
-      }
-    }
-    return result;
   }
 
   private Expr all(List<Closure> operands, UnaryOperator<Expr> sign) {
