@@ -183,7 +183,8 @@ final class ProveCommandTest {
             """
             INSTANCE Naturals
             CONSTANT Max ASSUME Max \\in Nat
-            THEOREM Spec => [](TypeOK /\\ \\A i \\in 1..Max : free => i > 0)""",
+            THEOREM Spec => [](TypeOK /\\ \\A i \\in 1..Max : free => i > 0)\
+            """,
             "--strict");
 
     assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.OK);

@@ -194,7 +194,9 @@ public final class Scope {
     return Set.copyOf(comparedNames);
   }
 
-  /** Returns a view of the guessed sets that were taken to differ from a name, once for each time. */
+  /**
+   * Returns a view of the guessed sets that were taken to differ from a name, once for each time.
+   */
   public List<Value> setsComparedWithNames() {
     return Collections.unmodifiableList(setsComparedWithNames);
   }

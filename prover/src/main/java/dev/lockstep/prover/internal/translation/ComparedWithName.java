@@ -1,8 +1,8 @@
 package dev.lockstep.prover.internal.translation;
 
 import dev.lockstep.prover.internal.symbolic.Value;
-import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Operator;
+import dev.lockstep.tlc.internal.term.Term;
 import java.util.List;
 import java.util.Optional;
 

@@ -116,8 +116,8 @@ public final class Evaluator {
   }
 
   /**
-   * Evaluates a term, and reports it if it asks whether a guessed set is a name. Only constant terms
-   * count: a variable may well hold a name in one state and a constant set in another.
+   * Evaluates a term, and reports it if it asks whether a guessed set is a name. Only constant
+   * terms count: a variable may well hold a name in one state and a constant set in another.
    */
   Value value(Closure closure) {
     List<Value> compared = scope.setsComparedWithNames();

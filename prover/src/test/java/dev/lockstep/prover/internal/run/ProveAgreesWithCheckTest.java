@@ -1,6 +1,7 @@
 package dev.lockstep.prover.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.prover.internal.finite.Counterexample;
 import dev.lockstep.prover.internal.finite.SmallModel;
@@ -79,6 +80,11 @@ final class ProveAgreesWithCheckTest {
       try {
         Obligations obligations = ProofSource.obligations(proof, config);
         SmallModel model = new SmallModel(proof, obligations, source, Map.of(), solver, seed);
+        if (spec.isContradictory()) {
+          assertThatThrownBy(model::witnesses, "%s", description).isInstanceOf(SpecException.class);
+          assertThat(model.violation()).as(description).isEmpty();
+          return;
+        }
         if (model.contradictedGuesses().isEmpty() && areProved(obligations, solver)) {
           proved.add(spec.invariants().get(i));
         } else {

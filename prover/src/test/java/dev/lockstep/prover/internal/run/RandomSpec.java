@@ -21,12 +21,14 @@ final class RandomSpec {
 
   private final Random random;
   private final String name;
+  private final boolean contradictory;
   private final String module;
   private final String config;
 
   RandomSpec(long seed) {
     random = new Random(new Random(seed).nextLong());
     name = any("Nil", "Nil", "None", "\"all\"");
+    contradictory = Math.floorMod(seed, 10) == 2;
     module = generateModule();
     config = generateConfig();
   }
@@ -37,6 +39,11 @@ final class RandomSpec {
 
   String config() {
     return config;
+  }
+
+  /** Returns whether the assumptions put {@code None} into the set that its definition excludes. */
+  boolean isContradictory() {
+    return contradictory;
   }
 
   List<String> invariants() {
@@ -62,6 +69,7 @@ final class RandomSpec {
             + any(
                 "TRUE",
                 "Mixed = " + name + " \\/ Mixed " + any("\\subseteq", "\\in SUBSET") + " Part"),
+        contradictory ? "ASSUME " + any("None \\in Node", "First \\in Node /\\ First = None") : "",
         "VARIABLES current, seen, count, held",
         // The model checker takes an invariant without a variable for a mistake.
         "InState(formula) == count = count /\\ formula",
@@ -94,7 +102,7 @@ final class RandomSpec {
             any("TRUE", "n \\in Members(Mixed)", "n \\in Part", "n \\notin seen", condition()),
             any("n", "current", "current", "None", "Nil", "count"),
             any("seen", "seen \\cup {n}", "seen \\ {n}", "seen \\cup Members(Mixed)"),
-            any("count", "IF count < Max THEN count + 1 ELSE count", "0"),
+            any("count", "(IF count < Max THEN count + 1 ELSE count)", "0"),
             any("held", "held", "held", "seen", "Nil"));
   }
 
