@@ -67,15 +67,24 @@ final class MachineClosureTest extends SmallModels {
   }
 
   @Test
-  void conjuncts_count_together_and_fairness_of_other_actions_counts_too() throws Exception {
-    for (String conjunct :
-        new String[] {
-          "WF_x(x = 2 /\\ x' = 0)", "<>[](x # 2)", "<>[](x # 1) /\\ SF_x(Next) /\\ <>[](x # 2)"
-        }) {
-      assertThat(trap(conjunct, "INVARIANT NotTwo", Search.PLAIN, Engine.AUTO).verdict())
-          .as(conjunct)
-          .isEqualTo(Verdict.HOLDS);
-    }
+  void a_run_that_only_the_fairness_of_a_forbidden_step_rules_out_is_inconclusive()
+      throws Exception {
+    Result result = trap("WF_x(x = 2 /\\ x' = 0)", "INVARIANT NotTwo", Search.PLAIN, Engine.AUTO);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.reason()).contains("violates NotTwo", "a bound of the model");
+  }
+
+  @Test
+  void a_specification_holds_only_if_its_conjuncts_together_allow_a_behaviour() throws Exception {
+    String avoidsTwo = "<>[](x # 2)";
+    String impossible = "<>[](x # 1) /\\ SF_x(Next) /\\ " + avoidsTwo;
+
+    assertThat(trap(avoidsTwo, "INVARIANT NotTwo", Search.PLAIN, Engine.AUTO).verdict())
+        .isEqualTo(Verdict.HOLDS);
+    Result result = trap(impossible, "INVARIANT NotTwo", Search.PLAIN, Engine.AUTO);
+    assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.reason()).contains("allows no behaviour at all");
   }
 
   @Test

@@ -133,6 +133,7 @@ public final class CounterexampleReview {
     long shortLimit = Math.min(limit, MAX_UNCONSTRAINED_STATES);
     StepLabels labels = new StepLabels(tool);
     Temporal conjuncts = labels.add(tool.getTemporals(), /* isNegated= */ false);
+    boolean requiresActions = labels.hasActions();
     boolean isRuledOut = true;
     try {
       if (!run.isEmpty()) {
@@ -170,7 +171,7 @@ public final class CounterexampleReview {
     return Optional.of(
         looping.isPresent()
             ? livenessViolation(looping.get(), graph.counts())
-            : clean(graph, found));
+            : clean(graph, found, requiresActions));
   }
 
   /**
@@ -266,17 +267,32 @@ public final class CounterexampleReview {
             target -> target.values().equals(spec.settled(run.get(index)).values()));
   }
 
-  private Result clean(BehaviourGraph graph, String found) {
+  /**
+   * Returns the result if no behaviour violates anything. The bounds of a model often forbid a step
+   * that a fairness condition asks for, and so rule out a run that shows a real bug. Such a model
+   * must not hold.
+   */
+  private Result clean(BehaviourGraph graph, String found, boolean requiresActions) {
     String ruledOut = found + ", but no behaviour with the conjunct does";
     if (!isExhaustive) {
       return StepChecker.nothing(graph.counts())
           .inconclusive(ruledOut + "; the simulation ended at that run");
     }
-    spec.diagnosis()
-        .warn(
-            graph.find(Temporal.TRUE).isPresent()
-                ? "the specification is not machine closed: " + ruledOut
-                : "the specification allows no behaviour, so everything holds of it; " + found);
+    if (graph.find(Temporal.TRUE).isEmpty()) {
+      return StepChecker.nothing(graph.counts())
+          .inconclusive(
+              "the specification allows no behaviour at all; "
+                  + found
+                  + ". To see the run, leave the conjunct out");
+    }
+    if (requiresActions) {
+      return StepChecker.nothing(graph.counts())
+          .inconclusive(
+              ruledOut
+                  + ". That may be due to a bound of the model, if the conjunct asks for a step"
+                  + " that the bound forbids. To see the run, leave the conjunct out");
+    }
+    spec.diagnosis().warn("the specification is not machine closed: " + ruledOut);
     TlcCompatibility.names(
             tool.getModelConfig(), "getPostCondition", "getPostConditions", "getPossible")
         .forEach(

@@ -45,6 +45,11 @@ final class StepLabels {
     return 1 + onStates.size() + onSteps.size();
   }
 
+  /** Returns whether a formula that was added so far contains an action. */
+  boolean hasActions() {
+    return !onSteps.isEmpty();
+  }
+
   /**
    * Returns the conjunction of some formulas or its negation, and adds its predicates to all later
    * labels.
