@@ -16,8 +16,6 @@
 
   <properties>
     <module.name>dev.lockstep.conformance</module.name>
-    <!-- One JVM, for a second one would compile the same code again. The long tests use all cores by themselves. -->
-    <tests.jit>${jit.restrained}</tests.jit>
   </properties>
 
   <dependencies>
@@ -46,6 +44,27 @@
   </dependencies>
 
   <profiles>
+    <!--
+      The optimizing compiler pays off once the tests check more than the smallest models. There is one JVM, because a second
+      one would compile the same code again, and the long tests use all cores by themselves.
+    -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <tests.jit>${jit.restrained}</tests.jit>
+      </properties>
+    </profile>
+    <profile>
+      <id>one-protocol</id>
+      <activation>
+        <property>
+          <name>lockstep.protocol</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.jit>${jit.restrained}</tests.jit>
+      </properties>
+    </profile>
     <profile>
       <!-- TLC works for hours here, and needs a fifth less time if the optimizing compiler is not restrained. -->
       <id>long</id>

@@ -136,6 +136,10 @@
                 <goals>
                   <goal>testCompile</goal>
                 </goals>
+                <configuration>
+                  <!-- It would warn that the module has no main classes. -->
+                  <useIncrementalCompilation>false</useIncrementalCompilation>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -148,6 +148,7 @@ class ProcessTest {
 
   @Test
   @Timeout(180)
+  @Tag("ci")
   void a_budget_ends_a_recovery_whose_spec_sorts_a_huge_set() throws Exception {
     Path spec =
         spec(

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ final class ManualTest {
   @TempDir Path folder;
 
   @TestFactory
+  @Tag("ci")
   Stream<DynamicTest> every_command_prints_what_the_manual_says() throws IOException {
     return Manual.pages().stream()
         .filter(page -> page.startsWith(PAGE))

@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +103,7 @@ class SiteTest {
   }
 
   @Test
+  @Tag("ci")
   void every_protocol_of_the_catalog_has_code_beside_its_spec() throws Exception {
     Catalog catalog = Catalogs.ofTheProject();
     Project project = Project.around(catalog, catalog.protocols());
@@ -116,6 +118,7 @@ class SiteTest {
   }
 
   @Test
+  @Tag("ci")
   void an_action_is_shown_with_the_code_that_says_when_it_happens() throws Exception {
     Catalog catalog = Catalogs.ofTheProject();
     JavaCode code = JavaCode.read(Project.around(catalog, catalog.protocols()));
@@ -151,6 +154,7 @@ class SiteTest {
   }
 
   @Test
+  @Tag("ci")
   void a_protocol_shows_its_own_code_and_no_other_also_for_what_it_inherits() throws Exception {
     Catalog catalog = Catalogs.ofTheProject();
     Project project = Project.around(catalog, catalog.protocols());

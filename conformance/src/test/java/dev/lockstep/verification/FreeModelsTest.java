@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.SpecFiles;
-import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
 import dev.lockstep.testing.ProtocolTest.Having;
 import dev.lockstep.tlc.Configuration;
 
 class FreeModelsTest {
 
-  @ProtocolTest(having = Having.SPEC, from = Level.QUICK)
+  @ProtocolTest(having = Having.SPEC)
   void a_protocol_has_a_model_with_all_actions_and_its_invariants(String name) throws Exception {
     Catalog catalog = Catalog.load();
     try (SpecFiles files = catalog.extract(catalog.protocol(name))) {

@@ -81,6 +81,7 @@ final class MisbehavingNodesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("ci")
   void no_orphan_of_a_node_outlives_a_signal_to_lockstep(boolean isForced) throws Exception {
     // The reader of a pipe sees its end exactly when all processes that have it open are gone.
     Path pipe = folder.resolve("pipe");

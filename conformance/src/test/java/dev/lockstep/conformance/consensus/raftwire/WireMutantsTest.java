@@ -68,6 +68,7 @@ class WireMutantsTest {
 
   @ParameterizedTest
   @FieldSource("PROTOCOLS")
+  @Tag("ci")
   void the_right_code_holds_also_if_it_sends_in_another_order_than_it_decides(String protocol)
       throws Exception {
     for (int seed = 0; seed < 8 * RUNS; seed++) {

@@ -41,6 +41,7 @@ class RecorderTest {
   }
 
   @Test
+  @Tag("ci")
   void a_run_with_crashes_and_new_names_holds() throws Exception {
     RandomRun.record(folder, SEED, 300, 5);
 
