@@ -19,11 +19,13 @@ import org.jspecify.annotations.Nullable;
  * it, so no getter of a captured service is called.
  *
  * @param place the path of fields that leads to the value
+ * @param value the value, or the name of an enum constant
  * @param digest a word for the value that is the same in each process
  * @param holder the mutable object that the value was read from, or null if there is none
  * @param isOfElement whether the value is an element of an unordered set or map, or part of one
  */
-record Capture(String place, String digest, @Nullable Object holder, boolean isOfElement) {
+record Capture(
+    String place, Object value, String digest, @Nullable Object holder, boolean isOfElement) {
 
   /** Bounds the time for a step, and the size of its note. */
   private static final int MAX_OBJECTS = 32;
@@ -61,7 +63,8 @@ record Capture(String place, String digest, @Nullable Object holder, boolean isO
         addParts(part, isElement, open);
       } else {
         String digest = Integer.toHexString(text.hashCode());
-        captures.add(new Capture(part.place(), digest, part.holder(), part.isOfElement()));
+        Object value = part.value() instanceof Enum<?> ? text : part.value();
+        captures.add(new Capture(part.place(), value, digest, part.holder(), part.isOfElement()));
       }
     }
     return captures;

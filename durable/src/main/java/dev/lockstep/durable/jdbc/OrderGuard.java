@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>So the result of a step, and the input of a child, get a note of the values that they were
  * {@linkplain Capture done with}. A replay is halted if it comes to a recorded step with another
- * element, or if a loop comes to a value that the journal has at an earlier step. Other differences
- * prove nothing, since an action may capture the time or the name of its host. An action may also
- * depend on an element in a way that no field shows, which is why the lost order is reported, too.
+ * element, or if a loop comes to a value that shows an element and that the journal has at an
+ * earlier step. Other differences prove nothing, since an action may capture the time, a counter or
+ * the next of several hosts. An action may also depend on an element in a way that no field shows,
+ * which is why the lost order is reported, too.
  */
 final class OrderGuard {
 
@@ -40,8 +41,7 @@ final class OrderGuard {
   private final DurableBuilder settings;
   private final String program;
 
-  /** The elements of unordered containers, by class, so that no other object is hashed. */
-  private final Map<Class<?>, Set<Object>> watched = new HashMap<>();
+  private WatchedElements watched = new WatchedElements();
 
   /** The sizes of the unordered containers. */
   private final Set<Integer> sizes = new HashSet<>();
@@ -63,7 +63,7 @@ final class OrderGuard {
 
   /** Forgets what was read, since the program begins again. */
   void clear() {
-    watched.clear();
+    watched = new WatchedElements();
     sizes.clear();
     missed.clear();
   }
@@ -84,9 +84,9 @@ final class OrderGuard {
         continue;
       }
       sizes.add(keys.size());
-      keys.forEach(this::watch);
+      keys.forEach(watched::add);
       if (container instanceof Map<?, ?> map) {
-        map.values().forEach(this::watch);
+        map.values().forEach(watched::addValueOfMap);
       }
       varies |= isVarying;
     }
@@ -114,12 +114,6 @@ final class OrderGuard {
       last = constant.ordinal();
     }
     return container.getClass().getEnclosingClass() == Collections.class;
-  }
-
-  private void watch(@Nullable Object element) {
-    if (element != null) {
-      watched.computeIfAbsent(element.getClass(), type -> new HashSet<>()).add(element);
-    }
   }
 
   /** Warns once in a process. The listener hears of it only when an order has really changed. */
@@ -187,7 +181,9 @@ final class OrderGuard {
     captures.forEach(capture -> recorded.remove(capture.word()));
     for (Capture capture : unexpected) {
       Visit earlier = missed.get(new Missed(site, capture.word()));
-      if (earlier != null && !isShared(capture.holder(), earlier.variables())) {
+      if (earlier != null
+          && !isShared(capture.holder(), earlier.variables())
+          && watched.isShownBy(capture)) {
         return OptionalInt.of(earlier.step());
       }
       if (capture.isOfElement() && replacesElement(capture, captures, recorded)) {
@@ -215,18 +211,10 @@ final class OrderGuard {
             .collect(Collectors.toCollection(HashSet::new));
     // A new version of the program may capture the same values in another order.
     all.forEach(other -> digests.remove(other.digest()));
-    return !digests.isEmpty()
-        && watched.values().stream()
-            .flatMap(Set::stream)
-            .flatMap(element -> captures(List.of(element)).stream())
-            .anyMatch(part -> digests.contains(part.digest()));
+    return digests.stream().anyMatch(watched::hasPart);
   }
 
   private List<Capture> captures(Collection<Object> variables) {
-    return Capture.of(variables, this::isWatched, sizes::contains);
-  }
-
-  private boolean isWatched(Object value) {
-    return watched.getOrDefault(value.getClass(), Set.of()).contains(value);
+    return Capture.of(variables, watched::contains, sizes::contains);
   }
 }

@@ -21,10 +21,12 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -292,6 +294,47 @@ class SetOrderTest {
       durable.resolve("contains", "go on", "yes");
       Fixture.until(() -> durable.status("contains").hasEnded());
       assertThat(sent).hasSize(1);
+    }
+  }
+
+  record Stock(Map<String, Integer> counts, Map<String, List<String>> tags) {
+    Stock {
+      counts = Map.copyOf(counts);
+      tags = Map.copyOf(tags);
+    }
+  }
+
+  private static OrderGuard guardOfStock(DurableBuilder settings) {
+    String text = "{\"counts\":{\"eu\":1,\"us\":2},\"tags\":{\"eu\":[],\"us\":[\"x\"]}}";
+    OrderGuard guard = new OrderGuard(settings, "p");
+    guard.read("it", text, settings.values.read("it", text, Stock.class), Stock.class);
+    return guard;
+  }
+
+  /** Records a loop whose steps capture some values, and replays it with other values. */
+  private static void assertReplays(
+      DurableBuilder settings, IntFunction<Object> first, IntFunction<Object> second) {
+    OrderGuard recording = guardOfStock(settings);
+    OrderGuard replaying = guardOfStock(settings);
+    for (int step : List.of(1, 2, 3, 4)) {
+      String note = recording.note(() -> List.of(first.apply(step)));
+      assertThat(replaying.misplacedStep(step, "loop", () -> List.of(second.apply(step)), note))
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void values_of_the_process_halt_no_program_that_does_not_loop_over_its_maps() {
+    List<Object> cyclic = new ArrayList<>();
+    cyclic.add(List.of(cyclic));
+    try (Fixture fixture = new Fixture(Database.H2)) {
+      DurableBuilder settings = fixture.builder();
+
+      assertReplays(settings, step -> 500 + step, step -> 499 + step);
+      assertReplays(settings, step -> "host-" + (step % 3), step -> "host-" + ((step + 1) % 3));
+      assertReplays(settings, step -> 1, step -> 2);
+      assertReplays(settings, step -> "eu-west".substring(0, 2), step -> "us-east".substring(0, 2));
+      assertReplays(settings, step -> cyclic, step -> cyclic);
     }
   }
 
