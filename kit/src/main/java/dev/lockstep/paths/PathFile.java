@@ -13,13 +13,20 @@ import dev.lockstep.trace.TraceWriter;
 import dev.lockstep.trace.WholeFile;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Paths as logs in trace format v1: a run for each path, its header with the initial state, and for
- * each step the variables that it changed. A file is whole or not there.
+ * each step the variables that it changed. A step also lists an unchanged variable if its absence
+ * would look like an omission: if an earlier step of its action lists it, or if the action may
+ * change it here with the same arguments. A file is whole or not there.
  */
 public final class PathFile {
 
@@ -49,6 +56,7 @@ public final class PathFile {
     for (Path path : covering.paths()) {
       SpecState before = replay.state(path.start());
       writer.header(header.withSeed(seed, ++run).withState(state(model.spec(), before)));
+      Map<String, Set<Place>> listedByAction = new HashMap<>();
       for (int edge : path.edges()) {
         ActionCall call = covering.graph().call(edge);
         SpecState after;
@@ -63,11 +71,31 @@ public final class PathFile {
         } else {
           after = replay.after(edge);
         }
-        writer.event(Scenario.step(call, changed(model.spec(), before, after)));
+        Set<Place> listed = listedByAction.computeIfAbsent(call.name(), name -> new HashSet<>());
+        SortedMap<Place, LoggedValue> values = changed(model.spec(), before, after);
+        listed.addAll(values.keySet());
+        if (replay.mergesStates() || hasAlternative(covering.graph(), edge)) {
+          for (SpecStep step : model.spec().successors(before, Replay.only(call))) {
+            listed.addAll(changed(model.spec(), before, step.target()).keySet());
+          }
+        }
+        for (Place place : listed) {
+          if (!values.containsKey(place)) {
+            values.put(place, LoggedValue.of(after.get(place.variable())));
+          }
+        }
+        writer.event(Scenario.step(call, values));
         before = after;
       }
     }
     writer.flush();
+  }
+
+  /** Returns whether another edge leaves the same state with the same action and arguments. */
+  private static boolean hasAlternative(StateGraph graph, int edge) {
+    int source = graph.source(edge);
+    return IntStream.range(graph.firstEdge(source), graph.endOfEdges(source))
+        .anyMatch(other -> other != edge && graph.callIndex(other) == graph.callIndex(edge));
   }
 
   /** Returns all variables of {@code state}. */

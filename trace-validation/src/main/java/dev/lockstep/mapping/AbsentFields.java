@@ -50,6 +50,12 @@ final class AbsentFields {
     }
   }
 
+  /** Returns the number of events that lack {@code field}, or 0 if no event has it. */
+  long eventsWithout(String field) {
+    Count count = fields.get(field);
+    return count == null ? 0 : events - count.present;
+  }
+
   /** Returns a warning if some events lack a field. */
   List<String> warnings() {
     List<String> lacking =

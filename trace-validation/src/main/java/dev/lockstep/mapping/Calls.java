@@ -48,6 +48,9 @@ final class Calls {
         if (!given.isEmpty()) {
           translator.lackedArguments();
           translator.anyValue("the arguments of " + action + " are missing", fields.origin());
+          given.stream()
+              .flatMap(Optional::stream)
+              .forEach(word -> translator.warnedAbout(word.text(), action));
         }
         return LoggedCall.of(action);
       }
@@ -70,7 +73,11 @@ final class Calls {
     List<LoggedValue> arguments = unknown(parameters);
     boolean any = false;
     for (int index = 0; index < parameters.size(); index++) {
+      long warnings = translator.anyValues();
       Optional<LoggedValue> value = fields.argument(parameters.get(index));
+      if (translator.anyValues() > warnings) {
+        translator.warnedAbout(parameters.get(index), action);
+      }
       if (value.isPresent()) {
         any = true;
         arguments.set(index, translator.values().argument(value.get(), fields.origin()));
@@ -95,6 +102,7 @@ final class Calls {
       if (value.isAny() && filling.lacking().isPresent()) {
         translator.anyValue(
             "\"" + filling.lacking().get() + "\", " + what + ", is missing", fields.origin());
+        translator.warnedAbout(argument.parameter().text(), action);
       } else if (filling.lacking().isPresent()) {
         filling.noteLacking();
       }

@@ -14,10 +14,12 @@ import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
+import dev.lockstep.trace.internal.ReportsOmissions;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +34,7 @@ import java.util.regex.Pattern;
  * write. The first state must be an initial state, and each further one is an event. The file is
  * one run, and is held in memory.
  */
-public final class ItfReader implements TraceSource {
+public final class ItfReader implements TraceSource, ReportsOmissions {
 
   private static final Pattern BEGINNING =
       Pattern.compile("[\\s\\uFEFF]*+\\{\\s*+\"(?:#meta|vars|states|params|loop)\"\\s*+:");
@@ -43,6 +45,7 @@ public final class ItfReader implements TraceSource {
   private static final String ANY_ACTION = "step";
 
   private final LineReader lines;
+  private final Map<String, Long> missing = new HashMap<>();
   private final Notes notes = new Notes();
   private final JsonValues values;
   private final SortedSet<String> unused = new TreeSet<>();
@@ -75,6 +78,11 @@ public final class ItfReader implements TraceSource {
   @Override
   public SortedSet<String> unusedFields() {
     return unused;
+  }
+
+  @Override
+  public long reportedOmissions(String name) {
+    return missing.getOrDefault(name, 0L);
   }
 
   @Override
@@ -173,6 +181,7 @@ public final class ItfReader implements TraceSource {
     }
     for (String variable : variables) {
       if (!isAuxiliary(variable) && !fields.values().containsKey(variable)) {
+        missing.merge(variable, 1L, Long::sum);
         notes.add(
             "the variable " + Nearest.shortened(variable) + " is missing, so any value is accepted",
             line);

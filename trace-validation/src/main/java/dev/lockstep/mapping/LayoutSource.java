@@ -14,6 +14,7 @@ import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceReader;
 import dev.lockstep.trace.TraceSource;
+import dev.lockstep.trace.internal.ReportsOmissions;
 import dev.lockstep.trace.internal.guess.Doubt;
 import dev.lockstep.trace.internal.guess.GuessingSource;
 import java.io.IOException;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  * Reads a log that others write, by a {@link Layout}. A header of trace format v1 may stand before
  * a run; without any, and without lines that the layout says start a run, the file is one run.
  */
-final class LayoutSource implements TraceSource, GuessingSource {
+final class LayoutSource implements TraceSource, GuessingSource, ReportsOmissions {
 
   /**
    * A line that is an event.
@@ -117,6 +118,7 @@ final class LayoutSource implements TraceSource, GuessingSource {
     layout.unusedArguments(translator).stream()
         .filter(loggedArguments::contains)
         .forEach(name -> unused.add(String.valueOf(layout.arguments().get(name))));
+    unused.removeIf(records::isBookkeeping);
     return unused;
   }
 
@@ -138,6 +140,11 @@ final class LayoutSource implements TraceSource, GuessingSource {
   @Override
   public SortedSet<String> missingFields() {
     return translator.missingFields();
+  }
+
+  @Override
+  public long reportedOmissions(String name) {
+    return state.eventsWithout(name) + translator.missingArguments(name);
   }
 
   @Override

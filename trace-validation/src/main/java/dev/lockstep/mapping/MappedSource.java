@@ -10,6 +10,7 @@ import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
+import dev.lockstep.trace.internal.ReportsOmissions;
 import dev.lockstep.trace.internal.guess.Doubt;
 import dev.lockstep.trace.internal.guess.GuessingSource;
 import java.io.IOException;
@@ -26,7 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** A log in the words of the spec: another source with a {@link Mapping} applied. */
-final class MappedSource implements TraceSource, GuessingSource {
+final class MappedSource implements TraceSource, GuessingSource, ReportsOmissions {
 
   private final TraceSource source;
   private final Translator translator;
@@ -64,6 +65,11 @@ final class MappedSource implements TraceSource, GuessingSource {
   @Override
   public SortedSet<String> missingFields() {
     return translator.missingFields();
+  }
+
+  @Override
+  public long reportedOmissions(String name) {
+    return ReportsOmissions.of(source, name) + translator.missingArguments(name);
   }
 
   @Override

@@ -27,6 +27,9 @@ final class StateFields {
   private final Set<FieldPath> besideObject = new HashSet<>();
   private final AbsentFields absent = new AbsentFields();
 
+  /** The same omissions, by the variables of the spec to which the fields are mapped. */
+  private final AbsentFields absentVariables = new AbsentFields();
+
   /** The compared fields that the current line has. */
   private final Set<String> present = new HashSet<>();
 
@@ -71,7 +74,19 @@ final class StateFields {
     }
     if (!layout.preset()) {
       absent.add(line.origin().line(), present);
+      Set<String> variables = new HashSet<>();
+      for (Place place : observed.state().keySet()) {
+        if (place.path().isEmpty() || object.isEmpty()) {
+          variables.add(place.variable());
+        }
+      }
+      absentVariables.add(line.origin().line(), variables);
     }
+  }
+
+  /** Returns the number of events that, according to the warnings, lack a variable's field. */
+  long eventsWithout(String variable) {
+    return absent.warnings().isEmpty() ? 0 : absentVariables.eventsWithout(variable);
   }
 
   private void observeFields(LineFields line, Observed observed) throws TraceException {

@@ -12,13 +12,16 @@ import dev.lockstep.trace.TiedSteps;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.ValuePattern;
+import dev.lockstep.trace.internal.ReportsOmissions;
 import dev.lockstep.trace.internal.guess.Doubt;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +45,8 @@ final class Translator {
   private final Set<FieldPath> found = new HashSet<>();
   private final SortedMap<FieldPath, String> lacking = new TreeMap<>();
   private final SortedSet<String> unmapped = new TreeSet<>();
+  private final Map<String, Long> missingArguments = new HashMap<>();
+  private long anyValues;
   private final Notes notes = new Notes();
   private final SortedMap<String, Join> joins = new TreeMap<>();
   private long missingFieldCount;
@@ -313,6 +318,22 @@ final class Translator {
   void anyValue(String lack, Origin origin) throws TraceException {
     checkMissing(lack, origin);
     notes.add(lack + ", so any value is accepted", origin.line());
+    anyValues++;
+  }
+
+  /** Returns how often {@link #anyValue} has added a warning. */
+  long anyValues() {
+    return anyValues;
+  }
+
+  /** Counts an event for which a warning says that this argument is missing. */
+  void warnedAbout(String parameter, String action) {
+    missingArguments.merge(ReportsOmissions.argument(parameter, action), 1L, Long::sum);
+  }
+
+  /** Returns the number of events for which a warning says that this argument is missing. */
+  long missingArguments(String name) {
+    return missingArguments.getOrDefault(name, 0L);
   }
 
   /** Takes note that nothing in the layout gives the argument for {@code parameter}. */

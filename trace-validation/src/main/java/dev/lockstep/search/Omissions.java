@@ -8,6 +8,7 @@ import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.internal.ReportsOmissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +104,8 @@ final class Omissions {
     for (LoggedCall call : event.steps().calls()) {
       for (String parameter : arguments(call, parameters)) {
         arguments
-            .computeIfAbsent(parameter + " of " + call.action(), ignored -> new Count())
+            .computeIfAbsent(
+                ReportsOmissions.argument(parameter, call.action()), ignored -> new Count())
             .add(event, number);
       }
     }
@@ -138,12 +141,21 @@ final class Omissions {
     return Arrays.stream(values).anyMatch(count -> count.events > 0);
   }
 
-  /** Returns the warnings. Variables that no event mentions have a warning of their own. */
-  List<String> warnings(boolean namesFiles) {
+  /**
+   * Returns the warnings. Variables that no event mentions have a warning of their own, and so do
+   * the omissions that the logs have {@code reported}.
+   */
+  List<String> warnings(boolean namesFiles, ToLongFunction<String> reported) {
     Map<String, Count> omitted = new TreeMap<>();
     everMentioned.stream()
         .filter(index -> values[index].events > 0)
         .forEach(index -> omitted.put(variables.get(index), values[index]));
+    Map<String, Count> omittedArguments = new TreeMap<>(arguments);
+    for (Map<String, Count> counts : List.of(omitted, omittedArguments)) {
+      counts
+          .entrySet()
+          .removeIf(entry -> entry.getValue().events <= reported.applyAsLong(entry.getKey()));
+    }
     List<String> warnings = new ArrayList<>();
     // A log in which no event names its action has a warning of its own.
     if (unnamed.events > 0 && givenByAction.size() > 1) {
@@ -151,9 +163,10 @@ final class Omissions {
           "events omit their action, so any step that fits was accepted: "
               + describe(unnamed, namesFiles));
     }
-    if (!arguments.isEmpty()) {
+    if (!omittedArguments.isEmpty()) {
       warnings.add(
-          "events omit arguments, so any value was accepted: " + list(arguments, namesFiles));
+          "events omit arguments, so any value was accepted: "
+              + list(omittedArguments, namesFiles));
     }
     if (!omitted.isEmpty()) {
       warnings.add(

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -119,13 +120,23 @@ public final class Search {
     }
   }
 
-  /** Searches the whole run. If it fails, tries whether more hidden steps would explain it. */
-  public Decision decide(Schedule schedule, Collection<SpecState> initialStates)
+  /**
+   * Searches the whole run. If it fails, tries whether more hidden steps would explain it.
+   *
+   * @param reported gives the number of events for which the logs' own warnings report that a
+   *     variable or an argument is omitted
+   */
+  public Decision decide(
+      Schedule schedule, Collection<SpecState> initialStates, ToLongFunction<String> reported)
       throws TraceException, SpecException {
-    return decide(schedule, initialStates, new Meter(options));
+    return decide(schedule, initialStates, reported, new Meter(options));
   }
 
-  private Decision decide(Schedule schedule, Collection<SpecState> initialStates, Meter meter)
+  private Decision decide(
+      Schedule schedule,
+      Collection<SpecState> initialStates,
+      ToLongFunction<String> reported,
+      Meter meter)
       throws TraceException, SpecException {
     Attempt attempt = new Attempt(schedule, meter, /* givesVerdict= */ true);
     Omissions omissions = new Omissions(spec);
@@ -137,7 +148,7 @@ public final class Search {
           Optional.empty(),
           outcome.ending() == Outcome.Ending.EXHAUSTED
               ? List.of()
-              : omissions.warnings(schedule.start().logs() > 1),
+              : omissions.warnings(schedule.start().logs() > 1, reported),
           !attempt.hasHiddenSteps() && !omissions.hasOmittedVariables());
     }
     if (outcome.budget().isPresent() || !attempt.hasHiddenSteps()) {
@@ -176,7 +187,7 @@ public final class Search {
       Schedule schedule, Collection<SpecState> initialStates, Meter meter, String doubt)
       throws TraceException {
     try {
-      Decision found = decide(schedule, initialStates, meter);
+      Decision found = decide(schedule, initialStates, name -> 0, meter);
       if (found.doubt().isPresent()) {
         return Optional.of(found);
       }

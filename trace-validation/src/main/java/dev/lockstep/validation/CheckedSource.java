@@ -10,6 +10,7 @@ import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
+import dev.lockstep.trace.internal.ReportsOmissions;
 import dev.lockstep.trace.internal.guess.Doubt;
 import dev.lockstep.trace.internal.guess.GuessingSource;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** A run of a log whose variables are those of the spec; remembers what was logged at all. */
-final class CheckedSource implements TraceSource, GuessingSource {
+final class CheckedSource implements TraceSource, GuessingSource, ReportsOmissions {
 
   private final TraceSource source;
   private final Spec spec;
@@ -148,6 +149,11 @@ final class CheckedSource implements TraceSource, GuessingSource {
   @Override
   public SortedSet<String> missingFields() {
     return source.missingFields();
+  }
+
+  @Override
+  public long reportedOmissions(String name) {
+    return ReportsOmissions.of(source, name);
   }
 
   @Override

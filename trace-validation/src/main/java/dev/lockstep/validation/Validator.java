@@ -167,7 +167,11 @@ public final class Validator {
                 .orElse("this run has no events, so that there is nothing to validate"),
             null);
       }
-      Search.Decision decision = search.decide(schedule, starts);
+      Search.Decision decision =
+          search.decide(
+              schedule,
+              starts,
+              name -> sources.stream().mapToLong(source -> source.reportedOmissions(name)).sum());
       Outcome outcome = decision.outcome();
       searchWarnings = decision.warnings();
       showsAllChanges = decision.showsAllChanges();

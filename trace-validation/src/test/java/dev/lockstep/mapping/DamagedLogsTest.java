@@ -373,7 +373,8 @@ class DamagedLogsTest {
     assertResult(layout, Verdict.HOLDS, 0);
     assertThat(layout.warnings())
         .anyMatch(warning -> warning.contains("compares: left in 2 events (first at line 1)"))
-        .anyMatch(warning -> warning.startsWith("line 3: \"who\", the argument w, is missing"));
+        .anyMatch(warning -> warning.startsWith("line 3: \"who\", the argument w, is missing"))
+        .noneMatch(warning -> warning.contains("there: left") || warning.contains("w of Sell"));
     assertThat(object.warnings())
         .anyMatch(warning -> warning.contains("compares: now.left in 1 event (line 2)"));
     assertThat(own.warnings())

@@ -89,8 +89,7 @@ class ItfReaderTest {
         .containsExactly(
             "line 8: a value is #unserializable, so its variable is not compared",
             "line 8: the variable last is missing, so any value is accepted",
-            "events omit their action, so any step that fits was accepted: 1 event (line 8)",
-            "events omit variables, which were not compared there: last in 1 event (line 8)");
+            "events omit their action, so any step that fits was accepted: 1 event (line 8)");
     assertThat(report(Mapping.NONE, TRACE.replace("\n", "")).verdict()).contains(Verdict.HOLDS);
   }
 
@@ -155,6 +154,18 @@ class ItfReaderTest {
       assertThat(report(mapping, TRACE.replace("{'#bigint': '0'}", "1")).verdict())
           .contains(Verdict.VIOLATED);
     }
+  }
+
+  @Test
+  void a_layout_does_not_warn_about_the_fields_that_describe_the_trace() throws Exception {
+    String layout =
+        "{'lockstep-mapping':1,'layout':{'name':'states.*.#meta.action','state':{'sold':'states.*.sold'}}}";
+    LogReport report = report(Mapping.parse("mapping", layout.replace('\'', '"')), TRACE);
+
+    assertThat(report.runs().getFirst().validation().warnings())
+        .contains(
+            "in the log, but without part in the verdict: loop, states.*.last,"
+                + " states.*.mbt::actionTaken");
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Decodes the Informal Trace Format of Apalache and Quint (Apalache's ADR-015) into plain JSON: an
@@ -27,7 +28,16 @@ public final class Itf {
   private static final String MAP = "#map";
   private static final String UNSERIALIZABLE = "#unserializable";
 
+  private static final Pattern BOOKKEEPING =
+      Pattern.compile(
+          "vars|(states\\.\\*\\.)?#meta(\\..*)?|states\\.\\*\\.mbt::nondetPicks\\.[^.]+\\.tag");
+
   private Itf() {}
+
+  /** Returns whether the field with this path describes the trace, and has no value of the spec. */
+  static boolean isBookkeeping(String path) {
+    return BOOKKEEPING.matcher(path).matches();
+  }
 
   /** Reads all of {@code lines} as one document, and decodes its states. */
   public static Json.Fields read(LineReader lines, Notes notes) throws TraceException {

@@ -87,6 +87,11 @@ public final class RecordReader {
             record.fields().at(List.of(Itf.STATES, Shape.EACH)).map(Json::position));
   }
 
+  /** Returns whether the field with this path only describes an ITF trace that was read. */
+  public boolean isBookkeeping(String path) {
+    return initialState.isPresent() && Itf.isBookkeeping(path);
+  }
+
   /** Reads a record. A last line that is broken and has no end was cut off, and ends the log. */
   private Optional<LogRecord> read(Source<LogRecord> source) throws TraceException {
     try {

@@ -47,6 +47,31 @@ class PathsCommandTest {
   }
 
   @Test
+  void the_file_holds_strictly_if_an_action_changes_a_variable_only_sometimes() throws Exception {
+    String spec = directory.resolve("Lamp.tla").toString();
+    String file = directory.resolve("lamp.ndjson").toString();
+    Files.writeString(
+        Path.of(spec),
+        """
+        ---- MODULE Lamp ----
+        EXTENDS Integers
+        VARIABLES uses, on, broken
+        Init == uses = 0 /\\ on = FALSE /\\ broken = FALSE
+        Press == uses < 2 /\\ uses' = uses + 1 /\\ on' = TRUE /\\ UNCHANGED broken
+        Drop == uses = 2 /\\ uses' = 3 /\\ broken' \\in BOOLEAN /\\ UNCHANGED on
+        Next == Press \\/ Drop
+        ====
+        """);
+    Files.writeString(directory.resolve("Lamp.cfg"), "INIT Init NEXT Next");
+    CommandRun.of("paths", "--spec", spec, "--out", file);
+
+    CommandRun validated = CommandRun.of("validate", "--spec", spec, "--strict", file);
+
+    assertThat(validated.out()).doesNotContain("warning");
+    assertThat(validated.exitCode()).isEqualTo(ExitCode.OK);
+  }
+
+  @Test
   void json_is_one_document_with_the_counts() throws Exception {
     CommandRun run = CommandRun.of("paths", "two-phase-commit", "--format=json");
     JsonNode document = new ObjectMapper().readTree(run.out());
