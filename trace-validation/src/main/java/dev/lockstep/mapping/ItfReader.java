@@ -14,7 +14,7 @@ import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
-import dev.lockstep.trace.internal.ReportsOmissions;
+import dev.lockstep.trace.internal.omission.ReportsOmissions;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
-import dev.lockstep.trace.internal.ReportsOmissions;
+import dev.lockstep.trace.internal.omission.ReportsOmissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -1,4 +1,4 @@
-package dev.lockstep.trace.internal;
+package dev.lockstep.trace.internal.omission;
 
 import dev.lockstep.trace.TraceSource;
 
