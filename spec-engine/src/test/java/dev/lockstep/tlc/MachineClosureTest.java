@@ -76,6 +76,14 @@ final class MachineClosureTest extends SmallModels {
   }
 
   @Test
+  void fairness_does_not_matter_if_a_conjunct_about_states_rules_the_run_out() throws Exception {
+    Result result =
+        trap("WF_x(Next) /\\ <>[](x # 2)", "INVARIANT NotTwo", Search.PLAIN, Engine.AUTO);
+
+    assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
   void a_specification_holds_only_if_its_conjuncts_together_allow_a_behaviour() throws Exception {
     String avoidsTwo = "<>[](x # 2)";
     String impossible = "<>[](x # 1) /\\ SF_x(Next) /\\ " + avoidsTwo;

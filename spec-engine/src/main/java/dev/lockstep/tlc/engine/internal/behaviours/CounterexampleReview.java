@@ -21,6 +21,7 @@ import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -157,12 +158,7 @@ public final class CounterexampleReview {
         isExhaustive
             ? labels.add(tool.getImpliedTemporals(), /* isNegated= */ true)
             : Temporal.FALSE;
-    BehaviourGraph graph = new BehaviourGraph(spec, labels, conjuncts);
-    tool.getInitStates(
-        state -> {
-          graph.addInitial(state);
-          return state;
-        });
+    BehaviourGraph graph = fromInitialStates(labels, conjuncts);
     Optional<Behaviour> violating = search(graph, isRuledOut && isExhaustive ? limit : shortLimit);
     if (violating.isPresent()) {
       return Optional.of(safetyViolation(violating.get(), graph.counts()));
@@ -172,6 +168,38 @@ public final class CounterexampleReview {
         looping.isPresent()
             ? livenessViolation(looping.get(), graph.counts())
             : clean(graph, found, requiresActions));
+  }
+
+  private BehaviourGraph fromInitialStates(StepLabels labels, Temporal conjuncts) {
+    BehaviourGraph graph = new BehaviourGraph(spec, labels, conjuncts);
+    tool.getInitStates(
+        state -> {
+          graph.addInitial(state);
+          return state;
+        });
+    return graph;
+  }
+
+  /** Returns whether the conjuncts that contain no action suffice to rule out all violations. */
+  private boolean isSafeWithoutActions(long limit) {
+    Action[] aboutStates =
+        Arrays.stream(tool.getTemporals()).filter(this::isAboutStates).toArray(Action[]::new);
+    if (aboutStates.length == 0) {
+      return false;
+    }
+    StepLabels labels = new StepLabels(tool);
+    Temporal conjuncts = labels.add(aboutStates, /* isNegated= */ false);
+    try {
+      return search(fromInitialStates(labels, conjuncts), limit).isEmpty();
+    } catch (Undecided e) {
+      return false;
+    }
+  }
+
+  private boolean isAboutStates(Action conjunct) {
+    StepLabels labels = new StepLabels(tool);
+    labels.add(new Action[] {conjunct}, /* isNegated= */ false);
+    return !labels.hasActions();
   }
 
   /**
@@ -285,7 +313,7 @@ public final class CounterexampleReview {
                   + found
                   + ". To see the run, leave the conjunct out");
     }
-    if (requiresActions) {
+    if (requiresActions && !isSafeWithoutActions(graph.size())) {
       return StepChecker.nothing(graph.counts())
           .inconclusive(
               ruledOut
