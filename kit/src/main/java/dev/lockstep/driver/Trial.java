@@ -9,6 +9,7 @@ import dev.lockstep.paths.Explorer;
 import dev.lockstep.paths.Path;
 import dev.lockstep.paths.StateGraph;
 import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.TraceHeader;
@@ -105,15 +106,20 @@ public final class Trial {
     this.options = options;
     this.listener = listener;
     Activity.enter("the states were explored");
-    this.whole =
-        Explorer.explore(
-            model.spec(),
-            options.exploration(),
-            progress ->
-                listener.accept(new Progress("exploring the spec", 0, progress.edges(), 0)));
+    Spec spec = model.spec();
+    Consumer<Explorer.Progress> exploring =
+        progress -> listener.accept(new Progress("exploring the spec", 0, progress.edges(), 0));
+    this.whole = Explorer.explore(spec, options.exploration(), exploring);
     Set<String> unsupported = code.unsupported().keySet();
-    this.graph = unsupported.isEmpty() ? whole : whole.without(unsupported);
+    if (unsupported.isEmpty()) {
+      this.graph = whole;
+    } else if (spec.reduction().view() || !spec.reduction().permutations().isEmpty()) {
+      this.graph = Explorer.exploreWithout(spec, unsupported, options.exploration(), exploring);
+    } else {
+      this.graph = whole.without(unsupported);
+    }
     Set<ActionCall> universe = new LinkedHashSet<>(whole.calls());
+    universe.addAll(graph.calls());
     universe.removeIf(call -> unsupported.contains(call.name()));
     this.ground = new Ground(model, graph, universe, options.freedom());
     this.covered = new Covered(graph);
@@ -528,7 +534,7 @@ public final class Trial {
         graph.states(),
         covered.taken.cardinality(),
         graph.edges(),
-        (long) whole.edges() - graph.edges(),
+        Math.max(0L, (long) whole.edges() - graph.edges()),
         actions(),
         paths,
         steps,

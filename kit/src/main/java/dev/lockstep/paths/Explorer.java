@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +26,7 @@ public final class Explorer {
   private static final int CHUNK = 2048;
 
   private final Spec spec;
+  private final Set<String> leftOut;
   private final Budget budget;
   private final Consumer<Progress> listener;
   private final long start = System.nanoTime();
@@ -46,8 +48,9 @@ public final class Explorer {
   /** A step to a state of the model. */
   private record Edge(ActionCall call, SpecState target, long fingerprint) {}
 
-  private Explorer(Spec spec, Budget budget, Consumer<Progress> listener) {
+  private Explorer(Spec spec, Set<String> leftOut, Budget budget, Consumer<Progress> listener) {
     this.spec = spec;
+    this.leftOut = leftOut;
     this.budget = budget;
     this.listener = listener;
   }
@@ -60,7 +63,21 @@ public final class Explorer {
    */
   public static StateGraph explore(Spec spec, Budget budget, Consumer<Progress> listener)
       throws SpecException {
-    return new Explorer(spec, budget, listener).run();
+    return exploreWithout(spec, Set.of(), budget, listener);
+  }
+
+  /**
+   * Explores {@code spec} without the steps of some actions. Unlike {@link StateGraph#without},
+   * this is also right if a {@code VIEW} or {@code SYMMETRY} merges states: the remaining actions
+   * may reach another state of a group, which has other steps.
+   *
+   * @param listener told from time to time how far the work has come
+   * @throws SpecException if TLC cannot evaluate the spec
+   */
+  public static StateGraph exploreWithout(
+      Spec spec, Set<String> actions, Budget budget, Consumer<Progress> listener)
+      throws SpecException {
+    return new Explorer(spec, Set.copyOf(actions), budget, listener).run();
   }
 
   private StateGraph run() throws SpecException {
@@ -129,7 +146,8 @@ public final class Explorer {
     try {
       List<Edge> edges = new ArrayList<>();
       for (SpecStep step : spec.successors(state)) {
-        if (spec.withinConstraints(state, step.target())) {
+        if (!leftOut.contains(step.action().name())
+            && spec.withinConstraints(state, step.target())) {
           edges.add(new Edge(step.action(), step.target(), step.target().fingerprint()));
         }
       }

@@ -6,6 +6,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +43,15 @@ public final class Replay {
   }
 
   private void rememberInitialStates() throws SpecException {
+    Map<Long, Integer> missing = new HashMap<>();
+    for (int number = 0; number < graph.initialStates(); number++) {
+      missing.put(graph.fingerprint(number), number);
+    }
+    // Of several merged states, the graph has the steps of the first one within the constraints.
     for (SpecState state : spec.initialStates()) {
-      for (int number = 0; number < graph.initialStates(); number++) {
-        if (graph.fingerprint(number) == state.fingerprint()) {
-          known.put(number, state);
-        }
+      if (missing.containsKey(state.fingerprint())
+          && (!mergesStates || spec.withinConstraints(state))) {
+        known.put(missing.remove(state.fingerprint()), state);
       }
     }
   }
@@ -129,7 +134,8 @@ public final class Replay {
       return state;
     }
     for (SpecStep step : spec.successors(from, only(graph.call(edge)))) {
-      if (step.target().fingerprint() == graph.fingerprint(number)) {
+      if (step.target().fingerprint() == graph.fingerprint(number)
+          && (!mergesStates || spec.withinConstraints(from, step.target()))) {
         known.put(number, step.target());
         return step.target();
       }

@@ -61,6 +61,21 @@ class UncheckedTest {
       ====
       """;
 
+  /** The view takes the two sides for one, as a symmetry would. */
+  private static final String SIDES =
+      """
+      ---- MODULE Sides ----
+      EXTENDS Naturals
+      VARIABLES at, side
+      Init == at = 0 /\\ side = 0
+      EitherSide == at = 0 /\\ side \\in 0..1
+      Cross == at = 0 /\\ at' = 1 /\\ side' = 1 - side
+      Go(s) == at < 3 /\\ s = side /\\ at' = at + 1 /\\ UNCHANGED side
+      Next == Cross \\/ \\E s \\in 0..1 : Go(s)
+      Distance == at
+      ====
+      """;
+
   private Path directory = Path.of("");
   private final Map<String, BoundedModel> models = new HashMap<>();
 
@@ -69,6 +84,7 @@ class UncheckedTest {
     directory = folder;
     Files.writeString(folder.resolve("Shelf.tla"), SHELF);
     Files.writeString(folder.resolve("Jump.tla"), JUMP);
+    Files.writeString(folder.resolve("Sides.tla"), SIDES);
   }
 
   @AfterAll
@@ -142,6 +158,34 @@ class UncheckedTest {
     @Override
     public Map<String, ?> observe() {
       return Map.of("landed", landed);
+    }
+  }
+
+  private static final class Sides implements Driver {
+    int at;
+    int side;
+
+    @Override
+    public void init(Setup setup) {
+      at = 0;
+      side = 0;
+    }
+
+    @Override
+    public boolean step(String action, Arguments arguments) {
+      boolean isAllowed = at < 3 && arguments.number(0) == side;
+      at += isAllowed ? 1 : 0;
+      return isAllowed;
+    }
+
+    @Override
+    public Map<String, ?> observe() {
+      return Map.of("at", at, "side", side);
+    }
+
+    @Override
+    public Map<String, String> unsupported() {
+      return Map.of("Cross", "the code stays on its side");
     }
   }
 
@@ -293,6 +337,20 @@ class UncheckedTest {
     Supplier<Driver> onlyStock = () -> new Shelf((last, seen) -> seen.remove("got"));
     assertThat(run("Shelf", "VIEW OnlyStock INVARIANT CountsOne", onlyStock, OPTIONS).finding())
         .isPresent();
+  }
+
+  @Test
+  void merged_states_are_covered_if_an_unsupported_action_reaches_them_first() throws Exception {
+    TrialReport report = run("Sides", "VIEW Distance", Sides::new, OPTIONS);
+    assertHoldsWith(report, "the VIEW merges states.*", "the adapter does not support Cross.*");
+    assertThat(report.edges()).isEqualTo(3);
+  }
+
+  @Test
+  void the_first_of_several_merged_initial_states_stands_for_them() throws Exception {
+    TrialReport report =
+        run("Sides", "VIEW Distance CONSTANT Init <- EitherSide", Sides::new, OPTIONS);
+    assertHoldsWith(report, "the VIEW merges states.*", "the adapter does not support Cross.*");
   }
 
   @Test
