@@ -246,7 +246,7 @@ class ArrowsTest {
     "explanation, syntax evaluation reads",
     "coverage,    syntax scoping evaluation",
     "symmetry,    loading evaluation",
-    "checking,    syntax loading evaluation",
+    "checking,    syntax scoping loading evaluation",
     "compilation, scoping",
     "temporal,    evaluation checking compilation",
     "questions,   loading evaluation checking compilation",

@@ -24,7 +24,7 @@ import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.TrustedReduction;
+import dev.lockstep.tlc.internal.evaluation.TrustedReduction;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.validation.RunSpecs;

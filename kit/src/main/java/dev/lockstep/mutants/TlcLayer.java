@@ -5,7 +5,7 @@ import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.TrustedReduction;
+import dev.lockstep.tlc.internal.evaluation.TrustedReduction;
 import java.util.OptionalInt;
 
 /** The spec's properties, checked by TLC: sees what is wrong with the spec, and no code at all. */

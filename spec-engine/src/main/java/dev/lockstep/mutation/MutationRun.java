@@ -10,7 +10,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.TrustedReduction;
+import dev.lockstep.tlc.internal.evaluation.TrustedReduction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -20,7 +20,7 @@ import dev.lockstep.tlc.engine.internal.evaluation.Reductions;
 import dev.lockstep.tlc.engine.internal.evaluation.SideEffects;
 import dev.lockstep.tlc.engine.internal.reduction.Sampler.Suspect;
 import dev.lockstep.tlc.internal.EngineErrors;
-import dev.lockstep.tlc.internal.TrustedReduction;
+import dev.lockstep.tlc.internal.evaluation.TrustedReduction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

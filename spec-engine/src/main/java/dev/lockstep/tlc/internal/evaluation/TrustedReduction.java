@@ -1,4 +1,4 @@
-package dev.lockstep.tlc.internal;
+package dev.lockstep.tlc.internal.evaluation;
 
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.EngineResult;
