@@ -251,7 +251,7 @@ class ArrowsTest {
     "temporal,    evaluation checking compilation",
     "questions,   loading evaluation checking compilation",
     "behaviours,  syntax scoping loading evaluation checking",
-    "reduction,   loading evaluation checking compilation symmetry behaviours",
+    "reduction,   syntax loading evaluation checking compilation symmetry behaviours",
     "exhaustive,  loading evaluation checking compilation temporal behaviours reduction",
     "simulation,  loading evaluation checking questions behaviours",
     "distributed, loading evaluation checking behaviours reduction"

@@ -264,6 +264,41 @@ final class TemporalPropertiesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void that_read_a_hidden_variable_are_violated_only_by_a_real_loop(Engine engine)
+      throws Exception {
+    String module =
+        """
+        ---- MODULE Hidden ----
+        EXTENDS Integers
+        VARIABLES x, c
+        Init == x = 0 /\\ c = 0
+        Next == x' = 1 - x /\\ c' = (c + 1) % 10
+        Idle == Init /\\ [][Next]_<<x, c>>
+        Fair == Idle /\\ WF_<<x, c>>(Next)
+        View == x
+        Returns == []<>(c = 9)
+        ====
+        """;
+    String config = " VIEW View PROPERTY Returns";
+
+    Result fair =
+        check(
+            TestSpecs.source(directory, "Hidden", module, "SPECIFICATION Fair" + config),
+            engine,
+            1);
+    assertThat(fair.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(fair.reason()).contains("Returns", "leaves out c");
+
+    Result idle =
+        check(
+            TestSpecs.source(directory, "Hidden", module, "SPECIFICATION Idle" + config),
+            engine,
+            1);
+    assertThat(idle.property()).contains("Returns");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
   void fall_by_a_loop_that_closes_only_up_to_the_view(Engine engine) throws Exception {
     Result result = check(ring("Adds Settles VIEW View"), engine, 1);
 

@@ -15,9 +15,11 @@ import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.evaluation.ActionNames;
 import dev.lockstep.tlc.engine.internal.evaluation.Alias;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.reduction.LoopUnderView;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,6 +66,13 @@ final class Counterexamples {
   }
 
   Result violated(Violation violation, List<TLCStateInfo> run, OptionalInt loop, Progress counts) {
+    if (loop.isPresent()) {
+      Optional<String> doubt =
+          LoopUnderView.doubt(spec, violation.property(), states(run), loop.getAsInt());
+      if (doubt.isPresent()) {
+        return StepChecker.nothing(counts).inconclusive(doubt.get());
+      }
+    }
     List<TraceStep> plain = plain(run);
     loop.ifPresent(index -> LivenessUnderReduction.comesBack(spec, index + 1, plain.size()));
     unexplained = result(violation, plain, loop, counts);

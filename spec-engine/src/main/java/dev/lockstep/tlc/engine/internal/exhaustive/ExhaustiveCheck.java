@@ -22,6 +22,7 @@ import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
+import dev.lockstep.tlc.engine.internal.reduction.LoopUnderView;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -218,15 +219,25 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         .filter(
             violation ->
                 violation.kind() == Kind.TEMPORAL_PROPERTY || MachineClosure.isEvident(tool))
-        .map(
-            violation ->
-                checked.hasPrintedError()
-                    ? Counterexamples.result(
-                        violation,
-                        counterexamples.plain(checked.whole(recorder.states())),
-                        OptionalInt.empty(),
-                        progress())
-                    : StepChecker.withoutRun(violation, progress()));
+        .map(violation -> unconfirmed(violation, checked));
+  }
+
+  /** Returns the result for a violation whose counterexample TLC has not completed. */
+  private Result unconfirmed(Violation violation, CancellableChecker checked) {
+    Optional<String> doubt =
+        violation.kind() == Kind.TEMPORAL_PROPERTY
+            ? LoopUnderView.doubt(spec, violation.property(), List.of(), 0)
+            : Optional.empty();
+    if (doubt.isPresent()) {
+      return counts().inconclusive(doubt.get());
+    }
+    return checked.hasPrintedError()
+        ? Counterexamples.result(
+            violation,
+            counterexamples.plain(checked.whole(recorder.states())),
+            OptionalInt.empty(),
+            progress())
+        : StepChecker.withoutRun(violation, progress());
   }
 
   private Optional<Violation> assertion() {

@@ -88,17 +88,23 @@ final class ReductionWarnings {
     }
   }
 
+  /** Returns the variables that a definition reads and the view leaves out, if there is a view. */
+  Set<String> hiddenVariables(String name) {
+    OpDefNode definition = tool.getSpecProcessor().getRootModule().getOpDef(name);
+    Set<String> hidden = new TreeSet<>();
+    if (definition != null && tool.getViewSpec() != null) {
+      Set<String> visible = new TreeSet<>();
+      addVariables((ExprNode) tool.getViewSpec(), visible);
+      addVariablesOutsideOfSubscripts(definition.getBody(), hidden);
+      hidden.removeAll(visible);
+    }
+    return hidden;
+  }
+
   private void addWarnings(String kind, Vect<?> names, List<String> warnings) {
-    Set<String> visible = new TreeSet<>();
-    addVariables((ExprNode) tool.getViewSpec(), visible);
     for (int i = 0; i < names.size(); i++) {
       String name = (String) names.elementAt(i);
-      OpDefNode definition = tool.getSpecProcessor().getRootModule().getOpDef(name);
-      Set<String> hidden = new TreeSet<>();
-      if (definition != null) {
-        addVariablesOutsideOfSubscripts(definition.getBody(), hidden);
-      }
-      hidden.removeAll(visible);
+      Set<String> hidden = hiddenVariables(name);
       if (!hidden.isEmpty()) {
         warnings.add(
             "the VIEW leaves out %s: %s %s was only checked in one of the states that look alike"

@@ -1,0 +1,73 @@
+package dev.lockstep.tlc.engine.internal.reduction;
+
+import dev.lockstep.tlc.engine.internal.checking.Lasso;
+import dev.lockstep.tlc.engine.internal.evaluation.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.syntax.Formula;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tlc2.tool.Action;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+
+/**
+ * Tests the loop of a counterexample under a VIEW. Such a loop may close only up to the view, and
+ * then it says nothing about a property that reads a variable which the view leaves out.
+ */
+public final class LoopUnderView {
+
+  private LoopUnderView() {}
+
+  /**
+   * Returns why the run may not violate the property, or nothing if the counterexample stands.
+   *
+   * @param run empty if it is not known
+   * @param loop the index of the state that follows the last one
+   */
+  public static Optional<String> doubt(
+      LoadedSpec spec, String property, List<TLCState> run, int loop) {
+    Set<String> hidden = new ReductionWarnings(spec).hiddenVariables(property);
+    if (hidden.isEmpty() || (!run.isEmpty() && isCounterexampleWithoutView(spec, run, loop))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("a run seems to violate %s, but its loop may close only up to the VIEW, which leaves out"
+                + " %s. Check the model without the VIEW")
+            .formatted(property, String.join(", ", hidden)));
+  }
+
+  private static boolean isCounterexampleWithoutView(
+      LoadedSpec spec, List<TLCState> run, int loop) {
+    FastTool tool = spec.tool();
+    Lasso lasso = new Lasso(tool, run, loop, run.get(loop));
+    return isStep(spec, run.getLast(), run.get(loop))
+        && holds(tool, lasso, tool.getTemporals())
+        && !holds(tool, lasso, tool.getImpliedTemporals());
+  }
+
+  private static boolean holds(FastTool tool, Lasso lasso, Action[] conjuncts) {
+    return Arrays.stream(conjuncts)
+        .allMatch(each -> lasso.holds(new Formula(each.pred, each.con).normalForm(tool)));
+  }
+
+  private static boolean isStep(LoadedSpec spec, TLCState from, TLCState to) {
+    if (isSame(spec, from, to)) {
+      return true;
+    }
+    for (Action action : spec.tool().getActions()) {
+      StateVec successors = spec.tool().getNextStates(action, from);
+      for (int i = 0; i < successors.size(); i++) {
+        if (isSame(spec, successors.elementAt(i), to)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean isSame(LoadedSpec spec, TLCState first, TLCState second) {
+    return spec.settled(first).values().equals(spec.settled(second).values());
+  }
+}
