@@ -141,11 +141,18 @@ public record Breakable(
    * the right one replaces belongs to the model: a bound, or a fault that is left out.
    */
   private static boolean isSameModel(Configuration right, Configuration wrong) {
-    return right.constants().equals(wrong.constants())
+    return withoutFairness(right.constants()).equals(withoutFairness(wrong.constants()))
         && right.otherConstants().equals(wrong.otherConstants())
         && wrong.replacements().entrySet().containsAll(right.replacements().entrySet())
         && !wrong.replacements().equals(right.replacements())
         && bounds(right).equals(bounds(wrong));
+  }
+
+  /** A twin for a safety property may turn fairness off, which changes no state and no step. */
+  private static <V> Map<String, V> withoutFairness(Map<String, V> constants) {
+    Map<String, V> others = new TreeMap<>(constants);
+    others.remove("Fairness");
+    return others;
   }
 
   /** What says which states there are. With symmetry or without, they are the same. */

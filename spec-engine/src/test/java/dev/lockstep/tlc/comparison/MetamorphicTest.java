@@ -1,6 +1,9 @@
 package dev.lockstep.tlc.comparison;
 
 import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.comparison.InstanceSpec.Form;
@@ -46,8 +49,12 @@ class MetamorphicTest {
       SpecSource source = spec.write(form, folder);
       for (Engine engine : List.of(Engine.LOCKSTEP, Engine.TLC)) {
         Outcome found = Outcome.check(source, engine, 1).outcome();
-        expected = expected == null ? found.verdict() : expected;
-        if (!found.verdict().equals(expected)
+        String verdict =
+            found.verdict().equals(Verdict.INCONCLUSIVE.name()) && isRuledOut(source, engine)
+                ? Verdict.HOLDS.name()
+                : found.verdict();
+        expected = expected == null ? verdict : expected;
+        if (!verdict.equals(expected)
             || List.of(Outcome.ERROR, Verdict.INCONCLUSIVE.name()).contains(expected)
             || found.property().contains("Agree")) {
           findings.difference(
@@ -58,5 +65,18 @@ class MetamorphicTest {
         findings.agreement(expected);
       }
     }
+  }
+
+  /**
+   * Returns whether the check has shown that no behaviour violates the invariant, and withholds
+   * <i>holds</i> only because fairness is the cause. The inlined form must hold in that case.
+   */
+  private static boolean isRuledOut(SpecSource source, Engine engine) throws Exception {
+    String reason =
+        ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine)
+            .result()
+            .reason();
+    return reason.contains("allows no behaviour at all")
+        || reason.contains("but no behaviour with the conjunct does");
   }
 }

@@ -18,26 +18,29 @@ import tlc2.util.Vect;
  */
 final class ConjunctOwner {
 
-  /** For each unfinished call of TLC's recursion, the sizes that the lists had at its start. */
-  private static final ThreadLocal<Deque<int[]>> SIZES = ThreadLocal.withInitial(ArrayDeque::new);
+  /** The start of a call: its argument, which TLC may overwrite, and the sizes of the lists. */
+  private record Call(String name, List<Integer> sizes) {}
+
+  /** The unfinished calls of TLC's recursion. */
+  private static final ThreadLocal<Deque<Call>> CALLS = ThreadLocal.withInitial(ArrayDeque::new);
 
   private ConjunctOwner() {}
 
   @Before("tlc2.tool.impl.SpecProcessor.processConfigProps")
-  static boolean enter(SpecProcessor spec) {
-    SIZES.get().push(conjuncts(spec).stream().mapToInt(Vect::size).toArray());
+  static boolean enter(SpecProcessor spec, String name) {
+    CALLS.get().push(new Call(name, conjuncts(spec).stream().map(Vect::size).toList()));
     return false;
   }
 
   /** The outermost call has the configuration's name, and is the last to return. */
   @After("tlc2.tool.impl.SpecProcessor.processConfigProps")
-  static void leave(SpecProcessor spec, String name) {
-    int[] sizes = SIZES.get().pop();
+  static void leave(SpecProcessor spec) {
+    Call call = CALLS.get().pop();
     List<Vect<?>> lists = conjuncts(spec);
-    for (int kind = 0; kind < sizes.length; kind++) {
+    for (int kind = 0; kind < lists.size(); kind++) {
       Vect<?> list = lists.get(kind);
-      for (int i = sizes[kind]; i < list.size(); i++) {
-        PropertyNames.put((Action) list.elementAt(i), name);
+      for (int i = call.sizes().get(kind); i < list.size(); i++) {
+        PropertyNames.put((Action) list.elementAt(i), call.name());
       }
     }
   }
