@@ -138,6 +138,7 @@ class SiteTest {
   }
 
   @Test
+  @Tag("ci")
   void an_action_that_is_defined_anew_has_the_code_of_the_extended_protocol() throws Exception {
     Catalog catalog = Catalogs.ofTheProject();
     Project project = Project.around(catalog, catalog.protocols());
@@ -175,6 +176,7 @@ class SiteTest {
   }
 
   @Test
+  @Tag("ci")
   void the_parts_of_an_action_are_shown_and_what_else_it_uses_is_linked() throws Exception {
     Catalog catalog = Catalogs.ofTheProject();
     Project project = Project.around(catalog, catalog.protocols());
@@ -194,6 +196,7 @@ class SiteTest {
   }
 
   @Test
+  @Tag("ci")
   void each_run_of_the_catalog_has_a_page_of_its_own() throws Exception {
     Catalog catalog = Catalogs.ofTheProject();
     List<String> pages = new ArrayList<>();

@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -55,7 +56,7 @@ class ComparisonTest {
     files.close();
   }
 
-  @ProtocolTest(from = Level.QUICK)
+  @ProtocolTest
   void the_code_has_exactly_the_states_and_edges_of_the_spec(String name) throws Exception {
     Protocol protocol = Catalog.load().protocol(name);
     List<Model> models = Level.current().models(protocol).stream().filter(Model::conform).toList();
@@ -86,6 +87,7 @@ class ComparisonTest {
   }
 
   @Test
+  @Tag("ci")
   void several_threads_find_what_one_finds() throws Exception {
     for (Cluster<Message> cluster : List.of(small.cluster(), mutant("restart-without-log"))) {
       ComparisonReport one = compare(cluster, Budget.UNLIMITED, 1);

@@ -52,6 +52,7 @@ class ResumedComparisonTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1", "2, 1", "100, 2", "1000, 1", "3000, 3", "5223, 2"})
+  @Tag("ci")
   void a_resumed_comparison_reports_what_an_uninterrupted_one_does(long states, int threads)
       throws Exception {
     Path file = folder.resolve("to-go-on-" + states);

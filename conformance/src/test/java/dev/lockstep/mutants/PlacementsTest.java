@@ -123,6 +123,7 @@ class PlacementsTest {
   }
 
   @Test
+  @Tag("ci")
   void a_mutant_that_changes_nothing_is_an_error_and_no_survivor() throws Exception {
     Protocol protocol = Catalog.load().protocol("two-phase-commit");
     Mutants<Message> misspelt =

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("ci")
   void the_logs_of_a_seed_are_the_same_bytes_however_many_workers_write_them() throws Exception {
     for (Subject<?> subject : List.of(TWO_PHASE_COMMIT, LamportClockSubject.of(3, 12))) {
       Path one = Files.createDirectories(folder.resolve(subject.spec() + "-1"));

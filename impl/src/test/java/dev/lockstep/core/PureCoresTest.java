@@ -36,6 +36,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -126,6 +127,7 @@ class PureCoresTest {
 
   @ParameterizedTest
   @FieldSource("RULES")
+  @Tag("ci")
   void every_core_obeys(ArchRule rule) {
     rule.check(CORES);
   }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -118,6 +119,7 @@ class MutationRunTest {
   }
 
   @Test
+  @Tag("ci")
   void every_property_can_be_asked_by_itself() throws Exception {
     List<MutationModel> models = List.of(model("small", "INVARIANTS Bounded Remembered Trivial"));
     MutationPlan plan =

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -73,6 +74,7 @@ class SpecMutationsTest {
   }
 
   @Test
+  @Tag("ci")
   void every_mutant_is_a_spec() throws Exception {
     SpecSource source = quorum();
     for (SpecMutant mutant : mutants(source)) {

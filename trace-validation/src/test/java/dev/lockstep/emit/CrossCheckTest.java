@@ -182,6 +182,7 @@ class CrossCheckTest {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("ci")
   void the_command_of_the_readme_finds_the_behaviour(@TempDir Path directory) throws Exception {
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol("two-phase-commit");

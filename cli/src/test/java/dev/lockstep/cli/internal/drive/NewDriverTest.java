@@ -146,6 +146,7 @@ class NewDriverTest {
 
   @ParameterizedTest
   @MethodSource("languages")
+  @Tag("ci")
   void a_new_driver_runs_at_once_and_says_what_is_left_to_write(Language language)
       throws Exception {
     assertThat(write(language.toString()).exitCode()).isEqualTo(ExitCode.OK);

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class LatitudeLogsTest {
 
   @ParameterizedTest
   @MethodSource("logs")
+  @Tag("ci")
   void a_log_holds_until_it_goes_beyond_the_latitude(EndsWrong log) throws Exception {
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol(log.header().get("protocol").asText());

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class ProblemLogsTest {
 
   @ParameterizedTest
   @MethodSource("problems")
+  @Tag("ci")
   void each_problem_takes_a_right_log_and_rejects_a_wrong_one(String problem) throws Exception {
     try (RunSpecs specs = RunSpecs.ofProblem(Catalog.load(), problem, new TreeMap<>())) {
       EndsWrong.of("problems/" + problem).check(specs, folder);

@@ -46,6 +46,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,6 +76,7 @@ final class StepsAgreeWithTlcTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("protocols")
+  @Tag("ci")
   void steps_invariants_and_shapes_are_those_of_tlc(String protocol, @TempDir Path directory)
       throws Exception {
     try (SpecFiles files = CATALOG.extract(CATALOG.protocol(protocol))) {

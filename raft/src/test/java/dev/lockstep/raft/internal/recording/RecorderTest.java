@@ -100,6 +100,7 @@ class RecorderTest {
   }
 
   @Test
+  @Tag("ci")
   void a_step_is_in_the_log_exactly_if_it_reached_the_disk() throws Exception {
     try (RecordedNode node = leader()) {
       node.give(new Input.Request(1));
