@@ -1,0 +1,22 @@
+package dev.lockstep.tlc.internal.settings;
+
+import dev.lockstep.tlc.ModelChecker;
+
+/**
+ * Receives the events of a running check. Any thread of the check may call these methods, so
+ * implementations must be thread-safe.
+ */
+public interface CheckListener {
+
+  /** The listener that ignores all events. */
+  CheckListener NONE = new CheckListener() {};
+
+  /** Called for each evaluation of {@code Print} or {@code PrintT}, with the text of the value. */
+  default void printed(String text) {}
+
+  /** Called once, when all initial states have been computed. */
+  default void initialStatesComputed(long generated, long distinct) {}
+
+  /** Called for each violation after which the search continues. */
+  default void violated(ModelChecker.Result violation) {}
+}

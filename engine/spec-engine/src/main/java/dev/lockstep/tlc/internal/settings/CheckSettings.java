@@ -1,0 +1,89 @@
+package dev.lockstep.tlc.internal.settings;
+
+import dev.lockstep.tlc.internal.TimeLimit;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * The settings of a check that are not part of the Java API. Most of them correspond to options of
+ * TLC's command line. They reach the checker through the calling thread (see {@link #during}), so
+ * that the released signatures need not mention them. Instances are immutable and thread-safe.
+ *
+ * @param flags the switches that are turned on
+ * @param seed the seed of the spec's random operators, if the user has chosen one
+ * @param postconditions further postconditions, each written as {@code Module!Operator}
+ * @param dump where to write the state graph, if at all
+ * @param listener receives the events of the check while it runs
+ */
+public record CheckSettings(
+    Set<Flag> flags,
+    OptionalLong seed,
+    List<String> postconditions,
+    Optional<GraphDump> dump,
+    CheckListener listener) {
+
+  /** The settings of a check that was started through the Java API. */
+  public static final CheckSettings DEFAULT =
+      new CheckSettings(
+          Set.of(), OptionalLong.empty(), List.of(), Optional.empty(), CheckListener.NONE);
+
+  private static final InheritableThreadLocal<CheckSettings> CURRENT =
+      new InheritableThreadLocal<>();
+
+  /** A switch that changes how a model is checked. */
+  public enum Flag {
+    /** Explore the most recently found state first, like TLC's queue {@code StateDeque}. */
+    DEPTH_FIRST,
+    /** Report each violation of a safety property to the listener, and go on searching. */
+    CONTINUE,
+    /** Check temporal properties only after the search, like TLC's {@code -lncheck final}. */
+    LIVENESS_AT_END,
+    /** Apply {@code SYMMETRY} even if there are temporal properties, as TLC does. */
+    SYMMETRY_WITH_LIVENESS,
+    /** Allow the operators of {@code IOUtils} that start programs. */
+    RUN_PROGRAMS,
+    /** In a simulation, choose at random inside the next-state relation ({@code -generate}). */
+    GENERATE
+  }
+
+  /**
+   * A request to write all reachable states to a file.
+   *
+   * @param file the file to write
+   * @param format the words of TLC's {@code -dump}, such as {@code dot} and {@code actionlabels}.
+   *     If there are none, the file lists the states in TLA+
+   */
+  public record GraphDump(Path file, Set<String> format) {}
+
+  /** Copies the collections. */
+  public CheckSettings {
+    flags = Set.copyOf(flags);
+    postconditions = List.copyOf(postconditions);
+  }
+
+  /** Returns the settings of the check that this thread works for. */
+  public static CheckSettings current() {
+    CheckSettings settings = CURRENT.get();
+    return settings == null ? DEFAULT : settings;
+  }
+
+  /** Returns whether a switch is turned on. */
+  public boolean has(Flag flag) {
+    return flags.contains(flag);
+  }
+
+  /** Runs {@code work} with these settings. They also apply in the threads that it starts. */
+  public <T, A extends Exception, B extends Exception> T during(TimeLimit.Work<T, A, B> work)
+      throws A, B {
+    CheckSettings outer = current();
+    CURRENT.set(this);
+    try {
+      return work.run();
+    } finally {
+      CURRENT.set(outer);
+    }
+  }
+}
