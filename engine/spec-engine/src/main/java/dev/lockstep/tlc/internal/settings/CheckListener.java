@@ -19,4 +19,16 @@ public interface CheckListener {
 
   /** Called for each violation after which the search continues. */
   default void violated(ModelChecker.Result violation) {}
+
+  /**
+   * Called when a search for a violation of the temporal properties begins.
+   *
+   * @param isComplete whether all states have been explored. TLC calls the state space "complete"
+   *     in that case, and "current" otherwise
+   * @param distinct the number of distinct states found so far
+   */
+  default void temporalCheckStarted(boolean isComplete, long distinct) {}
+
+  /** Called when that search has ended, whether or not it has found a violation. */
+  default void temporalCheckEnded() {}
 }
