@@ -35,6 +35,8 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +74,7 @@ import picocli.CommandLine.Parameters;
       "  lockstep check two-phase-commit",
       "  lockstep check two-phase-commit --model blocking",
       "  lockstep check --spec My.tla --config My.cfg --workers 4",
+      "  lockstep check --spec My.tla --no-deadlock --junit junit.xml",
       "  lockstep check --spec My.tla --coverage --itf bug.itf.json --dot My.dot",
       "  lockstep check --spec My.tla --simulate --depth 200 --budget-seconds 600",
       "  lockstep check --spec My.tla --checkpoint states",
@@ -99,11 +102,13 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(
       names = "--workers",
       paramLabel = "N",
+      converter = WorkerCount.class,
       description = {
-        "The number of threads (default: one for each processor). For a single model, these are the"
-            + " workers of the search. If that model is expected to violate a property, the default"
-            + " is one worker, which makes the counterexample and the state counts reproducible."
-            + " For several models, this is the number of models that are checked at the same time."
+        "The number of threads, or auto for one per processor (default: auto). For a single model,"
+            + " these are the workers of the search. If that model is expected to violate a"
+            + " property, the default is one worker, which makes the counterexample and the state"
+            + " counts reproducible. For several models, this is the number of models that are"
+            + " checked at the same time."
       })
   Optional<Integer> workers = Optional.empty();
 
@@ -112,6 +117,16 @@ public final class CheckCommand implements Callable<Integer> {
       paramLabel = "N",
       description = "Stop checking a model after N seconds; its result is then inconclusive.")
   Optional<Long> budgetSeconds = Optional.empty();
+
+  @Option(
+      names = "--no-deadlock",
+      description = "Accept states that have no next step, whatever the configuration says.")
+  boolean noDeadlock;
+
+  @Option(
+      names = "--allow-programs",
+      description = "Allow the spec to start programs with the operators of IOUtils.")
+  boolean allowPrograms;
 
   @Mixin VerdictRule rule = new VerdictRule();
 
@@ -131,6 +146,9 @@ public final class CheckCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // set when a verb runs
   private GracefulStop interruption;
 
+  @SuppressWarnings("NullAway.Init") // set when a verb runs
+  private CheckXml verdicts;
+
   @Override
   public Integer call() throws Exception {
     requireJobCount("--workers", workers.orElse(1));
@@ -146,8 +164,37 @@ public final class CheckCommand implements Callable<Integer> {
       if (searchOptions.checkpoint.isPresent() || searchOptions.recover.isPresent()) {
         watching.extendStopTimeout();
       }
-      return check();
+      return checkAndWriteXml();
     }
+  }
+
+  private int checkAndWriteXml() throws Exception {
+    String subject = protocol.or(() -> specOptions.spec.map(Path::toString)).orElse("check");
+    verdicts = new CheckXml(subject);
+    int code;
+    try {
+      code = settings().<Integer, Exception, Exception>during(this::check);
+    } catch (InputException | SpecException e) {
+      verdicts.add(
+          model.orElse(subject),
+          e instanceof SpecException failure ? InputException.of(failure) : (InputException) e);
+      writeXml();
+      throw e;
+    }
+    writeXml();
+    return code;
+  }
+
+  private CheckSettings settings() {
+    CheckSettings settings = CheckSettings.DEFAULT;
+    if (noDeadlock) {
+      settings = settings.with(CheckSettings.Flag.NO_DEADLOCK);
+    }
+    return allowPrograms ? settings.with(CheckSettings.Flag.RUN_PROGRAMS) : settings;
+  }
+
+  private void writeXml() {
+    outputFiles.junit.ifPresent(file -> verdicts.write(file, output));
   }
 
   private int check() throws InputException, SpecException, InterruptedException {
@@ -208,6 +255,7 @@ public final class CheckCommand implements Callable<Integer> {
     Result result = applyStrict(found.result());
     found = withResult(found, result);
     output.phases().recordVerdict(result.verdict());
+    verdicts.add(name, result);
     ObjectNode document = output.document(result.verdict());
     if (output.isJson()) {
       document.setAll(about);
@@ -216,6 +264,7 @@ public final class CheckCommand implements Callable<Integer> {
       CheckText text = new CheckText(output, StepNames.of(source));
       output.line("%s  %s".formatted(output.style().strong(name), text.verdict(found)));
       text.show(result, diagram);
+      text.showDeadlockHint(result);
     }
     finish(source, found, document);
     return result.verdict().exitCode();
@@ -273,6 +322,12 @@ public final class CheckCommand implements Callable<Integer> {
     members.put("reason", output.phases().withCurrentPhase(cause));
     Optional<EngineResult> found =
         check.provisional(EngineResult.class).filter(kept -> kept.result().violation().isPresent());
+    found
+        .map(EngineResult::result)
+        .ifPresentOrElse(
+            result -> verdicts.add(name, verdict.apply(result), CheckText.reason(result), result),
+            () -> verdicts.addUnfinished(name, cause));
+    writeXml();
     if (found.isEmpty()) {
       return;
     }
@@ -377,6 +432,7 @@ public final class CheckCommand implements Callable<Integer> {
     PinnedCheck check = applyStrict(pinned.apply(found.result()));
     found = withResult(found, check.result());
     output.phases().recordVerdict(check.verdict());
+    verdicts.add(check);
     ObjectNode document = output.document(check.verdict());
     if (output.isJson()) {
       document.put("protocol", files.protocol().name());
@@ -411,7 +467,11 @@ public final class CheckCommand implements Callable<Integer> {
     output
         .phases()
         .onEarlyEnd(
-            (cause, members) -> report(files.protocol(), runner, List.copyOf(finished), members));
+            (cause, members) -> {
+              report(files.protocol(), runner, List.copyOf(finished), members);
+              models.forEach(each -> verdicts.addUnfinished(each.name(), cause));
+              writeXml();
+            });
     List<PinnedCheck> checks =
         runner.check(
             files,
@@ -419,6 +479,7 @@ public final class CheckCommand implements Callable<Integer> {
             check -> {
               PinnedCheck assessed = applyStrict(check);
               finished.add(assessed);
+              verdicts.add(assessed);
               return assessed;
             });
     Verdict verdict = Verdict.worstOf(checks.stream().map(PinnedCheck::verdict).toList());

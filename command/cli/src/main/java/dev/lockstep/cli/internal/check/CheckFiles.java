@@ -20,8 +20,8 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
- * The options of {@code check} that write files about one model: its counterexample and its state
- * graph.
+ * The options of {@code check} that write files: the counterexample and the state graph of one
+ * model, and the verdicts of all models.
  */
 final class CheckFiles {
 
@@ -46,7 +46,13 @@ final class CheckFiles {
           "With --dot, write only the N states nearest to the initial states (default: 1000).")
   Optional<Integer> dotStates = Optional.empty();
 
-  /** Returns the name of one of these options that the user gave, if any. */
+  @Option(
+      names = "--junit",
+      paramLabel = "FILE",
+      description = "Write the verdicts as JUnit XML, for a build server.")
+  Optional<Path> junit = Optional.empty();
+
+  /** Returns the name of an option for a single model that the user gave, if any. */
   Optional<String> givenOption() {
     return itf.map(file -> "--itf").or(() -> dot.map(file -> "--dot"));
   }
@@ -57,11 +63,20 @@ final class CheckFiles {
   void check() throws InputException {
     rejectIf(dotStates.isPresent() && dot.isEmpty(), "--dot-states requires --dot");
     requireAtLeast("--dot-states", dotStates.orElse(DEFAULT_DOT_STATES), 1);
-    if (itf.isPresent() && itf.map(CheckFiles::normalize).equals(dot.map(CheckFiles::normalize))) {
-      throw InputException.in(itf.get(), "--itf and --dot name the same file");
-    }
+    rejectIfSame(itf, dot, "--itf and --dot");
+    rejectIfSame(itf, junit, "--itf and --junit");
+    rejectIfSame(dot, junit, "--dot and --junit");
     OutputFile.check(itf);
     OutputFile.check(dot);
+    OutputFile.check(junit);
+  }
+
+  private static void rejectIfSame(Optional<Path> one, Optional<Path> other, String options)
+      throws InputException {
+    if (one.isPresent()
+        && one.map(CheckFiles::normalize).equals(other.map(CheckFiles::normalize))) {
+      throw InputException.in(one.get(), options + " name the same file");
+    }
   }
 
   private static Path normalize(Path file) {

@@ -13,6 +13,7 @@ import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.SearchResult.Simulated;
+import dev.lockstep.tlc.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -35,12 +36,7 @@ final class CheckText {
   /** Returns the verdict with its reason, the counts and the engine. */
   String verdict(EngineResult found) {
     Result result = found.result();
-    String detail =
-        switch (result.verdict()) {
-          case HOLDS -> "";
-          case INCONCLUSIVE -> ": " + result.reason();
-          case VIOLATED -> ": " + result.violation().map(CheckText::violation).orElse("");
-        };
+    String detail = result.verdict() == Verdict.HOLDS ? "" : ": " + reason(result);
     String scope =
         found.search().tally().orElse(null) instanceof Simulated(long seed, long behaviours)
             ? "seed %d, %s,".formatted(seed, CommandOutput.count(behaviours, "behaviour"))
@@ -53,6 +49,24 @@ final class CheckText {
             result.depth(),
             CommandOutput.duration(result.elapsed()),
             engine(found));
+  }
+
+  /** Returns the violated property, or the reason why the result is inconclusive. */
+  static String reason(Result result) {
+    return result.violation().map(CheckText::violation).orElse(result.reason());
+  }
+
+  /** Prints how to accept states without a successor, if the result is a deadlock. */
+  void showDeadlockHint(Result result) {
+    if (result
+        .violation()
+        .filter(found -> found.kind() == ModelChecker.Kind.DEADLOCK)
+        .isPresent()) {
+      output.line("");
+      output.line(
+          "if the spec may stop, pass --no-deadlock or add CHECK_DEADLOCK FALSE to the"
+              + " configuration");
+    }
   }
 
   /** Returns the name of the engine, with the reason if the check fell back to TLC. */

@@ -60,7 +60,8 @@ public final class WorkerCommand implements Callable<Integer> {
   @Option(
       names = "--workers",
       paramLabel = "N",
-      description = "The number of threads (default: one for each processor).")
+      converter = WorkerCount.class,
+      description = "The number of threads, or auto for one per processor (default: auto).")
   Optional<Integer> workers = Optional.empty();
 
   @Option(

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.internal.settings;
 
 import dev.lockstep.tlc.ModelChecker;
+import java.util.function.Supplier;
 
 /**
  * Receives the events of a running check. Any thread of the check may call these methods, so
@@ -16,6 +17,14 @@ public interface CheckListener {
 
   /** Called once, when all initial states have been computed. */
   default void initialStatesComputed(long generated, long distinct) {}
+
+  /**
+   * Called before an exhaustive search with {@link CheckSettings.Flag#TLC_COVERAGE} begins, and
+   * again if the check falls back to TLC.
+   *
+   * @param counts returns the counts so far. Any thread may call it, during the search or after it
+   */
+  default void coverageStarted(Supplier<TlcCoverage> counts) {}
 
   /** Called for each violation after which the search continues. */
   default void violated(ModelChecker.Result violation) {}

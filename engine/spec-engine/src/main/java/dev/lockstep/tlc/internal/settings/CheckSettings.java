@@ -2,6 +2,7 @@ package dev.lockstep.tlc.internal.settings;
 
 import dev.lockstep.tlc.internal.TimeLimit;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -43,6 +44,10 @@ public record CheckSettings(
     LIVENESS_AT_END,
     /** Apply {@code SYMMETRY} even if there are temporal properties, as TLC does. */
     SYMMETRY_WITH_LIVENESS,
+    /** Accept states without a successor, whatever the configuration says ({@code -deadlock}). */
+    NO_DEADLOCK,
+    /** Count the steps of TLC's actions, for {@link CheckListener#coverageStarted}. */
+    TLC_COVERAGE,
     /** Allow the operators of {@code IOUtils} that start programs. */
     RUN_PROGRAMS,
     /** In a simulation, choose at random inside the next-state relation ({@code -generate}). */
@@ -73,6 +78,13 @@ public record CheckSettings(
   /** Returns whether a switch is turned on. */
   public boolean has(Flag flag) {
     return flags.contains(flag);
+  }
+
+  /** Returns these settings with a further switch turned on. */
+  public CheckSettings with(Flag flag) {
+    Set<Flag> more = EnumSet.of(flag);
+    more.addAll(flags);
+    return new CheckSettings(more, seed, postconditions, dump, listener);
   }
 
   /** Runs {@code work} with these settings. They also apply in the threads that it starts. */

@@ -6,6 +6,7 @@ import dev.lockstep.tlc.Tlc;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.internal.SourceDigest;
 import dev.lockstep.tlc.internal.released.ReleasedTexts;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,6 +30,9 @@ public final class ModelDigests {
 
   public static final String TLC = "TLC (its jars or their order)";
 
+  /** The part that is present only if deadlocks are accepted regardless of the configuration. */
+  public static final String NO_DEADLOCK = "the option --no-deadlock";
+
   private static final String CONFIGURATION = "the configuration";
 
   /** Matches the queries whose results contain line numbers, which a spec could put in a state. */
@@ -44,6 +48,9 @@ public final class ModelDigests {
     parts.put(TLC, tlc());
     parts.put("the root module", digest(source.module()));
     parts.put(CONFIGURATION, digest(source.config()));
+    if (CheckSettings.current().has(CheckSettings.Flag.NO_DEADLOCK)) {
+      parts.put(NO_DEADLOCK, digest(NO_DEADLOCK));
+    }
     for (Path module : spec.diagnostics().modules()) {
       String name = String.valueOf(module.getFileName());
       parts.put(name, digest(Files.readAllBytes(module)));

@@ -12,6 +12,7 @@ import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.distributed.PeerConnection.Kind;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
@@ -260,6 +261,14 @@ public abstract class DistributedWorker implements CheckWorker.Run {
     UniqueString.setSource(string -> internViaServer(string, connection));
     TlcCompatibility.redirectOutput(new PrintBuffer());
     SpecSource source = model.unpack(directory, job.path());
+    CheckSettings settings =
+        model.digests().containsKey(ModelDigests.NO_DEADLOCK)
+            ? CheckSettings.current().with(CheckSettings.Flag.NO_DEADLOCK)
+            : CheckSettings.current();
+    return settings.<LoadedSpec, IOException, SpecException>during(() -> load(source, model));
+  }
+
+  private LoadedSpec load(SpecSource source, ModelMessage model) throws IOException, SpecException {
     LoadedSpec spec;
     try {
       spec = LoadedSpec.forSearch(source);

@@ -8,9 +8,11 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -38,6 +40,7 @@ import tla2sany.semantic.OpDeclNode;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
+import tlc2.tool.impl.ModelConfig;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.util.FP64;
@@ -159,6 +162,9 @@ public final class LoadedSpec {
         throw diagnostics.ofLoading(e);
       }
       diagnostics.recordLoadWarnings();
+      if (CheckSettings.current().has(CheckSettings.Flag.NO_DEADLOCK)) {
+        allowDeadlock(tool.getModelConfig());
+      }
       LoadedSpec spec = new LoadedSpec(source, tool, diagnostics);
       diagnostics.checkNext(tool);
       CommunityModuleCopies.warn(spec);
@@ -187,6 +193,13 @@ public final class LoadedSpec {
       warnings.clear();
       return new FastTool("", source.module(), config, resolver);
     }
+  }
+
+  /** Overrides the configuration, from which every kind of search reads this setting. */
+  @SuppressWarnings("unchecked") // TLC's table has no type parameters.
+  private static void allowDeadlock(ModelConfig config) {
+    ((Map<String, Object>) TlcInternals.get(ModelConfig.class, "configTbl", config))
+        .put("CHECK_DEADLOCK", false);
   }
 
   private static Map<String, ModelValue> modelValuesOfTlc() {

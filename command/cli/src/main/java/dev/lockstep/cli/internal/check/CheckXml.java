@@ -1,0 +1,89 @@
+package dev.lockstep.cli.internal.check;
+
+import dev.lockstep.catalog.PinnedCheck;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.cli.internal.output.JUnitXml;
+import dev.lockstep.cli.internal.output.JUnitXml.Case;
+import dev.lockstep.cli.internal.output.JUnitXml.Problem;
+import dev.lockstep.cli.internal.output.JUnitXml.Suite;
+import dev.lockstep.diagram.ChangeTable;
+import dev.lockstep.diagram.StepNames;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.Verdict;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Collects the results of {@code check} for a JUnit XML file: one suite, with a test case for each
+ * model. This class is thread-safe.
+ */
+final class CheckXml {
+
+  private static final int TRACE_COLUMNS = 120;
+
+  private final String suite;
+
+  /** The cases by the name of their model, so that their order does not depend on timing. */
+  private final Map<String, Case> cases = new TreeMap<>();
+
+  /** Creates an empty report about a protocol or a spec. */
+  CheckXml(String suite) {
+    this.suite = suite;
+  }
+
+  /** Adds a model whose verdict is that of the checker. */
+  void add(String model, Result result) {
+    add(model, result.verdict(), CheckText.reason(result), result);
+  }
+
+  /** Adds a model of the catalog, which fails if its result is not the expected one. */
+  void add(PinnedCheck check) {
+    String message =
+        check.verdict() == Verdict.VIOLATED
+            ? String.join("; ", check.differences())
+            : check.result().reason();
+    add(check.model().name(), check.verdict(), message, check.result());
+  }
+
+  /** Adds a model with the verdict of the verb, and the message that explains it. */
+  synchronized void add(String model, Verdict verdict, String message, Result result) {
+    Optional<Problem> problem =
+        verdict == Verdict.HOLDS
+            ? Optional.empty()
+            : Optional.of(
+                new Problem(verdict, CommandOutput.word(verdict), message, trace(result)));
+    cases.put(
+        model, new Case(suite, model, Optional.of(result.elapsed()), problem, result.warnings()));
+  }
+
+  /** Adds the error that has ended the check. */
+  synchronized void add(String model, InputException error) {
+    cases.put(model, Case.unreadable(suite, model, error.text()));
+  }
+
+  /** Adds a model that has no result, because the verb was terminated. */
+  synchronized void addUnfinished(String model, String cause) {
+    Problem problem = new Problem(Verdict.INCONCLUSIVE, "inconclusive", cause, "");
+    cases.putIfAbsent(
+        model, new Case(suite, model, Optional.empty(), Optional.of(problem), List.of()));
+  }
+
+  private static String trace(Result result) {
+    return result.trace().isEmpty()
+        ? ""
+        : String.join(
+            "\n",
+            ChangeTable.lines(
+                result.trace(), result.loopsBackTo(), TRACE_COLUMNS, StepNames.WITHOUT_SPEC));
+  }
+
+  /** Writes {@code file} atomically. */
+  synchronized void write(Path file, CommandOutput output) {
+    List<Suite> suites = List.of(new Suite(suite, Optional.empty(), List.copyOf(cases.values())));
+    output.<RuntimeException>save(file, () -> JUnitXml.write(file, suites));
+  }
+}
