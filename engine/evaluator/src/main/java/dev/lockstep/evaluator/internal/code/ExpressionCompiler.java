@@ -51,10 +51,10 @@ final class ExpressionCompiler {
     this.selections = new SelectionFinder(this, terms.variables());
   }
 
-  /** Returns the node for a term, wrapped in a memo if the term is expensive enough. */
+  /** Returns the node for a term, wrapped in a memo if the term is pure and expensive enough. */
   ExpressionNode compile(Term term) {
     int[] slots = freeSlots.of(term);
-    if (term.op() == Op.GUARD || term.cost() < MIN_MEMO_COST + slots.length) {
+    if (term.op() == Op.GUARD || term.cost() < MIN_MEMO_COST + slots.length || term.isImpure()) {
       return compileWithoutMemo(term);
     }
     ExpressionNode memo = memos.get(term);
@@ -114,6 +114,7 @@ final class ExpressionCompiler {
    */
   private ExpressionNode compileOperand(Term operand, Term parent) {
     return !operand.isShared()
+            && !parent.isImpure()
             && operand.cost() < EXPENSIVE_COST
             && parent.op().boundSlots() == 0
             && Arrays.equals(freeSlots.of(operand), freeSlots.of(parent))

@@ -3,6 +3,7 @@ package dev.lockstep.evaluator.internal.search;
 import dev.lockstep.evaluator.internal.code.CompiledFormula;
 import dev.lockstep.evaluator.internal.code.CompiledRelation;
 import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.code.StateSink;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.List;
@@ -15,6 +16,16 @@ import org.jspecify.annotations.Nullable;
 final class CompiledModel {
 
   final Evaluator evaluator;
+
+  /**
+   * The evaluator of the next-state relation. It is {@link #evaluator} unless {@link
+   * #isSequential}.
+   */
+  final Evaluator generator;
+
+  /** Whether each state must be processed completely before the next one is generated. */
+  final boolean isSequential;
+
   final StateBatch batch;
   final CompiledRelation next;
   final CompiledPredicates invariants;
@@ -27,13 +38,21 @@ final class CompiledModel {
   private final @Nullable ReducedFingerprinter reduction;
   private long baseFingerprint;
 
+  /** The position that is told which state of the batch is being checked. */
+  SearchPosition position;
+
   CompiledModel(SplitModel split, long memoryBytes) {
     SearchModel model = split.model();
     long symmetryBytes = model.permutations().isEmpty() ? 0 : memoryBytes / 3;
     variables = model.variables();
-    evaluator = new Evaluator(model.terms(), memoryBytes - symmetryBytes);
+    isSequential = model.terms().purity().hasEffects();
+    long formulaBytes = (memoryBytes - symmetryBytes) / (isSequential ? 2 : 1);
+    evaluator = new Evaluator(model.terms(), formulaBytes);
     batch = new StateBatch(variables);
-    next = evaluator.relation(model.next());
+    position = new ReplayPosition(model.terms().journal());
+    // With side effects, each successor is checked while the next-state relation is suspended.
+    generator = isSequential ? new Evaluator(model.terms(), formulaBytes) : evaluator;
+    next = generator.relation(model.next());
     invariants = new CompiledPredicates(split.invariants(), evaluator);
     impliedInits = new CompiledPredicates(split.impliedInits(), evaluator);
     stateConstraints = new CompiledPredicates(split.stateConstraints(), evaluator);
@@ -58,6 +77,11 @@ final class CompiledModel {
     return reduction != null;
   }
 
+  /** Returns whether a state that equals the base state can have another fingerprint. */
+  boolean hasImpureView() {
+    return reduction != null && reduction.isImpure();
+  }
+
   boolean hasActionConstraints() {
     return actionConstraints.length > 0;
   }
@@ -80,9 +104,14 @@ final class CompiledModel {
 
   /** Fills the batch with the successors of a state. */
   void generate(Value[] values, int offset, long fingerprint) {
+    generate(values, offset, fingerprint, batch);
+  }
+
+  /** Clears the batch, and passes the successors of a state to {@code sink}. */
+  void generate(Value[] values, int offset, long fingerprint, StateSink sink) {
     begin(values, offset, fingerprint);
-    evaluator.setState(values, offset);
-    next.forEach(batch);
+    generator.setState(values, offset);
+    next.forEach(sink);
   }
 
   /**
@@ -90,7 +119,12 @@ final class CompiledModel {
    * CompiledPredicates#NONE}. The base state must satisfy all the predicates.
    */
   int firstViolated(CompiledPredicates predicates, int index) {
-    return predicates.firstViolated(batch.values(), batch.offset(index), batch.changes(index));
+    position.successor = index;
+    try {
+      return predicates.firstViolated(batch.values(), batch.offset(index), batch.changes(index));
+    } finally {
+      position.successor = SearchPosition.NO_SUCCESSOR;
+    }
   }
 
   void applyStateConstraints(int index) {
@@ -117,11 +151,13 @@ final class CompiledModel {
   void reduce(int index) {
     long hash = batch.fingerprint(index);
     if (reduction != null && hash != StateBatch.OUTSIDE_MODEL) {
+      position.successor = index;
       batch.setFingerprint(
           index,
-          batch.changes(index) == 0
+          batch.changes(index) == 0 && !reduction.isImpure()
               ? baseFingerprint
               : reduction.fingerprint(batch.values(), batch.offset(index), hash));
+      position.successor = SearchPosition.NO_SUCCESSOR;
     }
   }
 

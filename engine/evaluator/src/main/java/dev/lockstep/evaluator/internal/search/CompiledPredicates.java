@@ -2,31 +2,36 @@ package dev.lockstep.evaluator.internal.search;
 
 import dev.lockstep.evaluator.internal.code.CompiledFormula;
 import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.List;
 
 /**
  * A list of state predicates, compiled conjunct by conjunct. Suppose that a conjunct holds in one
  * state, and that the variables that it reads have the same values in a second state. The conjunct
- * is then not evaluated for the second state. This class is not thread-safe.
+ * is then not evaluated for the second state, unless it is impure. This class is not thread-safe.
  */
 final class CompiledPredicates {
 
   /** An index that means that no predicate is violated. */
   static final int NONE = -1;
 
-  private record Part(int index, long reads, CompiledFormula formula) {}
+  private record Part(int index, long reads, boolean isImpure, CompiledFormula formula) {}
 
   private final Evaluator evaluator;
   private final Part[] parts;
   private long reads;
+  private boolean isImpure;
 
   CompiledPredicates(List<SplitModel.Conjunct> conjuncts, Evaluator evaluator) {
     this.evaluator = evaluator;
     this.parts = new Part[conjuncts.size()];
     for (int i = 0; i < parts.length; i++) {
       SplitModel.Conjunct conjunct = conjuncts.get(i);
-      parts[i] = new Part(conjunct.index(), conjunct.reads(), evaluator.formula(conjunct.term()));
+      Term term = conjunct.term();
+      parts[i] =
+          new Part(conjunct.index(), conjunct.reads(), term.isImpure(), evaluator.formula(term));
+      isImpure |= term.isImpure();
       reads |= conjunct.reads();
     }
   }
@@ -36,7 +41,12 @@ final class CompiledPredicates {
    * state that satisfies all predicates.
    */
   boolean dependsOn(long changes) {
-    return (reads & changes) != 0;
+    return (reads & changes) != 0 || isImpure;
+  }
+
+  /** Returns whether a predicate must be evaluated even for a state in which it has held before. */
+  boolean isImpure() {
+    return isImpure;
   }
 
   /**
@@ -47,7 +57,7 @@ final class CompiledPredicates {
     if (dependsOn(changes)) {
       evaluator.setState(values, offset);
       for (Part part : parts) {
-        if ((part.reads() & changes) != 0 && !part.formula().holds()) {
+        if (((part.reads() & changes) != 0 || part.isImpure()) && !part.formula().holds()) {
           return part.index();
         }
       }

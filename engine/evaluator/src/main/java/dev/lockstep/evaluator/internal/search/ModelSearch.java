@@ -1,6 +1,5 @@
 package dev.lockstep.evaluator.internal.search;
 
-import dev.lockstep.evaluator.internal.code.CompiledRelation;
 import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.store.StateBlock;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
@@ -171,6 +170,7 @@ public final class ModelSearch {
       pool.fail(e);
       return false;
     } finally {
+      SearchPosition.setCurrent(null);
       pool.join();
       workers.clear();
       stores.dropStates();
@@ -255,7 +255,8 @@ public final class ModelSearch {
 
   private void expand(SearchWorker worker, StateBlock block) {
     for (int i = block.from(); i < block.to() && !pool.isStopped(); i++) {
-      worker.expand(block.values(), i * model.variables(), block.fingerprint(i), block.number(i));
+      worker.expand(
+          block.values(), i * model.variables(), block.fingerprint(i), block.number(i), level);
     }
   }
 
@@ -269,15 +270,7 @@ public final class ModelSearch {
   }
 
   private List<Value[]> runTo(long state) {
-    Evaluator evaluator = new Evaluator(model.terms(), options.workerBytes());
-    CompiledRelation init = evaluator.relation(model.init());
-    CompiledRelation next = evaluator.relation(model.next());
-    List<Value[]> run = new ArrayList<>();
-    for (long ordinal : stores.log().pathTo(state)) {
-      run.add(StateEnumeration.stateAt(run.isEmpty() ? init : next, ordinal, model.variables()));
-      evaluator.setState(run.getLast(), 0);
-    }
-    return run;
+    return new RunRebuilder(model, stores.log(), options.workerBytes()).runTo(state);
   }
 
   private static SearchOutcome outcomeOf(Throwable failure) {

@@ -19,6 +19,7 @@ final class ReducedFingerprinter {
   private static final int CACHE_SIZE = 1 << 12;
 
   private final Evaluator evaluator;
+  private final boolean isImpure;
   private final @Nullable CompiledFormula view;
   private final @Nullable LeastStateFinder leastState;
   private final @Nullable OrbitHasher orbitHash;
@@ -29,6 +30,7 @@ final class ReducedFingerprinter {
   ReducedFingerprinter(SearchModel model, Evaluator evaluator, long memoryBytes) {
     PermutationGroup group = new PermutationGroup(model.permutations());
     this.evaluator = evaluator;
+    this.isImpure = model.view() != null && model.view().isImpure();
     this.view = model.view() == null ? null : evaluator.formula(model.view());
     this.orbitHash = view == null ? new OrbitHasher(group, model.variables(), memoryBytes) : null;
     this.leastState =
@@ -37,10 +39,15 @@ final class ReducedFingerprinter {
             : new LeastStateFinder(group, model.variables(), memoryBytes);
   }
 
+  /** Returns whether the view can give one state different fingerprints at different times. */
+  boolean isImpure() {
+    return isImpure;
+  }
+
   /** Returns the fingerprint of a state, given its {@link StateBatch#hash}. */
   long fingerprint(Value[] values, int offset, long hash) {
     int slot = 2 * ((int) hash & (CACHE_SIZE - 1));
-    if (recent[slot] != hash) {
+    if (recent[slot] != hash || isImpure) {
       recent[slot + 1] = StateBatch.fingerprintOf(reducedHash(values, offset));
       recent[slot] = hash;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.search;
 
+import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.TermFactory;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -36,6 +37,32 @@ public record SearchModel(
     stateConstraints = List.copyOf(stateConstraints);
     actionConstraints = List.copyOf(actionConstraints);
     permutations = List.copyOf(permutations);
+  }
+
+  /**
+   * Returns this model with {@code TRUE} in place of each constraint and property that a replay
+   * cannot evaluate, because its value may depend on the moment of the evaluation.
+   */
+  public SearchModel repeatable() {
+    return new SearchModel(
+        terms,
+        variables,
+        init,
+        next,
+        repeatable(invariants),
+        repeatable(impliedInits),
+        repeatable(impliedActions),
+        repeatable(stateConstraints),
+        repeatable(actionConstraints),
+        view,
+        permutations,
+        checksDeadlock);
+  }
+
+  private List<Term> repeatable(List<Term> formulas) {
+    return formulas.stream()
+        .map(formula -> formula.purity() == Purity.READS ? terms.constant(true) : formula)
+        .toList();
   }
 
   public SearchModel withoutInvariantsAndSymmetry() {

@@ -10,7 +10,15 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class SearchPosition {
 
+  /** The value of {@link #successor} while no successor is being checked. */
+  static final int NO_SUCCESSOR = -1;
+
   private static final ThreadLocal<@Nullable SearchPosition> CURRENT = new ThreadLocal<>();
+
+  /** The index of the successor that unprimed variables refer to, as they do in an invariant. */
+  int successor = NO_SUCCESSOR;
+
+  private boolean isPrimed;
 
   /** Returns the position of this thread, or null if it is not a worker of a search. */
   public static @Nullable SearchPosition current() {
@@ -33,4 +41,27 @@ public abstract class SearchPosition {
 
   /** Returns the states from an initial state up to the state that unprimed variables refer to. */
   public abstract List<Value[]> trace();
+
+  /** Declares whether the operator that is about to be called stands under a prime. */
+  public final void setPrimed(boolean primed) {
+    isPrimed = primed;
+  }
+
+  /** Notes the result of an operator that a replay cannot call again. */
+  public void record(Value result) {}
+
+  /**
+   * Returns the state that is being expanded, if this method has not returned it before, and null
+   * otherwise. The random operators are seeded once for each state.
+   */
+  public Value @Nullable [] takeUnseededState() {
+    return null;
+  }
+
+  /** Implements {@link #level}, given the level of the state that is being expanded. */
+  final int levelFrom(int expanded) {
+    int level = successor == NO_SUCCESSOR ? expanded : expanded + 1;
+    // The initial predicate is translated as if it were primed.
+    return isPrimed && level > 0 ? level + 1 : level;
+  }
 }

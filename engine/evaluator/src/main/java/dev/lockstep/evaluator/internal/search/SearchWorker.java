@@ -6,6 +6,7 @@ import dev.lockstep.evaluator.internal.code.StateSink;
 import dev.lockstep.evaluator.internal.store.FingerprintSet;
 import dev.lockstep.evaluator.internal.store.PredecessorLog;
 import dev.lockstep.evaluator.internal.store.StateQueue;
+import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * off at that successor, and the finding is reported only after the preceding successors have
  * passed the last stage. The worker therefore reports the same first finding as TLC, with the same
  * counts.
+ *
+ * <p>If the model has side effects, their order matters. Each successor then passes all stages
+ * before the next one is generated.
  */
 final class SearchWorker {
 
@@ -37,17 +41,26 @@ final class SearchWorker {
   private final WorkerCounters counts;
   private final StateSample sample;
   private final @Nullable SearchObserver observer;
+  private final WorkerPosition position;
+
+  /** Whether a replay of a state may need to know its level. */
+  private final boolean isImpure;
+
+  /** The rebuilder for {@link SearchPosition#trace}, which few models need. */
+  private @Nullable RunRebuilder runs;
 
   /** The number of the state that is being expanded. */
   private long number = SearchFinding.NO_STATE;
 
   private @Nullable SearchFinding deferredFinding;
 
-  private boolean isGenerating;
-
   @SuppressWarnings("unused") // See FingerprintSet.prefetch.
   private long prefetched;
 
+  /**
+   * Creates the worker for the calling thread, and makes it the {@link SearchPosition} of that
+   * thread.
+   */
   SearchWorker(
       int id,
       SplitModel split,
@@ -63,6 +76,20 @@ final class SearchWorker {
     this.queue = stores.queue().newHandle();
     this.counts = stores.counts();
     this.sample = stores.sample();
+    this.isImpure = split.model().terms().purity() != Purity.PURE;
+    this.position =
+        new WorkerPosition(
+            id,
+            batch,
+            split.model().terms().journal(),
+            state -> {
+              if (runs == null) {
+                runs = new RunRebuilder(split.model(), stores.log(), memoryBytes / 8);
+              }
+              return runs.runTo(state);
+            });
+    compiled.position = position;
+    SearchPosition.setCurrent(position);
     this.observer = observers == null ? null : observers.create(evaluator);
   }
 
@@ -71,7 +98,8 @@ final class SearchWorker {
   }
 
   boolean takeWarning() {
-    return evaluator.takeWarning();
+    boolean isRaised = evaluator.takeWarning();
+    return (compiled.isSequential && compiled.generator.takeWarning()) || isRaised;
   }
 
   /**
@@ -79,21 +107,26 @@ final class SearchWorker {
    * to a different evaluator.
    */
   void addInitialStates(CompiledRelation init) {
+    position.isGenerating = true;
     try {
       init.forEach(
           new StateSink() {
             @Override
             public void accept(Value[] values, int offset) {
               batch.accept(values, offset);
-              if (batch.size() == INITIAL_BATCH) {
+              if (batch.size() == INITIAL_BATCH || compiled.isSequential) {
+                position.isGenerating = false;
                 finishInitialBatch();
+                position.isGenerating = true;
               }
             }
           });
     } catch (EvaluationException | StackOverflowError e) {
       deferredFinding = new SearchFinding(number, e);
     }
+    position.isGenerating = false;
     finishInitialBatch();
+    position.finish(/* keepsLevel= */ false);
     queue.flush();
   }
 
@@ -104,14 +137,16 @@ final class SearchWorker {
   private void finishInitialBatch() {
     try {
       EvaluationException.throwIfInterrupted();
-      classify(null, 0);
+      classify(null, 0, 0);
       long firstOrdinal = counts.sum(WorkerCounters.GENERATED);
       int lastNew = -1;
       for (int i = 0; i < batch.size(); i++) {
         if (admit(i, PredecessorLog.initialOrigin(firstOrdinal + i))) {
           lastNew = i;
           if (observer != null) {
+            position.successor = i;
             observer.initial(batch.values(), batch.offset(i), batch.fingerprint(i));
+            position.successor = SearchPosition.NO_SUCCESSOR;
           }
         }
       }
@@ -127,17 +162,18 @@ final class SearchWorker {
   }
 
   /** Expands a state from the queue. */
-  void expand(Value[] values, int offset, long fingerprint, long stateNumber) {
+  void expand(Value[] values, int offset, long fingerprint, long stateNumber, int level) {
     number = stateNumber;
+    position.begin(stateNumber, level);
     counts.increment(id, WorkerCounters.EXPANDED);
     try {
       generate(values, offset, fingerprint);
-      classify(values, offset);
-      if (compiled.hasImpliedActions()) {
-        checkImpliedActions(values, offset);
-      }
-      for (int i = 0; i < batch.size(); i++) {
-        admit(i, PredecessorLog.successorOrigin(number, i));
+      if (!compiled.isSequential) {
+        classify(values, offset, 0);
+        checkImpliedActions(values, offset, 0);
+        for (int i = 0; i < batch.size(); i++) {
+          admit(i, PredecessorLog.successorOrigin(number, i));
+        }
       }
       throwDeferredFinding();
       if (checksDeadlock && batch.size() == 0) {
@@ -151,20 +187,44 @@ final class SearchWorker {
     } catch (EvaluationException | StackOverflowError e) {
       throw new SearchFinding(number, e);
     } finally {
-      if (evaluator.takeWarning()) {
+      if (takeWarning()) {
         sample.offerWarned(values, offset);
+      }
+      if (isImpure) {
+        position.finish(/* keepsLevel= */ observer != null || sample.mayContain(fingerprint));
       }
     }
   }
 
   private void generate(Value[] values, int offset, long fingerprint) {
-    isGenerating = true;
+    position.isGenerating = true;
     try {
-      compiled.generate(values, offset, fingerprint);
+      compiled.generate(
+          values,
+          offset,
+          fingerprint,
+          compiled.isSequential ? sequentialSink(values, offset) : batch);
     } catch (EvaluationException | StackOverflowError e) {
       deferredFinding = new SearchFinding(number, e);
     }
-    isGenerating = false;
+    position.isGenerating = false;
+  }
+
+  /** Returns a sink that processes each successor of a state at once, in TLC's order. */
+  private StateSink sequentialSink(Value[] predecessor, int offset) {
+    return (values, at) -> {
+      position.isGenerating = false;
+      int index = batch.size();
+      batch.accept(values, at);
+      // A constraint that reads the statistics must find this state among the generated ones.
+      counts.increment(id, WorkerCounters.GENERATED);
+      classify(predecessor, offset, index);
+      throwDeferredFinding();
+      admitCounted(index, PredecessorLog.successorOrigin(number, index));
+      checkImpliedActions(predecessor, offset, index);
+      throwDeferredFinding();
+      position.isGenerating = true;
+    };
   }
 
   /**
@@ -172,23 +232,25 @@ final class SearchWorker {
    * method without synchronization.
    */
   Value @Nullable [] unfinishedState() {
-    return isGenerating ? batch.copyOfBase() : null;
+    return position.isGenerating && !compiled.isSequential ? batch.copyOfBase() : null;
   }
 
   /**
-   * Computes the fingerprint of each state in the batch, or marks the state as outside the model.
+   * Computes the fingerprint of each state in the batch, beginning at the index {@code from}, or
+   * marks the state as outside the model.
    */
-  private void classify(Value @Nullable [] predecessor, int offset) {
+  private void classify(Value @Nullable [] predecessor, int offset, int from) {
     boolean isReduced = compiled.isReduced();
-    if (!isReduced) {
+    boolean constrainsSeenStates = isReduced || compiled.stateConstraints.isImpure();
+    if (!isReduced && from == 0) {
       prefetched = seen.prefetch(batch.fingerprints(), batch.size());
     }
-    for (int i = 0; i < batch.size(); i++) {
+    for (int i = from; i < batch.size(); i++) {
       try {
-        // A state that was already seen satisfies the constraints. With a view or a symmetry,
+        // A state that was already seen satisfies pure constraints. With a view or a symmetry,
         // another state with the same fingerprint might not.
         if (compiled.stateConstraints.dependsOn(batch.changes(i))
-            && (isReduced || !seen.containsInMemory(batch.fingerprint(i)))) {
+            && (constrainsSeenStates || !seen.containsInMemory(batch.fingerprint(i)))) {
           compiled.applyStateConstraints(i);
         }
         if (compiled.hasActionConstraints() && predecessor != null) {
@@ -202,14 +264,17 @@ final class SearchWorker {
         defer(new SearchFinding(number, e), i);
       }
     }
-    if (isReduced) {
+    if (isReduced && from == 0) {
       prefetched = seen.prefetch(batch.fingerprints(), batch.size());
     }
   }
 
-  private void checkImpliedActions(Value[] predecessor, int offset) {
+  private void checkImpliedActions(Value[] predecessor, int offset, int from) {
+    if (!compiled.hasImpliedActions()) {
+      return;
+    }
     evaluator.setState(predecessor, offset);
-    for (int i = 0; i < batch.size(); i++) {
+    for (int i = from; i < batch.size(); i++) {
       try {
         int violated = compiled.violatedImpliedAction(i);
         if (violated != CompiledPredicates.NONE) {
@@ -241,9 +306,14 @@ final class SearchWorker {
    */
   private boolean admit(int index, long origin) {
     counts.increment(id, WorkerCounters.GENERATED);
+    return admitCounted(index, origin);
+  }
+
+  private boolean admitCounted(int index, long origin) {
     long fingerprint = batch.fingerprint(index);
     boolean isInModel = fingerprint != StateBatch.OUTSIDE_MODEL;
-    if (batch.changes(index) == 0 || (isInModel && !seen.add(fingerprint))) {
+    if (isInModel
+        && ((batch.changes(index) == 0 && !compiled.hasImpureView()) || !seen.add(fingerprint))) {
       return false;
     }
     if (isInModel) {

@@ -36,7 +36,8 @@ record SplitModel(
 
   /**
    * Splits predicates into conjuncts. Adjacent conjuncts stay together if one reads all variables
-   * that the other reads, so that a single memo covers both.
+   * that the other reads, so that a single memo covers both. Pure and impure conjuncts are kept
+   * apart.
    */
   private static List<Conjunct> split(List<Term> predicates, TermFactory terms, FreeSlots free) {
     List<Conjunct> conjuncts = new ArrayList<>();
@@ -48,7 +49,8 @@ record SplitModel(
         long reads = 0;
         for (; to < parts.size(); to++) {
           long own = bitsOf(free.of(parts.get(to)));
-          if ((own & ~reads) != 0 && (reads & ~own) != 0) {
+          if (((own & ~reads) != 0 && (reads & ~own) != 0)
+              || parts.get(to).isImpure() != parts.get(from).isImpure()) {
             break;
           }
           reads |= own;

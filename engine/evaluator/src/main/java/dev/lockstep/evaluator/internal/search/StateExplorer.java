@@ -6,11 +6,16 @@ import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the successors, fingerprints and violations of individual states, using the same code
  * and optimizations as {@link ModelSearch}. Its methods throw {@link EvaluationException} if an
  * evaluation fails. This class is not thread-safe.
+ *
+ * <p>The methods have no side effects. Constraints and properties that a replay cannot evaluate are
+ * taken to hold (see {@link SearchModel#repeatable}).
  */
 public final class StateExplorer {
 
@@ -19,26 +24,36 @@ public final class StateExplorer {
   private final SearchModel model;
   private final CompiledModel compiled;
   private final StateBatch batch;
+  private final ReplayPosition position;
 
   /** Creates an explorer. This creates terms, which only one thread at a time may do. */
   public StateExplorer(SearchModel model) {
     this.model = model;
-    this.compiled = new CompiledModel(SplitModel.of(model), MEMORY_BYTES);
+    this.compiled = new CompiledModel(SplitModel.of(model.repeatable()), MEMORY_BYTES);
+    this.position = new ReplayPosition(model.terms().journal());
+    compiled.position = position;
     this.batch = compiled.batch;
   }
 
   public long fingerprint(Value[] state) {
-    return compiled.fingerprint(state);
+    return at(state, () -> compiled.fingerprint(state));
+  }
+
+  /** Evaluates formulas as in the expansion of a state, or of the initial predicate for null. */
+  private <T> T at(Value @Nullable [] state, Supplier<T> work) {
+    position.moveTo(state, state == null ? 0 : ReplayPosition.UNKNOWN_LEVEL);
+    return position.during(work);
   }
 
   /** Returns the index of the first invariant that a state violates, or -1. */
   public int violatedInvariant(Value[] state) {
-    return compiled.invariants.firstViolated(state, 0, StateBatch.ALL_CHANGED);
+    return at(state, () -> compiled.invariants.firstViolated(state, 0, StateBatch.ALL_CHANGED));
   }
 
   /** Returns whether a state satisfies the state constraints. */
   public boolean satisfiesConstraints(Value[] state) {
-    return compiled.stateConstraints.firstViolated(state, 0, StateBatch.ALL_CHANGED)
+    return at(
+            state, () -> compiled.stateConstraints.firstViolated(state, 0, StateBatch.ALL_CHANGED))
         == CompiledPredicates.NONE;
   }
 
@@ -47,6 +62,10 @@ public final class StateExplorer {
    * duplicates.
    */
   public List<Successor> initialStates(int limit) {
+    return at(null, () -> generateInitialStates(limit));
+  }
+
+  private List<Successor> generateInitialStates(int limit) {
     List<Successor> states = new ArrayList<>();
     new StateEnumeration() {
       @Override
@@ -66,6 +85,10 @@ public final class StateExplorer {
    * constraints.
    */
   public List<Successor> successors(Value[] state) {
+    return at(state, () -> generateSuccessors(state));
+  }
+
+  private List<Successor> generateSuccessors(Value[] state) {
     compiled.generate(state, 0, fingerprint(state));
     List<Successor> successors = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
@@ -83,6 +106,10 @@ public final class StateExplorer {
    * @throws IllegalStateException if there is no such run
    */
   public List<Value[]> run(long[] fingerprints) {
+    return at(null, () -> findRun(fingerprints));
+  }
+
+  private List<Value[]> findRun(long[] fingerprints) {
     List<Value[]> run = new ArrayList<>();
     new StateEnumeration() {
       @Override
@@ -111,6 +138,10 @@ public final class StateExplorer {
    *     can happen with an unsound view
    */
   public Value[] successor(Value[] state, long fingerprint) {
+    return at(state, () -> findSuccessor(state, fingerprint));
+  }
+
+  private Value[] findSuccessor(Value[] state, long fingerprint) {
     long own = fingerprint(state);
     compiled.generate(state, 0, own);
     for (int i = 0; i < batch.size(); i++) {

@@ -32,6 +32,11 @@ final class StateSample {
     this.memoryBytes = memoryBytes;
   }
 
+  /** Returns whether a state with this fingerprint may be in the sample. */
+  boolean mayContain(long fingerprint) {
+    return fingerprint < bound;
+  }
+
   void offer(Value[] values, int offset, long fingerprint, StateBatch successors) {
     if (fingerprint < bound) {
       add(Arrays.copyOfRange(values, offset, offset + variables), fingerprint, successors);

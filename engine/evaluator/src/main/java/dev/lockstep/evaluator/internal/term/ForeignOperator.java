@@ -3,10 +3,7 @@ package dev.lockstep.evaluator.internal.term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 
-/**
- * An operator that is implemented outside the evaluator. Implementations must be thread-safe and
- * free of side effects.
- */
+/** An operator that is implemented outside the evaluator. Implementations must be thread-safe. */
 public interface ForeignOperator {
 
   /**
@@ -14,4 +11,8 @@ public interface ForeignOperator {
    * arguments.
    */
   Value apply(Value[] arguments);
+
+  default Purity purity() {
+    return Purity.PURE;
+  }
 }

@@ -29,6 +29,10 @@ public final class RecursiveDefinition {
     return parameters;
   }
 
+  boolean isDefined() {
+    return body != null;
+  }
+
   public Term body() {
     Term defined = body;
     if (defined == null) {

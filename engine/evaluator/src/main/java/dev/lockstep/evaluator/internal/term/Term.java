@@ -2,7 +2,9 @@ package dev.lockstep.evaluator.internal.term;
 
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,12 @@ public final class Term {
   private final boolean hasLoop;
   private final boolean isBoolean;
 
+  /** The purity of this term, apart from the recursive definitions in {@link #calls}. */
+  private final Purity ownPurity;
+
+  /** The recursive definitions that this term calls directly. They may not have a body yet. */
+  private final Set<RecursiveDefinition> calls;
+
   /**
    * The number of terms that have this term as an operand. It only influences where memos are
    * placed, so a stale value does no harm.
@@ -65,6 +73,54 @@ public final class Term {
     this.mayBeLazy = isLazy || (op == Op.IF && (operands[1].mayBeLazy || operands[2].mayBeLazy));
     this.hasLoop = loops || calls || isLazy;
     this.isBoolean = yieldsBoolean();
+    Purity purity = detail instanceof ForeignOperator foreign ? foreign.purity() : Purity.PURE;
+    Set<RecursiveDefinition> called =
+        detail instanceof RecursiveDefinition recursion ? Set.of(recursion) : Set.of();
+    for (Term operand : operands) {
+      purity = purity.and(operand.ownPurity);
+      called = union(called, operand.calls);
+    }
+    this.ownPurity = purity;
+    this.calls = called;
+  }
+
+  private static <T> Set<T> union(Set<T> first, Set<T> second) {
+    if (second.isEmpty() || first.containsAll(second)) {
+      return first;
+    } else if (second.containsAll(first)) {
+      return second;
+    }
+    Set<T> both = new HashSet<>(first);
+    both.addAll(second);
+    return both;
+  }
+
+  /**
+   * Returns the purity of this term, including the recursive definitions that it reaches. A
+   * definition that has no body yet counts as pure.
+   */
+  public Purity purity() {
+    return calls.isEmpty() ? ownPurity : purity(new HashSet<>());
+  }
+
+  private Purity purity(Set<RecursiveDefinition> visited) {
+    Purity purity = ownPurity;
+    for (RecursiveDefinition recursion : calls) {
+      if (recursion.isDefined() && visited.add(recursion)) {
+        purity = purity.and(recursion.body().purity(visited));
+      }
+    }
+    return purity;
+  }
+
+  /** Returns whether the value of this term must not be cached. */
+  public boolean isImpure() {
+    return purity() != Purity.PURE;
+  }
+
+  /** Returns whether this term must be evaluated exactly when and as often as in TLC. */
+  public boolean hasEffects() {
+    return purity().hasEffects();
   }
 
   public Op op() {

@@ -35,10 +35,12 @@ public final class TermFactory {
   private final int variables;
   private final StrictOperations primitives;
   private final Map<String, Term> failures = new HashMap<>();
+  private final ReadJournal journal = new ReadJournal();
   private final Term truth;
   private final Term falsity;
   private Term[] table = new Term[1024];
   private int count;
+  private Purity purity = Purity.PURE;
   private volatile int slots;
 
   /**
@@ -77,6 +79,16 @@ public final class TermFactory {
 
   public StrictOperations primitives() {
     return primitives;
+  }
+
+  /** Returns the journal in which a search records what the impure terms have read. */
+  public ReadJournal journal() {
+    return journal;
+  }
+
+  /** Returns the combined purity of all terms that were created so far. */
+  public Purity purity() {
+    return purity;
   }
 
   public int newSlot() {
@@ -350,6 +362,7 @@ public final class TermFactory {
   }
 
   public Term foreign(ForeignOperator operator, Term... arguments) {
+    purity = purity.and(operator.purity());
     return make(Op.FOREIGN, NO_SLOT, operator, arguments);
   }
 

@@ -1,31 +1,29 @@
 package dev.lockstep.tlc.engine.internal.compiler;
 
-import dev.lockstep.evaluator.internal.term.ForeignOperator;
 import dev.lockstep.evaluator.internal.term.LazySets;
 import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.TermFactory;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.lang.reflect.Method;
-import java.util.IdentityHashMap;
 import java.util.Set;
-import tlc2.tool.EvalControl;
-import tlc2.value.IValue;
+import org.jspecify.annotations.Nullable;
 import tlc2.value.impl.OpRcdValue;
 import tlc2.value.impl.OpValue;
 
 /**
  * Translates the operators that TLC's standard modules and Lockstep's modules implement in Java.
  * Frequently used operators map to an {@link Op} of the evaluator. For the others, the evaluator
- * calls the Java implementation and caches the results.
+ * calls the Java implementation, and caches the results if the operator is pure.
  */
 final class JavaOperatorTranslator {
 
   private static final String OPERATORS_PACKAGE = "dev.lockstep.tlc.engine.internal.operators.";
 
-  private static final Set<String> SUPPORTED_CLASSES =
+  private static final Set<String> CLASSES_WITH_SPECIAL_CASES =
       Set.of(
           "tlc2.module.Naturals",
           "tlc2.module.Integers",
@@ -39,7 +37,6 @@ final class JavaOperatorTranslator {
 
   private final TermCompiler translator;
   private final TermFactory terms;
-  private final IdentityHashMap<OpValue, JavaOperator> operators = new IdentityHashMap<>();
 
   JavaOperatorTranslator(TermCompiler translator) {
     this.translator = translator;
@@ -47,39 +44,53 @@ final class JavaOperatorTranslator {
   }
 
   Term apply(OpValue value, Object[] arguments, NameScope scope, PrimeMode mode) {
-    JavaOperator operator = operators.get(value);
-    if (operator == null) {
-      operator = new JavaOperator(name(value), value, translator.values());
-      operators.put(value, operator);
-    }
+    Method method = supportedMethod(value);
+    String name = method == null ? "table" : method.getName();
+    Purity purity = method == null ? Purity.PURE : JavaOperator.purityOf(method);
+    // An operator of any other class is called as it is, even if it has the name of a special case.
+    boolean mayBeSpecial =
+        purity == Purity.PURE
+            && method != null
+            && CLASSES_WITH_SPECIAL_CASES.contains(method.getDeclaringClass().getName());
     for (Object argument : arguments) {
       if (argument instanceof OpValue
           || (argument instanceof SyntaxClosure closure && closure.isOperator())) {
-        return new HigherOrderCall(translator, arguments, scope, mode).translate(operator.name);
+        return mayBeSpecial
+            ? new HigherOrderCall(translator, arguments, scope, mode).translate(name)
+            : terms.unsupported("the operator " + name);
       }
     }
-    return firstOrder(operator, translator.names.values(arguments, scope, mode));
+    Term[] args = translator.names.values(arguments, scope, mode);
+    if (name.equals("TLCGet") && JavaOperator.isLevel(args[0].constant())) {
+      purity = Purity.READS_LEVEL;
+    }
+    boolean isPrimed = purity != Purity.PURE && mode.isPrimed();
+    JavaOperator operator = new JavaOperator(name, value, purity, isPrimed, translator.values());
+    return mayBeSpecial ? firstOrder(operator, args) : terms.foreign(operator, args);
   }
 
-  /** Returns the name of the Java method that implements an operator. */
-  private static String name(OpValue operator) {
+  /** Returns the method that implements an operator, or null for a table in the configuration. */
+  private static @Nullable Method supportedMethod(OpValue operator) {
     if (operator instanceof OpRcdValue) {
-      return "table";
+      return null;
     }
     Method method = TlcInternals.javaMethod(operator);
     if (method == null) {
       throw EvaluationException.unsupported("an operator as a value");
     }
-    if (!SUPPORTED_CLASSES.contains(method.getDeclaringClass().getName())) {
+    String owner = method.getDeclaringClass().getName();
+    if (!JavaOperator.isOurs(method)
+        && !CLASSES_WITH_SPECIAL_CASES.contains(owner)
+        && !owner.equals("tlc2.module.Randomization")) {
       throw EvaluationException.unsupported(
           "the operator " + method.getName() + ", which is written in Java");
     }
-    return method.getName();
+    return method;
   }
 
   private Term firstOrder(JavaOperator operator, Term[] args) {
     LazySets sets = translator.sets;
-    return switch (operator.name) {
+    return switch (operator.name()) {
       case "Nat" -> terms.infiniteSet(Op.IS_NATURAL);
       case "Int" -> terms.infiniteSet(Op.IS_INTEGER);
       case "STRING" -> terms.infiniteSet(Op.IS_STRING);
@@ -99,33 +110,22 @@ final class JavaOperatorTranslator {
           sets.requiring(
               sets.isDefined(terms.apply(Op.BAG_DIFFERENCE, args)), terms.foreign(operator, args));
       case "valuesAt" -> {
-        int slot = translator.slots.acquire(operator);
-        translator.slots.release(operator, slot);
+        int slot = translator.slots.acquire(operator.code());
+        translator.slots.release(operator.code(), slot);
         Term keys = terms.apply(Op.AS_SEQUENCE, args[1]);
         Term values =
             terms.bind(Op.MAP, slot, keys, terms.apply(Op.APPLY, args[0], terms.slot(slot)));
         yield sets.requiring(sets.isDefined(terms.apply(Op.DOMAIN, args[0])), values);
       }
-      case "table",
-          "ToString",
-          "Permutations",
-          "BagUnion",
-          "copies",
-          "isInjective",
-          "firstKeys",
-          "tally",
-          "subsets",
-          "orderings",
-          "indexOf",
-          "commonPrefix",
-          "flattened",
-          "split" ->
-          terms.foreign(operator, args);
-      default -> terms.apply(op(operator.name), args);
+      case "Any" -> terms.unsupported("the operator Any");
+      default -> {
+        Op op = op(operator.name());
+        yield op == null ? terms.foreign(operator, args) : terms.apply(op, args);
+      }
     };
   }
 
-  private static Op op(String name) {
+  private static @Nullable Op op(String name) {
     return switch (name) {
       case "Plus" -> Op.PLUS;
       case "Minus" -> Op.MINUS;
@@ -159,34 +159,7 @@ final class JavaOperatorTranslator {
       case "least" -> Op.MINIMUM;
       case "reversed" -> Op.REVERSE;
       case "isPrefix" -> Op.IS_PREFIX;
-      default -> throw EvaluationException.unsupported("the operator " + name);
+      default -> null;
     };
-  }
-
-  private static final class JavaOperator implements ForeignOperator {
-    private final String name;
-    private final OpValue code;
-    private final ValueConverter values;
-
-    JavaOperator(String name, OpValue code, ValueConverter values) {
-      this.name = name;
-      this.code = code;
-      this.values = values;
-    }
-
-    @Override
-    public Value apply(Value[] arguments) {
-      if (name.equals("ToString") && !arguments[0].isAtom()) {
-        // TLC's output depends on how the value was built: 1..2 is printed differently from {1, 2}.
-        throw EvaluationException.unsupported("ToString of a set or a function");
-      }
-      IValue result;
-      try {
-        result = code.apply(values.allToTlc(arguments), EvalControl.Clear);
-      } catch (RuntimeException e) {
-        throw EvaluationException.error("an operator of a module fails");
-      }
-      return values.fromTlc(result);
-    }
   }
 }

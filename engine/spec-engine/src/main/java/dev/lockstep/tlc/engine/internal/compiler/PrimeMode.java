@@ -30,6 +30,11 @@ enum PrimeMode {
     return this != PLAIN && this != PRIMED;
   }
 
+  /** Returns whether unprimed variables refer to a successor of the current state. */
+  boolean isPrimed() {
+    return this == PRIMED || this == ENABLED_NEXT || this == WITNESS;
+  }
+
   PrimeMode primed() {
     if (this == PRIMED || this == WITNESS) {
       throw EvaluationException.error("a prime where there is no next state");

@@ -23,6 +23,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -96,7 +97,7 @@ final class CompiledCheck implements ModelChecker.Run {
       throw EvaluationException.error("the model has no steps to search");
     }
     ToolIO.out = new TlcWarnings(spec.diagnostics()::warn);
-    RandomEnumerableValues.setSeed(0);
+    RandomEnumerableValues.setSeed(CheckSettings.current().seed().orElse(0));
     Optional<Violation> assumption = falseAssumption();
     if (assumption.isPresent()) {
       return StepChecker.violated(
@@ -105,9 +106,6 @@ final class CompiledCheck implements ModelChecker.Run {
           OptionalInt.empty(),
           new Progress(0, 0, 0, 1, false, Duration.ZERO));
     }
-    // From now on TLC evaluates only to confirm and explain results, so discard what the spec
-    // prints.
-    TlcCompatibility.redirectOutput(new PrintBuffer());
     registerThread();
     try {
       TermCompiler translator = new TermCompiler(tool);
@@ -182,6 +180,9 @@ final class CompiledCheck implements ModelChecker.Run {
     running = search;
     stallWatchdog = watch;
     SearchOutcome outcome = search.run();
+    // From now on TLC evaluates only to confirm and explain results, so discard what the spec
+    // prints.
+    TlcCompatibility.redirectOutput(new PrintBuffer());
     stallWatchdog = null;
     counts = progress();
     if (outcome instanceof SearchOutcome.Cancelled && watch.hasCancelled()) {

@@ -24,6 +24,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.tlc.engine.internal.reduction.LoopUnderView;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,7 +116,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     TLCGlobals.setNumWorkers(workers);
     TLCGlobals.lnCheck = "final";
     TLCGlobals.chkptDuration = 0;
-    RandomEnumerableValues.setSeed(0);
+    RandomEnumerableValues.setSeed(CheckSettings.current().seed().orElse(0));
     TlcCompatibility.redirectOutput(printed);
     TlcCompatibility.addListener(recorder);
     ToolIO.out = new TlcWarnings(spec.diagnostics()::warn);

@@ -1,0 +1,151 @@
+package dev.lockstep.tlc.engine.internal.compiler;
+
+import dev.lockstep.evaluator.internal.search.ReplayPosition;
+import dev.lockstep.evaluator.internal.search.SearchPosition;
+import dev.lockstep.evaluator.internal.term.ForeignOperator;
+import dev.lockstep.evaluator.internal.term.Purity;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.operators.Impure;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.EvalControl;
+import tlc2.value.IValue;
+import tlc2.value.RandomEnumerableValues;
+import tlc2.value.impl.EvaluatingValue;
+import tlc2.value.impl.OpValue;
+
+/**
+ * An operator that is implemented in Java on TLC's values, as Lockstep's evaluator calls it.
+ *
+ * @param name the name of the Java method
+ * @param isPrimed whether the call stands under a prime. It is false for every pure operator
+ */
+record JavaOperator(
+    String name, OpValue code, Purity purity, boolean isPrimed, ValueConverter values)
+    implements ForeignOperator {
+
+  private static final String OPERATORS_PACKAGE = Impure.class.getPackageName();
+
+  /** Returns whether a method belongs to one of Lockstep's own modules. */
+  static boolean isOurs(Method method) {
+    String owner = method.getDeclaringClass().getPackageName();
+    return owner.equals(OPERATORS_PACKAGE) || owner.startsWith(OPERATORS_PACKAGE + ".");
+  }
+
+  /** Returns the purity of a method of Lockstep's modules or TLC's standard modules. */
+  static Purity purityOf(Method method) {
+    return switch (method.getName()) {
+      case "Print", "PrintT", "TLCSet" -> Purity.WRITES;
+      case "TLCGet", "JavaTime" -> Purity.READS;
+      default ->
+          isRandom(method.getName()) || method.isAnnotationPresent(Impure.class)
+              ? Purity.READS
+              : Purity.PURE;
+    };
+  }
+
+  private static boolean isRandom(String name) {
+    return name.startsWith("Random");
+  }
+
+  /**
+   * Compares the code by identity, because TLC's operators throw an exception from {@code equals}.
+   */
+  @Override
+  @SuppressWarnings("ReferenceEquality")
+  public boolean equals(Object other) {
+    return other instanceof JavaOperator that
+        && code == that.code
+        && purity == that.purity
+        && isPrimed == that.isPrimed;
+  }
+
+  @Override
+  public int hashCode() {
+    return name.hashCode();
+  }
+
+  @Override
+  public Value apply(Value[] arguments) {
+    if (purity == Purity.PURE) {
+      if (name.equals("ToString") && !arguments[0].isAtom()) {
+        // TLC's output depends on how the value was built: 1..2 is printed differently from {1, 2}.
+        throw EvaluationException.unsupported("ToString of a set or a function");
+      }
+      return call(values.allToTlc(arguments));
+    }
+    SearchPosition position = SearchPosition.current();
+    if (position == null) {
+      throw EvaluationException.unsupported("the operator " + name + " outside of a search");
+    }
+    position.setPrimed(isPrimed);
+    try {
+      return applyAt(position, arguments);
+    } finally {
+      position.setPrimed(false);
+    }
+  }
+
+  private Value applyAt(SearchPosition position, Value[] arguments) {
+    if (name.equals("TLCGet") && isLevel(arguments[0])) {
+      return Value.of(position.level());
+    }
+    if (position instanceof ReplayPosition replay) {
+      return purity == Purity.READS
+          ? replay.recorded()
+          : name.equals("Print") ? arguments[1] : Value.TRUE;
+    }
+    if (isRandom(name)) {
+      seedRandomChoices(position);
+    }
+    Value result = call(values.allToTlc(arguments));
+    if (purity == Purity.READS) {
+      position.record(result);
+    }
+    return result;
+  }
+
+  /** Returns whether a value is the name under which {@code TLCGet} provides the level. */
+  static boolean isLevel(@Nullable Value name) {
+    return name != null && name.kind() == Value.STRING && name.text().equals("level");
+  }
+
+  /**
+   * Seeds the generator as TLC does, so that the successors of a state depend neither on the engine
+   * nor on the worker.
+   */
+  private void seedRandomChoices(SearchPosition position) {
+    Value[] state = position.takeUnseededState();
+    if (state != null) {
+      long seed = values.toTlc(state).fingerPrint() ^ RandomEnumerableValues.getSeed();
+      RandomEnumerableValues.get().setSeed(seed);
+    }
+  }
+
+  private Value call(tlc2.value.impl.Value[] arguments) {
+    IValue result;
+    try {
+      result =
+          code instanceof EvaluatingValue
+              ? invoke(arguments)
+              : code.apply(arguments, EvalControl.Clear);
+    } catch (EvaluationException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw EvaluationException.error("an operator of a module fails");
+    }
+    return values.fromTlc(result);
+  }
+
+  /** Calls the method of an operator to which TLC would pass its arguments unevaluated. */
+  private IValue invoke(Object[] arguments) {
+    Method method = Objects.requireNonNull(TlcInternals.javaMethod(code));
+    if (method.getParameterCount() != arguments.length) {
+      throw EvaluationException.unsupported("the operator " + name);
+    }
+    return (IValue) Objects.requireNonNull(TlcInternals.call(method, null, arguments));
+  }
+}
