@@ -233,7 +233,7 @@ class ArchitectureTest {
     "compiled,    loading interpreted checking compiler",
     "behaviours,  syntax scoping loading interpreted checking",
     "reduction,   syntax loading interpreted checking compiler symmetry behaviours",
-    "exhaustive,  loading interpreted checking compiler temporal behaviours reduction",
+    "exhaustive,  operators loading interpreted checking compiler temporal behaviours reduction",
     "simulation,  loading interpreted checking compiled behaviours",
     "distributed, loading interpreted checking behaviours reduction"
   })

@@ -90,10 +90,12 @@ class SpecErrorsTest {
             + " Limit as an invariant, but it is false, neither TRUE nor FALSE",
         "SPECIFICATION Spec CONSTANT Limit = 3 INVARIANT Next | 1 | 49 | Next cannot be an"
             + " invariant in Counter.cfg",
-        "SPECIFICATION Spec CONSTANT Limit = 3 INVARIANT Small POSTCONDITION Foo | 1 | 55 | this"
-            + " version of TLC does not know POSTCONDITION",
-        "SPECIFICATION Spec CONSTANT Limit = 3 POSTCONDITION Foo | 1 | 39 | this version of TLC"
-            + " does not know POSTCONDITION",
+        "SPECIFICATION Spec CONSTANT Limit = 3 INVARIANT Small _POSSIBLE Foo | 1 | 55 | Lockstep"
+            + " does not support _POSSIBLE",
+        "SPECIFICATION Spec CONSTANT Limit = 3 _PERIODIC Foo | 1 | 39 | Lockstep does not support"
+            + " _PERIODIC",
+        "SPECIFICATION Spec CONSTANT Limit = 3 POSTCONDITION Foo | 1 | 53 | Counter.cfg names Foo"
+            + " as a postcondition",
         "SPECIFICATION Spec ALIAS Foo CONSTANT Limit = 3 | 1 | 26 | Counter.cfg names Foo as an"
             + " alias",
         "SPECIFICATION Spec CONSTANT Limit = 2..3 | 1 | 37 | the value of Limit is a formula, but a"

@@ -7,9 +7,13 @@ import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
+import dev.lockstep.tlc.internal.settings.CheckListener;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.value.TlaValue;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -882,6 +886,48 @@ class TlcFaultsTest extends SmallModelTestBase {
 
     assertThat(assertHolds(model, STEPS + "CONSTRAINT Few INVARIANT Same PROPERTY Rises"))
         .isEqualTo(4);
+  }
+
+  @Test
+  @Patch("CheckerQueries")
+  void tlcget_knows_the_arguments_of_tlc_1_8() throws Exception {
+    assertHolds(
+        """
+        VARIABLE x
+        ASSUME TLCGet("config").mode = "bfs" /\\ TLCSet("s:limit", 2)
+        Init == x = 0
+        Next == x' = (x + 1) % TLCGet("s:limit")
+        """,
+        STEPS);
+  }
+
+  @Test
+  @Patch("StateStack")
+  @Tag("ci")
+  void a_depth_first_search_expands_the_newest_state() throws Exception {
+    SpecSource source =
+        source(
+            "VARIABLE x\nInit == x \\in 1 .. 3\nNext == x' = x + 10\nLow == x < 20",
+            STEPS + "INVARIANT Low");
+
+    Result result =
+        SearchSettings.with(CheckListener.NONE, Flag.DEPTH_FIRST).during(() -> check(source));
+
+    assertThat(result.trace().getLast().state()).containsEntry("x", TlaValue.of(23));
+  }
+
+  @Test
+  @Patch("PostconditionModules")
+  @Tag("ci")
+  void a_postcondition_may_be_in_a_module_that_the_spec_does_not_import() throws Exception {
+    SpecSource source = source("VARIABLE x\nInit == x = 0\nNext == x' = 1 - x", STEPS);
+    Files.writeString(
+        directory.resolve("After.tla"),
+        "---- MODULE After ----\nEXTENDS TLC\nThree == TLCGet(\"distinct\") = 3\n====\n");
+
+    Result result = SearchSettings.withPostcondition("After!Three").during(() -> check(source));
+
+    assertThat(result.violation()).contains(new Violation(Kind.POSTCONDITION, "Three", ""));
   }
 
   @Test

@@ -93,12 +93,10 @@ public final class ConfigReader {
     section("TYPE", TlcCompatibility.configuredNames(config, "getType"));
     section("TYPE_CONSTRAINT", TlcCompatibility.configuredNames(config, "getTypeConstraint"));
     text.alias().ifPresent(name -> putSingleName("ALIAS", name.image));
-    section(
-        "POSTCONDITION",
-        TlcCompatibility.configuredNames(config, "getPostCondition", "getPostConditions"));
+    section("POSTCONDITION", text.postconditions().stream().map(name -> name.image).toList());
     section("_PERIODIC", TlcCompatibility.configuredNames(config, "getPeriodic"));
     section("_POSSIBLE", TlcCompatibility.configuredNames(config, "getPossible"));
-    section("_RL_REWARD", TlcCompatibility.configuredNames(config, "getRLReward"));
+    text.nameAfter("_RL_REWARD").ifPresent(name -> putSingleName("_RL_REWARD", name.image));
     putNames("CONSTRAINT", config.getConstraints());
     putNames("ACTION_CONSTRAINT", config.getActionConstraints());
     putNames(Configuration.INVARIANT, config.getInvariants());

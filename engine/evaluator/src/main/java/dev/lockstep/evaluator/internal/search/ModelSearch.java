@@ -2,6 +2,7 @@ package dev.lockstep.evaluator.internal.search;
 
 import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.store.StateBlock;
+import dev.lockstep.evaluator.internal.store.StateStack;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.io.UncheckedIOException;
@@ -11,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single breadth-first search of a model.
+ * A single search of a model. It is breadth first unless its {@link SearchControl} says otherwise.
  *
  * <p>With one worker, the search visits states in TLC's order, and produces the same counterexample
  * and counts as TLC. With several workers, each level is finished before the next begins, so
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ModelSearch {
 
+  /** The number of states that a depth-first search expands between two calls of the observers. */
+  private static final int DEPTH_FIRST_ROUND = 1024;
+
   private final SearchModel model;
   private final SplitModel split;
   private final SearchOptions options;
@@ -31,6 +35,7 @@ public final class ModelSearch {
   private final Job job = new Job();
   private final WorkerPool pool = new WorkerPool(job);
   private final List<SearchWorker> workers = new CopyOnWriteArrayList<>();
+  private SearchControl control = SearchControl.DEFAULT;
   private boolean hasRun;
   private boolean hasInitialWarning;
 
@@ -40,7 +45,10 @@ public final class ModelSearch {
   /** The depth of the states that are being expanded. */
   private int level;
 
-  /** The total number of states in the current level and all earlier levels. */
+  /** The greatest level of the states that were known when the current level began. */
+  private int depth = 1;
+
+  /** The number of distinct states that were known when the current level began. */
   private long statesUpToLevel;
 
   public ModelSearch(SearchModel model, SearchOptions options) {
@@ -77,10 +85,16 @@ public final class ModelSearch {
    *     unexpected exception
    */
   public SearchOutcome run() {
+    return run(SearchControl.DEFAULT);
+  }
+
+  /** Runs the search as {@link #run()} does, under the given control. */
+  public SearchOutcome run(SearchControl control) {
     if (hasRun) {
       throw new IllegalStateException("this search has run before");
     }
     hasRun = true;
+    this.control = control;
     pool.enter();
     try (stores) {
       boolean isComplete = exploreAndJoin();
@@ -90,6 +104,9 @@ public final class ModelSearch {
       }
       if (failure != null) {
         return failure instanceof SearchFinding finding ? explain(finding) : outcomeOf(failure);
+      }
+      if (control.hasExited() && progress().queued() > 0) {
+        return new SearchOutcome.Exited();
       }
       return isComplete ? new SearchOutcome.Complete() : new SearchOutcome.Stopped();
     } finally {
@@ -113,10 +130,15 @@ public final class ModelSearch {
     return new SearchProgress(
         generated,
         distinct,
-        Math.max(0, distinct - expanded),
-        Math.max(1, distinct > statesUpToLevel ? level + 1 : level),
+        // TLC enqueues an initial state before it checks the state, and a successor afterwards.
+        initial == null ? distinct : Math.max(0, stores.queue().added() - expanded),
+        depth(distinct),
         initial == null ? generated : initial.generated(),
         initial == null ? distinct : initial.distinct());
+  }
+
+  private int depth(long distinct) {
+    return distinct > statesUpToLevel ? Math.max(depth, level + 1) : depth;
   }
 
   /**
@@ -177,31 +199,61 @@ public final class ModelSearch {
     }
   }
 
-  /** Explores the model level by level, and returns whether all states were explored. */
+  /** Explores the model, and returns whether all states were explored. */
   private boolean explore() throws InterruptedException {
     SearchWorker worker = job.newWorker(0);
     addInitialStates(worker);
-    while (stores.queue().advance()) {
-      if (observers != null && level > 0 && !observers.continuesAfterLevel(statesUpToLevel)) {
-        return false;
-      }
-      long size = stores.queue().remaining();
-      beginLevel(size);
-      if (options.workers() == 1 || size == 1) {
-        expandAlone(worker);
-      } else {
-        expandWithHelpers(worker);
-      }
-      if (pool.isStopped()) {
-        return false;
-      }
-      worker.queue().flush();
+    control.initialStatesComputed();
+    if (!(control.isDepthFirst() ? exploreDepthFirst(worker) : exploreByLevels(worker))) {
+      return false;
     }
     if (stores.counts().sum(WorkerCounters.EXPANDED)
         != stores.counts().sum(WorkerCounters.DISTINCT)) {
       throw new IllegalStateException("not every state was expanded exactly once: " + progress());
     }
     return true;
+  }
+
+  private boolean exploreDepthFirst(SearchWorker worker) {
+    StateStack stack = new StateStack(stores.queue(), worker.queue());
+    stack.pushQueued(1);
+    for (long expanded = 0; !stack.isEmpty(); expanded++) {
+      EvaluationException.throwIfInterrupted();
+      boolean endsRound = expanded > 0 && expanded % DEPTH_FIRST_ROUND == 0;
+      if (isEnding()
+          || (observers != null && endsRound && !observers.continuesAfterLevel(expanded))) {
+        return false;
+      }
+      StateStack.Entry top = stack.pop();
+      beginLevel(top.level());
+      expand(worker, top.block());
+      stack.pushQueued(top.level() + 1);
+    }
+    return !pool.isStopped();
+  }
+
+  private boolean exploreByLevels(SearchWorker worker) throws InterruptedException {
+    while (stores.queue().advance()) {
+      if (observers != null && level > 0 && !observers.continuesAfterLevel(statesUpToLevel)) {
+        return false;
+      }
+      long size = stores.queue().remaining();
+      beginLevel(level + 1);
+      if (options.workers() == 1 || size == 1) {
+        expandAlone(worker);
+      } else {
+        expandWithHelpers(worker);
+      }
+      if (pool.isStopped() || (control.hasExited() && progress().queued() > 0)) {
+        return false;
+      }
+      worker.queue().flush();
+    }
+    return true;
+  }
+
+  private boolean isEnding() {
+    return pool.isStopped() || control.hasExited();
   }
 
   private void addInitialStates(SearchWorker worker) {
@@ -216,9 +268,11 @@ public final class ModelSearch {
     }
   }
 
-  private synchronized void beginLevel(long size) {
-    level++;
-    statesUpToLevel += size;
+  private synchronized void beginLevel(int next) {
+    long distinct = stores.counts().sum(WorkerCounters.DISTINCT);
+    depth = depth(distinct);
+    level = next;
+    statesUpToLevel = distinct;
   }
 
   private void expandAlone(SearchWorker worker) {
@@ -250,11 +304,11 @@ public final class ModelSearch {
 
   private @Nullable StateBlock take(SearchWorker worker, int states) {
     EvaluationException.throwIfInterrupted();
-    return pool.isStopped() ? null : worker.queue().take(states);
+    return isEnding() ? null : worker.queue().take(states);
   }
 
   private void expand(SearchWorker worker, StateBlock block) {
-    for (int i = block.from(); i < block.to() && !pool.isStopped(); i++) {
+    for (int i = block.from(); i < block.to() && !isEnding(); i++) {
       worker.expand(
           block.values(), i * model.variables(), block.fingerprint(i), block.number(i), level);
     }

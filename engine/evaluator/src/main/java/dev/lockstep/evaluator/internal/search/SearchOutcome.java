@@ -47,6 +47,9 @@ public sealed interface SearchOutcome {
   /** The observers stopped the search between two levels. */
   record Stopped() implements SearchOutcome {}
 
+  /** The spec ended the search, and states were left unexpanded. */
+  record Exited() implements SearchOutcome {}
+
   /** The heap was full, or a file could not be written or read. */
   record Exhausted(Resource resource, String detail) implements SearchOutcome {}
 }

@@ -4,8 +4,10 @@ import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +36,12 @@ public final class StateQueue implements AutoCloseable {
   private final long blockBytes;
   private final PredecessorLog log;
   private final Map<Long, Value> atoms = new ConcurrentHashMap<>();
+  private final List<Handle> handles = new CopyOnWriteArrayList<>();
   private QueueLevel current;
   private QueueLevel next;
+
+  /** The states that were added through the handles that {@link #close} has released. */
+  private long closedCount;
 
   /** Creates an empty queue that records the origin of each added state in {@code log}. */
   public StateQueue(int variables, int threads, long memoryBytes, Path folder, PredecessorLog log) {
@@ -49,7 +55,18 @@ public final class StateQueue implements AutoCloseable {
   }
 
   public Handle newHandle() {
-    return new Handle();
+    Handle handle = new Handle();
+    handles.add(handle);
+    return handle;
+  }
+
+  /** Returns the number of states that were ever added. It may be stale while others add states. */
+  public synchronized long added() {
+    long sum = closedCount;
+    for (Handle handle : handles) {
+      sum += handle.added;
+    }
+    return sum;
   }
 
   /** Returns the number of states in the current level that have not been taken. */
@@ -70,7 +87,9 @@ public final class StateQueue implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    closedCount = added();
+    handles.clear();
     current.close();
     next.close();
   }
@@ -83,6 +102,7 @@ public final class StateQueue implements AutoCloseable {
     private long[] fingerprints = new long[1];
     private int size;
     private long bytes;
+    private long added;
 
     private Handle() {}
 
@@ -106,6 +126,7 @@ public final class StateQueue implements AutoCloseable {
       bytes += bytesOf(start);
       fingerprints[size] = fingerprint;
       origins[size] = origin;
+      added++;
       if (++size == MAX_BLOCK_STATES || bytes >= blockBytes) {
         flush();
       }

@@ -28,7 +28,8 @@ final class StateLevel {
   /** A version of {@code TLCGet} that has access to the states. */
   private static final class Get extends EvaluatingValue {
     Get(Method method) {
-      super(method, LevelConstants.ConstantLevel);
+      // As in TLC 1.8, a definition that uses TLCGet is not a constant.
+      super(method, LevelConstants.VariableLevel);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.internal.settings;
 
 import dev.lockstep.tlc.ModelChecker;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -26,8 +27,29 @@ public interface CheckListener {
    */
   default void coverageStarted(Supplier<TlcCoverage> counts) {}
 
-  /** Called for each violation after which the search continues. */
+  /**
+   * Called for each violation after which the search continues. If the search then completes
+   * without another kind of violation, the result of the check is the first of these violations,
+   * with the final counts, and {@link #searchEnded} reports that the search did not stop.
+   */
   default void violated(ModelChecker.Result violation) {}
+
+  /**
+   * Called once when a search has ended with a verdict, before the postconditions are evaluated.
+   *
+   * @param counts the final counts, including the number of states that are left in the queue
+   * @param stoppedAtViolation whether a violation that was not passed to {@link #violated} has
+   *     ended the search
+   */
+  default void searchEnded(ModelChecker.Progress counts, boolean stoppedAtViolation) {}
+
+  /**
+   * Called if a postcondition is false or cannot be evaluated, even after another violation.
+   *
+   * @param location the position of the postcondition's formula, in TLC's notation
+   * @param error TLC's message if the evaluation has failed, which includes a false {@code Assert}
+   */
+  default void postconditionFailed(String name, String location, Optional<String> error) {}
 
   /**
    * Called when a search for a violation of the temporal properties begins.

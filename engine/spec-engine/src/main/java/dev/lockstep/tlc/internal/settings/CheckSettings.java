@@ -87,6 +87,15 @@ public record CheckSettings(
     return new CheckSettings(more, seed, postconditions, dump, listener);
   }
 
+  /**
+   * Returns whether the search is depth first, because of {@link Flag#DEPTH_FIRST} or of the system
+   * property with which TLC's queue is chosen.
+   */
+  public boolean isDepthFirst() {
+    return has(Flag.DEPTH_FIRST)
+        || System.getProperty("tlc2.tool.queue.IStateQueue", "").equals("StateDeque");
+  }
+
   /** Runs {@code work} with these settings. They also apply in the threads that it starts. */
   public <T, A extends Exception, B extends Exception> T during(TimeLimit.Work<T, A, B> work)
       throws A, B {

@@ -6,6 +6,8 @@ import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -21,15 +23,18 @@ final class UnsupportedFeatures {
   /** Rejects a model that uses any of these features. */
   static void check(LoadedSpec spec, SpecSource source) throws SpecException {
     rejectIfAny(source, "temporal properties", new ViolatedProperties(spec.tool()).temporalNames());
-    rejectIfAny(
-        source,
-        "conditions on the whole state space",
-        TlcCompatibility.configuredNames(
-            spec.tool().getModelConfig(),
-            "getPostCondition",
-            "getPostConditions",
-            "getPossible",
-            "getPeriodic"));
+    List<String> conditions = new ArrayList<>(spec.postconditionNames());
+    conditions.addAll(
+        TlcCompatibility.configuredNames(spec.tool().getModelConfig(), "getPeriodic"));
+    rejectIfAny(source, "conditions on the whole state space", conditions);
+    if (CheckSettings.current().isDepthFirst()) {
+      throw new SpecException(
+          source.module(),
+          0,
+          0,
+          "a distributed check cannot search depth first (StateDeque): " + SINGLE_MACHINE_HINT,
+          null);
+    }
     SideEffects uses = new SideEffects(spec);
     uses.rejectIfPresent(
         uses.writes().or(uses::reads).or(uses::draws).or(uses::files),

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.checking.QueueThreads;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.Worker;
 import tlc2.tool.fp.FPSetConfiguration;
+import tlc2.tool.queue.MemStateQueue;
 import tlc2.util.NoopStateWriter;
 
 /**
@@ -40,9 +42,11 @@ public abstract class CancellableChecker extends ModelChecker {
       String metaDirectory,
       boolean deadlock,
       FPSetConfiguration fingerprints,
-      SearchExtensions extensions) {}
+      SearchExtensions extensions,
+      SearchRun run) {}
 
   private final SearchExtensions extensions;
+  private final SearchRun run;
   private boolean cancelled;
   private volatile boolean hasPrintedError;
   private volatile int statesBeforeError;
@@ -64,12 +68,26 @@ public abstract class CancellableChecker extends ModelChecker {
         setup.fingerprints(),
         System.currentTimeMillis());
     this.extensions = setup.extensions();
+    this.run = setup.run();
+    if (run.isDepthFirst()) {
+      useStack();
+    }
     TableauPatch.apply(liveCheck, setup.tool());
     NodeTablePatch.install(liveCheck);
   }
 
+  /** Replaces the queue with a {@link MemStateQueue}, which a patch has turned into a stack. */
+  private void useStack() {
+    theStateQueue.finishAll();
+    theStateQueue = new MemStateQueue(metadir);
+    for (IWorker worker : workers) {
+      TlcInternals.set(Worker.class, "squeue", worker, theStateQueue);
+    }
+  }
+
   @Override
   protected IWorker[] startWorkers(AbstractChecker checker, int depth) {
+    run.initialStatesComputed();
     extensions.begin(this, Arrays.stream(workers).map(Worker.class::cast).toList(), liveCheck);
     return super.startWorkers(checker, depth);
   }
@@ -174,12 +192,12 @@ public abstract class CancellableChecker extends ModelChecker {
     }
     if (first && code == EC.GENERAL) {
       try {
-        List<TLCStateInfo> run = new ArrayList<>();
+        List<TLCStateInfo> states = new ArrayList<>();
         if (!state.isInitial()) {
-          run.addAll(List.of(trace.getTrace(state)));
+          states.addAll(List.of(trace.getTrace(state)));
         }
-        run.add(new TLCStateInfo(state));
-        runToError = List.copyOf(run);
+        states.add(new TLCStateInfo(state));
+        runToError = List.copyOf(states);
       } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
         // Report the error without a run. Reconstructing the run evaluates its steps again, which
         // may fail with the same error.

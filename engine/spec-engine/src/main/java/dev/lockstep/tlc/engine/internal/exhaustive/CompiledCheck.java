@@ -56,6 +56,7 @@ final class CompiledCheck implements ModelChecker.Run {
 
   private final LoadedSpec spec;
   private final CounterexampleReporter counterexamples;
+  private final SearchRun searchRun;
   private final Path directory;
   private final int workers;
   private final long memoryBytes;
@@ -74,9 +75,15 @@ final class CompiledCheck implements ModelChecker.Run {
   private @Nullable Thread thread;
 
   CompiledCheck(
-      LoadedSpec spec, PrintBuffer printed, Path directory, int workers, long fingerprintBytes) {
+      LoadedSpec spec,
+      PrintBuffer printed,
+      SearchRun searchRun,
+      Path directory,
+      int workers,
+      long fingerprintBytes) {
     this.spec = spec;
     this.counterexamples = new CounterexampleReporter(spec, printed, () -> cancelled);
+    this.searchRun = searchRun;
     this.directory = directory;
     this.workers = workers;
     // A caller that runs several checks concurrently passes a fraction of the default size. Scale
@@ -90,6 +97,11 @@ final class CompiledCheck implements ModelChecker.Run {
 
   @Override
   public Result check() throws SpecException {
+    searchRun.begin(this::progress, () -> {});
+    return searchRun.conclude(decide());
+  }
+
+  private Result decide() throws SpecException {
     FastTool tool = spec.tool();
     if (spec.variables().isEmpty()
         || tool.getInitStateSpec().size() == 0
@@ -139,6 +151,9 @@ final class CompiledCheck implements ModelChecker.Run {
       if (outcome instanceof SearchOutcome.Failed failed) {
         return failed(failed, replay);
       }
+      if (outcome instanceof SearchOutcome.Exited) {
+        searchRun.warnOfExit();
+      }
       if (temporal != null) {
         isCheckingLiveness = true;
         Optional<TemporalCheck.Counterexample> lasso = temporal.check(workers);
@@ -179,7 +194,8 @@ final class CompiledCheck implements ModelChecker.Run {
   private SearchOutcome run(ModelSearch search, StallWatchdog watch) {
     running = search;
     stallWatchdog = watch;
-    SearchOutcome outcome = search.run();
+    SearchOutcome outcome = search.run(searchRun);
+    searchRun.endSearch();
     // From now on TLC evaluates only to confirm and explain results, so discard what the spec
     // prints.
     TlcCompatibility.redirectOutput(new PrintBuffer());
@@ -208,11 +224,13 @@ final class CompiledCheck implements ModelChecker.Run {
             found.run(), /* mayLeaveModel= */ found.kind() != SearchOutcome.Kind.DEADLOCK);
     List<TLCState> states = CounterexampleReporter.states(run);
     Violation violation = replay.confirmViolation(found, states);
+    searchRun.keep(run, OptionalInt.empty());
     return counterexamples.violated(violation, run, counts);
   }
 
   private Result violated(TemporalCheck.Counterexample lasso, TlcReplay replay) {
     List<TLCStateInfo> run = replay.replayRun(lasso.states(), /* mayLeaveModel= */ false);
+    searchRun.keep(run, OptionalInt.of(lasso.loopsBackTo()));
     return counterexamples.violated(
         lasso.violation(), run, OptionalInt.of(lasso.loopsBackTo()), counts);
   }

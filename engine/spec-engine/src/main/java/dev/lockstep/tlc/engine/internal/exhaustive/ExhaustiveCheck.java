@@ -59,6 +59,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
   private final long fingerprintBytes;
   private final PrintBuffer printed;
   private final SearchExtensions extensions;
+  private final SearchRun searchRun;
   private final CounterexampleReporter counterexamples;
   private final MessageRecorder recorder = new MessageRecorder();
   private volatile @Nullable CancellableChecker activeChecker;
@@ -77,6 +78,14 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     plan.checkpoints().ifPresent(Checkpointer::prepare);
     this.spec = LoadedSpec.forSearch(source);
     LivenessUnderReduction.prepare(spec);
+    if (plan.checkpoints().isPresent() && CheckSettings.current().isDepthFirst()) {
+      throw new SpecException(
+          source.module(),
+          0,
+          0,
+          "a depth-first search (StateDeque) cannot have checkpoints: give up one of the two",
+          null);
+    }
     this.extensions = new SearchExtensions(spec, source, plan, workers, printed);
     this.tool = spec.tool();
     this.counterexamples = new CounterexampleReporter(spec, printed, () -> cancelled);
@@ -84,6 +93,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         extensions.checkpointer().map(Checkpointer::directory).orElse(metaDirectory);
     this.workers = extensions.checkpointer().map(Checkpointer::workers).orElse(workers);
     this.fingerprintBytes = fingerprintBytes;
+    this.searchRun = new SearchRun(spec, printed, this.workers);
   }
 
   LoadedSpec spec() {
@@ -94,6 +104,10 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     return printed;
   }
 
+  SearchRun run() {
+    return searchRun;
+  }
+
   /** Creates a checker of the subclass whose name TLC recognizes. */
   protected abstract CancellableChecker newChecker(CancellableChecker.Setup setup)
       throws IOException;
@@ -102,7 +116,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
   public Result check() throws SpecException {
     boolean decided = false;
     try {
-      Result result = decide();
+      Result result = searchRun.conclude(decide());
       decided = result.verdict() != Verdict.INCONCLUSIVE;
       return result;
     } finally {
@@ -162,16 +176,19 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
                 metaDirectory.toString(),
                 tool.getModelConfig().getCheckDeadlock(),
                 fingerprintSetConfiguration(),
-                extensions));
+                extensions,
+                searchRun));
     recorder.clearErrors();
     activeChecker = checker;
     TLCGlobals.mainChecker = checker;
+    searchRun.begin(this::progress, checker::stop);
     if (cancelled) {
       checker.cancel();
     }
     try {
       return checker.modelCheck();
     } finally {
+      searchRun.endSearch();
       checker.stopQueueThreads();
     }
   }
@@ -299,12 +316,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         && !hasError
         && !cancelled
         && recorder.hasCompletedSearch()) {
-      // Like a constraint, the early exit is part of the model: a trace spec exits this way at its
-      // first match.
-      spec.diagnostics()
-          .warn(
-              "the spec ended the check with TLCSet(\"exit\", TRUE) before all states were looked"
-                  + " at");
+      searchRun.warnOfExit();
     }
     // TLC evaluates a postcondition regardless of how the search has ended, even if it was aborted.
     boolean premature =
@@ -362,6 +374,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
               "the run that is shown does not break the property: TLC found a cycle of states that"
                   + " does break it, but closed the loop too early when it printed the run");
     }
+    searchRun.keep(shown, loop);
     return finding.code() == EC.TLC_TEMPORAL_PROPERTY_VIOLATED
         ? counterexamples.violated(violation, shown, loop, progress())
         : counterexamples.violated(violation, shown, progress());

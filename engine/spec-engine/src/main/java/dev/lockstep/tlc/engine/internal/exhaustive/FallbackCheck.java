@@ -33,7 +33,8 @@ public final class FallbackCheck implements ModelChecker.Run {
   public FallbackCheck(
       ExhaustiveCheck tlc, Engine engine, Path directory, int workers, long fingerprintBytes) {
     this.compiled =
-        new CompiledCheck(tlc.spec(), tlc.printBuffer(), directory, workers, fingerprintBytes);
+        new CompiledCheck(
+            tlc.spec(), tlc.printBuffer(), tlc.run(), directory, workers, fingerprintBytes);
     this.tlc = tlc;
     this.mayFallBack = engine == Engine.AUTO;
   }

@@ -37,6 +37,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpDeclNode;
+import tla2sany.semantic.OpDefNode;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
@@ -78,6 +79,7 @@ public final class LoadedSpec {
   private final boolean comparesWholeStates;
   private final EvaluationLock lock;
   private final Optional<StateAlias> alias;
+  private final List<OpDefNode> postconditions;
 
   private LoadedSpec(SpecSource source, FastTool tool, Diagnostics diagnostics)
       throws SpecException {
@@ -102,6 +104,7 @@ public final class LoadedSpec {
     this.comparesWholeStates = tool.getViewSpec() == null && !tool.hasSymmetry();
     this.next = new NextRelation(tool, values, diagnostics);
     this.alias = StateAlias.of(this, source);
+    this.postconditions = Postconditions.of(tool, source);
   }
 
   /**
@@ -231,6 +234,21 @@ public final class LoadedSpec {
   public List<TraceStep> withAliases(
       List<TraceStep> trace, List<TLCState> states, OptionalInt loopsBackTo) {
     return alias.map(named -> named.addTo(trace, states, loopsBackTo)).orElse(trace);
+  }
+
+  /** Returns the postconditions that TLC's own search does not evaluate. */
+  public List<OpDefNode> postconditions() {
+    return postconditions;
+  }
+
+  /** Returns the names of all postconditions, including those that TLC 1.8 evaluates itself. */
+  public List<String> postconditionNames() {
+    List<String> names = new ArrayList<>();
+    postconditions.forEach(definition -> names.add(definition.getName().toString()));
+    names.addAll(
+        TlcCompatibility.configuredNames(
+            tool.getModelConfig(), "getPostCondition", "getPostConditions", "getPossible"));
+    return names;
   }
 
   void checkOpen() {

@@ -29,9 +29,9 @@ final class ConfigErrors {
 
   private static final Pattern AT_LINE = Pattern.compile("at line (\\d+)");
 
-  /** The keywords that were added to TLC after release 1.7. */
+  /** The keywords of TLC 1.8 that can reach the parser of release 1.7, which rejects them. */
   private static final Set<String> NEWER_KEYWORDS =
-      Set.of("POSTCONDITION", "POSTCONDITIONS", "ALIAS", "_PERIODIC", "_POSSIBLE", "_RL_REWARD");
+      Set.of("ALIAS", "_PERIODIC", "_POSSIBLE", "_RL_REWARD");
 
   private final SpecSource source;
   private final ConfigTokens text;
@@ -82,7 +82,7 @@ final class ConfigErrors {
               .formatted(source.configName(), name));
     }
     for (String keyword : IGNORED_KEYWORDS) {
-      if (TlcCompatibility.keywords().contains(keyword)
+      if ((TlcCompatibility.keywords().contains(keyword) || keyword.equals("_RL_REWARD"))
           && text.findKeyword(Set.of(keyword)).isPresent()) {
         warnings.add(
             "%s has %s, which is not checked: TLC reads that keyword and ignores it%s"
@@ -108,7 +108,9 @@ final class ConfigErrors {
   }
 
   SpecException ofParsing(ConfigFileException failure) {
-    Optional<Token> newer = text.findKeyword(unknownKeywords());
+    // Look only at the text that TLC has read, which lacks the sections that Lockstep supports.
+    Optional<Token> newer =
+        new ConfigTokens(ConfigTokens.forTlc(source.config())).findKeyword(unknownKeywords());
     if (newer.isPresent()) {
       return newerKeyword(newer.get().image, failure);
     }
@@ -275,21 +277,14 @@ final class ConfigErrors {
     return unknown;
   }
 
-  /**
-   * Returns the error for a keyword that this release of TLC lacks. Such keywords are typical of
-   * trace specs, so the message points out that Lockstep can validate a log without a trace spec.
-   */
+  /** Returns the error for a keyword that this release of TLC lacks. */
   private SpecException newerKeyword(String keyword, Throwable failure) {
-    if (keyword.equals("ALIAS")) {
-      return errorAt(
-          keyword, "a configuration may have only one ALIAS, followed by one name", failure);
-    }
     return errorAt(
         keyword,
-        ("this version of TLC does not know %s: remove it, or %s. If this is a trace spec, which"
-             + " reads a log, then `lockstep validate` needs only the spec below it: --spec names"
-             + " that one, and the log is an argument")
-            .formatted(keyword, InstallationHints.NEWER_TLC),
+        keyword.equals("ALIAS") || keyword.equals("_RL_REWARD")
+            ? "a configuration may have only one %s, followed by one name".formatted(keyword)
+            : "Lockstep does not support %s: remove it, or %s"
+                .formatted(keyword, InstallationHints.NEWER_TLC),
         failure);
   }
 

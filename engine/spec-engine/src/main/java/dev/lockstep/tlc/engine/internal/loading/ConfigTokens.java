@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.parser.SimpleCharStream;
 import tla2sany.parser.TLAplusParserConstants;
@@ -197,33 +198,76 @@ public final class ConfigTokens {
 
   /** Returns the name that follows {@code ALIAS}. */
   public Optional<Token> alias() {
-    return findKeyword(Set.of("ALIAS"))
-        .map(keyword -> tokens.indexOf(keyword) + 1)
+    return nameAfter("ALIAS");
+  }
+
+  /** Returns the name that follows a keyword that takes a single name. */
+  public Optional<Token> nameAfter(String keyword) {
+    return findKeyword(Set.of(keyword))
+        .map(found -> tokens.indexOf(found) + 1)
         .filter(name -> name < tokens.size() && !isKeyword(tokens.get(name).image))
         .map(tokens::get);
   }
 
+  /** Returns the names of all postconditions. */
+  public List<Token> postconditions() {
+    return postconditionSections().stream().filter(token -> !isKeyword(token.image)).toList();
+  }
+
+  /** Returns the tokens of all sections of postconditions, including their keywords. */
+  private List<Token> postconditionSections() {
+    List<Token> found = new ArrayList<>();
+    boolean isInside = false;
+    for (int i = 0; i < tokens.size(); i++) {
+      String word = tokens.get(i).image;
+      if (isKeyword(word)) {
+        isInside = word.startsWith("POSTCONDITION") && !isUsedAsName(i);
+      }
+      if (isInside) {
+        found.add(tokens.get(i));
+      }
+    }
+    return found;
+  }
+
+  /** Returns whether the neighbours of a token show that it is a name and not a keyword. */
+  private boolean isUsedAsName(int index) {
+    String before = index > 0 ? tokens.get(index - 1).image : "";
+    String after = index + 1 < tokens.size() ? tokens.get(index + 1).image : "";
+    return ONE_NAME.contains(before)
+        || Set.of("=", "<-", "{", ",", "(", "[", "]").contains(before)
+        || Set.of("=", "<-", "(").contains(after);
+  }
+
   /**
-   * Returns the text to pass to TLC. If this release does not support {@code ALIAS}, the keyword
-   * and its name are replaced with spaces.
+   * Returns the text to pass to TLC. The sections that Lockstep reads itself are replaced with
+   * spaces, unless this release of TLC knows their keywords.
    */
   static String forTlc(String config) {
-    if (!config.contains("ALIAS") || TlcCompatibility.keywords().contains("ALIAS")) {
+    Set<String> known = TlcCompatibility.keywords();
+    if (Stream.of("ALIAS", "POSTCONDITION", "_RL_REWARD")
+        .allMatch(keyword -> known.contains(keyword) || !config.contains(keyword))) {
       return config;
     }
     ConfigTokens text = new ConfigTokens(config);
+    List<Token> hidden = new ArrayList<>();
+    if (!known.contains("POSTCONDITION")) {
+      hidden.addAll(text.postconditionSections());
+    }
+    for (String keyword : List.of("ALIAS", "_RL_REWARD")) {
+      Optional<Token> name = text.nameAfter(keyword);
+      if (name.isPresent() && !known.contains(keyword)) {
+        hidden.add(text.tokens.get(text.tokens.indexOf(name.get()) - 1));
+        hidden.add(name.get());
+      }
+    }
     String[] lines = config.split("(?<=\\n)|(?<=\\r)(?!\\n)", -1);
-    text.alias()
-        .ifPresent(
-            name -> {
-              for (Token word : List.of(text.tokens.get(text.tokens.indexOf(name) - 1), name)) {
-                lines[word.beginLine - 1] =
-                    new StringBuilder(lines[word.beginLine - 1])
-                        .replace(
-                            word.beginColumn - 1, word.endColumn, " ".repeat(word.image.length()))
-                        .toString();
-              }
-            });
+    for (Token word : hidden) {
+      lines[word.beginLine - 1] =
+          new StringBuilder(lines[word.beginLine - 1])
+              .replace(word.beginColumn - 1, word.endColumn, " ".repeat(word.image.length()))
+              .toString();
+    }
     return String.join("", lines);
   }
 

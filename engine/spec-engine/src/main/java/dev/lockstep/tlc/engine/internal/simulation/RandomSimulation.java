@@ -152,8 +152,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
         .temporalNames().stream()
             .map(name -> "a simulation does not check the temporal property " + name)
             .forEach(spec.diagnostics()::warn);
-    TlcCompatibility.configuredNames(
-            spec.tool().getModelConfig(), "getPostCondition", "getPostConditions", "getPossible")
+    spec.postconditionNames()
         .forEach(
             name ->
                 spec.diagnostics()

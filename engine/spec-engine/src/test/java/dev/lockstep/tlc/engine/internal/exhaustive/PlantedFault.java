@@ -42,7 +42,8 @@ public final class PlantedFault {
             null,
             List.of(),
             true);
-    return new CompiledCheck(spec, new PrintBuffer(), directory, 1, 1 << 20)
+    PrintBuffer printed = new PrintBuffer();
+    return new CompiledCheck(spec, printed, new SearchRun(spec, printed, 1), directory, 1, 1 << 20)
         .check(translator, model);
   }
 

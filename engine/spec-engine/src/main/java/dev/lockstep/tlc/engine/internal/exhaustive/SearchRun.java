@@ -1,0 +1,177 @@
+package dev.lockstep.tlc.engine.internal.exhaustive;
+
+import dev.lockstep.evaluator.internal.search.SearchControl;
+import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.engine.internal.checking.PostconditionCheck;
+import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.operators.Registers;
+import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.TLCStateInfo;
+
+/**
+ * The part of an exhaustive check that is the same for both engines: the answers to {@code TLCGet},
+ * the events for the listener, and the postconditions. If the check falls back to TLC, the same
+ * object serves the second search, so that the listener gets no event twice.
+ */
+public final class SearchRun extends RunningCheck implements SearchControl {
+
+  private final LoadedSpec spec;
+  private final PrintBuffer printed;
+  private final CheckSettings settings = CheckSettings.current();
+  private volatile Supplier<Progress> counts = () -> new Progress(0, 0, 0, 1, false, Duration.ZERO);
+  private volatile Runnable onExit = () -> {};
+  private volatile boolean hasExited;
+
+  /** The number of generated initial states, or -1 until all of them are known. */
+  private volatile long initialStates = -1;
+
+  private boolean hasAnnouncedInitialStates;
+  private @Nullable Registers finalRegisters;
+  private @Nullable Counterexample violatingRun;
+
+  SearchRun(LoadedSpec spec, PrintBuffer printed, int workers) {
+    super(spec.tool(), workers);
+    this.spec = spec;
+    this.printed = printed;
+  }
+
+  /**
+   * Starts a search, before its assumptions are evaluated.
+   *
+   * @param onExit called when the spec ends the search
+   */
+  void begin(Supplier<Progress> counts, Runnable onExit) {
+    this.counts = counts;
+    this.onExit = onExit;
+    hasExited = false;
+    initialStates = -1;
+    finalRegisters = null;
+    violatingRun = null;
+    start();
+  }
+
+  @Override
+  public boolean isDepthFirst() {
+    return settings.isDepthFirst();
+  }
+
+  @Override
+  public void initialStatesComputed() {
+    Progress now = counts.get();
+    initialStates = now.generated();
+    if (!hasAnnouncedInitialStates) {
+      hasAnnouncedInitialStates = true;
+      settings.listener().initialStatesComputed(now.generated(), now.distinct());
+    }
+  }
+
+  @Override
+  public boolean hasExited() {
+    return hasExited;
+  }
+
+  /**
+   * Saves the registers for the postconditions. The cross-checks evaluate steps again, and may
+   * change the registers.
+   */
+  void endSearch() {
+    finalRegisters = registers().copy();
+    onExit = () -> {};
+  }
+
+  /** Warns that states were left unexplored because the spec has ended the search. */
+  void warnOfExit() {
+    // Like a constraint, the early exit is part of the model: a trace spec exits this way at its
+    // first match.
+    spec.diagnostics()
+        .warn(
+            "the spec ended the check with TLCSet(\"exit\", TRUE) before all states were looked"
+                + " at");
+  }
+
+  /** Keeps the counterexample at which the check ends, for the postconditions. */
+  void keep(List<TLCStateInfo> run, OptionalInt loopsBackTo) {
+    violatingRun = new Counterexample(List.copyOf(run), loopsBackTo);
+  }
+
+  /**
+   * Evaluates the postconditions, and returns the result of the whole check. Like TLC, this method
+   * also evaluates them after a property has been violated, because they may write the
+   * counterexample to a file.
+   */
+  Result conclude(Result found) throws SpecException {
+    if (found.verdict() != Verdict.INCONCLUSIVE) {
+      settings.listener().searchEnded(counts.get(), found.verdict() == Verdict.VIOLATED);
+    }
+    boolean isDue =
+        found.verdict() == Verdict.HOLDS
+            || found
+                .violation()
+                .filter(each -> each.kind() != Kind.ASSUMPTION && each.kind() != Kind.ASSERTION)
+                .isPresent();
+    if (!isDue || spec.postconditions().isEmpty()) {
+      return found;
+    }
+    if (finalRegisters != null) {
+      setRegisters(finalRegisters);
+    }
+    setCounterexample(violatingRun);
+    PostconditionCheck check = new PostconditionCheck(spec, printed);
+    if (found.verdict() == Verdict.VIOLATED) {
+      check.warnIfFalse();
+      return found;
+    }
+    return check
+        .firstFalse()
+        .map(failed -> StepChecker.violated(failed, List.of(), OptionalInt.empty(), counts.get()))
+        .orElse(found);
+  }
+
+  @Override
+  protected Map<String, Object> settings() {
+    // TLC also reports this mode for a depth-first queue.
+    return Map.of("mode", "bfs");
+  }
+
+  @Override
+  protected Map<String, Object> statistics() {
+    Progress now = counts.get();
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("generated", now.generated());
+    fields.put("diameter", Math.max(1, now.depth()));
+    fields.put("distinct", now.distinct());
+    fields.put("initial", initialStates < 0 ? now.generated() : initialStates);
+    fields.put("queue", now.queued());
+    return fields;
+  }
+
+  @Override
+  protected @Nullable Long count(String name) {
+    return statistics().get(name) instanceof Number count ? count.longValue() : null;
+  }
+
+  @Override
+  protected void exit() {
+    hasExited = true;
+    onExit.run();
+  }
+
+  @Override
+  protected int worker() {
+    return initialStates < 0 ? Registers.ALL_WORKERS : super.worker();
+  }
+}

@@ -1,0 +1,72 @@
+package dev.lockstep.tlc.engine.internal.interpreted;
+
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tla2sany.parser.Token;
+import tla2sany.semantic.ModuleNode;
+import tla2sany.semantic.OpDefNode;
+import tlc2.tool.impl.FastTool;
+import util.UniqueString;
+
+/**
+ * Finds the postconditions that Lockstep evaluates after a search. They come from the command line,
+ * and from the configuration unless TLC evaluates those itself, as release 1.8 does.
+ */
+final class Postconditions {
+
+  private Postconditions() {}
+
+  /**
+   * Returns the definitions of the postconditions, in the order in which they are evaluated.
+   *
+   * @throws SpecException if a name is not that of a definition without parameters
+   */
+  static List<OpDefNode> of(FastTool tool, SpecSource source) throws SpecException {
+    List<OpDefNode> definitions = new ArrayList<>();
+    for (String name : CheckSettings.current().postconditions()) {
+      String[] parts = name.split("!", 2);
+      ModuleNode module =
+          tool.getSpecProcessor()
+              .getModuleTbl()
+              .getModuleNode(UniqueString.uniqueStringOf(parts[0]));
+      OpDefNode definition = module == null || parts.length < 2 ? null : find(module, parts[1]);
+      if (definition == null) {
+        throw new SpecException(
+            source.module(),
+            0,
+            0,
+            "the postcondition %s is not defined: write Module!Name, where Name has no parameters"
+                .formatted(name),
+            null);
+      }
+      definitions.add(definition);
+    }
+    if (!TlcCompatibility.keywords().contains("POSTCONDITION")) {
+      for (Token name : new ConfigTokens(source.config()).postconditions()) {
+        OpDefNode definition = find(tool.getSpecProcessor().getRootModule(), name.image);
+        if (definition == null) {
+          throw new SpecException(
+              source.configName(),
+              name.beginLine,
+              name.beginColumn,
+              "%s names %s as a postcondition, but module %s has no such definition without parameters"
+                  .formatted(source.configName(), name.image, source.module()),
+              null);
+        }
+        definitions.add(definition);
+      }
+    }
+    return List.copyOf(definitions);
+  }
+
+  private static @Nullable OpDefNode find(ModuleNode module, String name) {
+    OpDefNode definition = module.getOpDef(name);
+    return definition == null || definition.getArity() > 0 ? null : definition;
+  }
+}
