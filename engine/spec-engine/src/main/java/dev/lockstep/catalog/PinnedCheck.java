@@ -10,6 +10,8 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +62,7 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
       SpecSource source, Model model, Options options, Search search, Engine engine)
       throws SpecException, InterruptedException {
     long start = System.nanoTime();
-    EngineResult found = ModelChecker.search(source, options, search, engine);
+    EngineResult found = searchOnce(source, model, options, search, engine);
     if (found.engine() == Engine.TLC
         || model.verdict() != Verdict.VIOLATED
         || found.result().verdict() != Verdict.VIOLATED
@@ -80,9 +82,22 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
                     options.withBudget(time.minusSeconds(Math.min(spentSeconds, time.toSeconds()))))
             .orElse(options);
     return new EngineResult(
-        ModelChecker.search(source, rest, search, Engine.TLC).search(),
+        searchOnce(source, model, rest, search, Engine.TLC).search(),
         Engine.TLC,
         Optional.of(reason));
+  }
+
+  /**
+   * Runs one search. The pinned counts of a violated temporal property are those of the complete
+   * state graph, so a model that is expected to be violated gets no early liveness check.
+   */
+  private static EngineResult searchOnce(
+      SpecSource source, Model model, Options options, Search search, Engine engine)
+      throws SpecException, InterruptedException {
+    CheckSettings settings = CheckSettings.current();
+    return (model.verdict() == Verdict.VIOLATED ? settings.with(Flag.LIVENESS_AT_END) : settings)
+        .<EngineResult, SpecException, InterruptedException>during(
+            () -> ModelChecker.search(source, options, search, engine));
   }
 
   /**

@@ -71,11 +71,13 @@ final class Patches {
           "StrongFairness",
           "SubsetsOfOneSize",
           "SubstitutionArity",
+          "TemporalConnectives",
           "TemporalOperators",
           "UnchangedConstant",
           "UnicodeSymbols",
           "UnlikeFields",
           "UnlistedValue",
+          "VariableProperty",
           "WholeRelation",
           "WrappedVariable");
 

@@ -618,6 +618,44 @@ class TlcFaultsTest extends SmallModelTestBase {
     }
   }
 
+  @Test
+  @Patch("TemporalConnectives")
+  void temporal_formulas_may_be_joined_by_an_equivalence_or_a_case() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Turn == x' = (x + 1) % 3
+        Fair == CASE x = 0 -> WF_x(Turn) [] x < 2 -> SF_x(Turn) [] OTHER -> TRUE
+        Spec == x \\in 0 .. 2 /\\ [][Turn]_x /\\ Fair
+        Alike == []<>(x = 1) <=> []<>(x = 0)
+        Moves == CASE x = 2 -> <>(x = 2) [] OTHER -> []<>(x = 0)
+        Unlike == <>(x = 1) <=> <>(x = 2)
+        """;
+    String fair = model.replace("x \\in 0 .. 2", "x \\in 0 .. 1");
+
+    assertHolds(fair, "SPECIFICATION Spec PROPERTIES Alike Unlike");
+    assertHolds(model, "SPECIFICATION Spec PROPERTY Moves");
+    Result result = check(model, "SPECIFICATION Spec PROPERTY Unlike");
+    assertThat(result.property()).contains("Unlike");
+    assertThat(result.trace().getFirst().state()).hasToString("{x=2}");
+  }
+
+  @Test
+  @Patch("VariableProperty")
+  void a_variable_is_a_property_of_the_initial_states() throws Exception {
+    String model =
+        """
+        VARIABLES on, off
+        Init == on = TRUE /\\ off = FALSE
+        Next == on' = off /\\ off' = on
+        On == on
+        Off == <>(on \\/ off) /\\ off
+        """;
+
+    assertHolds(model, STEPS + "PROPERTY On");
+    assertThat(check(model, STEPS + "PROPERTY Off").property()).contains("Off");
+  }
+
   private void assertEnabledInAnInstance(String guard) throws Exception {
     writeModule(
         "Inner", "VARIABLES a, b\nCan == ENABLED (a' = 0 /\\ b' = 9 /\\ %s)".formatted(guard));

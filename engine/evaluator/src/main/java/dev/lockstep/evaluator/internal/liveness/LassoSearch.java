@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Searches a complete state graph for a run that satisfies a temporal formula. */
+/** Searches a state graph for a run that satisfies a temporal formula. */
 final class LassoSearch {
 
   private final StateGraph graph;

@@ -11,7 +11,10 @@ import java.util.BitSet;
  * an edge is the set of propositions that are true of the step or of its source state. Labels are
  * numbered too, and equal labels share a number.
  *
- * <p>Any thread may add states. Once all states have been added, any thread may read the graph.
+ * <p>A state that is only known as the target of an edge has no edges, not even a stuttering step.
+ * No infinite run passes through it, so every run of an incomplete graph is a run of the model.
+ *
+ * <p>Any thread may add states. Any thread may read the graph while no states are being added.
  */
 final class StateGraph implements AutoCloseable {
 
@@ -53,6 +56,9 @@ final class StateGraph implements AutoCloseable {
     this.labelWords = labelWords;
     this.labels = new KeyNumbering(labelWords);
     this.rows = new PagedIntRows(folder, edgeBytes);
+    // The row at address 0 serves for all states that have not been added.
+    rows.begin(1);
+    rows.append(0);
   }
 
   synchronized void addInitial(long key) {
@@ -144,8 +150,9 @@ final class StateGraph implements AutoCloseable {
 
     /** Selects a state, and returns the number of its edges. */
     int open(int state) {
-      page = rows.page(addresses[state]);
-      offset = PagedIntRows.offset(addresses[state]);
+      long address = state < addresses.length ? addresses[state] : 0;
+      page = rows.page(address);
+      offset = PagedIntRows.offset(address);
       return page.get(offset);
     }
 

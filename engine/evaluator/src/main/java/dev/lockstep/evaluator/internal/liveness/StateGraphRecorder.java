@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.liveness;
 
+import dev.lockstep.evaluator.internal.search.SearchModel;
 import dev.lockstep.evaluator.internal.search.SearchObserver;
 import dev.lockstep.evaluator.internal.search.Successors;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -39,19 +40,33 @@ final class StateGraphRecorder implements SearchObserver {
   private final StepLabeler labeler;
   private final int variables;
   private final boolean hasView;
+  private final boolean mergesStates;
   private final int edgeWords;
   private final List<LabeledStep> sample = new ArrayList<>();
   private long[] batch = new long[BATCH_WORDS];
   private int length;
+
+  /** The length of the batch without the edges of a state whose labelling was aborted. */
+  private int completeLength;
+
   private long expanded;
   private long nextSampled = 1;
 
-  StateGraphRecorder(StateGraph graph, StepLabeler labeler, int variables, boolean hasView) {
+  StateGraphRecorder(StateGraph graph, StepLabeler labeler, SearchModel model) {
     this.graph = graph;
     this.labeler = labeler;
-    this.variables = variables;
-    this.hasView = hasView;
+    this.variables = model.variables();
+    this.hasView = hasKeysWithPredicates(model);
+    this.mergesStates = model.view() != null || !model.permutations().isEmpty();
     this.edgeWords = 1 + graph.labelWords();
+  }
+
+  /**
+   * Returns whether the keys of states include the visible predicates. Under a symmetry they do
+   * not, because a predicate about one process differs between the states that the symmetry merges.
+   */
+  static boolean hasKeysWithPredicates(SearchModel model) {
+    return model.view() != null && model.permutations().isEmpty();
   }
 
   @Override
@@ -67,8 +82,8 @@ final class StateGraphRecorder implements SearchObserver {
     addEdge(values, offset, fingerprint);
     int last = -1;
     for (int i = 0; i < successors.size(); i++) {
-      // With a view, two steps to the same fingerprint can have different labels.
-      if (hasView || !isDuplicate(start, successors.fingerprint(i))) {
+      // With a view or a symmetry, two steps to the same fingerprint can have different labels.
+      if (mergesStates || !isDuplicate(start, successors.fingerprint(i))) {
         addEdge(successors.values(), successors.offset(i), successors.fingerprint(i));
         last = i;
       }
@@ -82,6 +97,7 @@ final class StateGraphRecorder implements SearchObserver {
             labeler.visibleHash(successors.values(), successors.offset(i));
       }
     }
+    completeLength = length;
     if (++expanded == nextSampled) {
       List<Value> state = copy(values, offset);
       sampleLastEdge(state, last < 0 ? state : copy(successors.values(), successors.offset(last)));
@@ -124,8 +140,10 @@ final class StateGraphRecorder implements SearchObserver {
   }
 
   void flush() {
-    graph.add(batch, length);
+    int words = completeLength;
     length = 0;
+    completeLength = 0;
+    graph.add(batch, words);
   }
 
   List<LabeledStep> sample() {

@@ -2,6 +2,8 @@ package dev.lockstep.tlc.engine.patch;
 
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SubstInNode;
@@ -31,7 +34,8 @@ import util.Assert;
  * nested conjunct as a liveness property, and rejects the formula (tlaplus#687). This class makes
  * these formulas checkable, so that a user can, for example, state a refinement for each key.
  *
- * <p>Formulas without such a conjunct are passed to TLC unchanged.
+ * <p>With {@link Flag#NESTED_INVARIANTS}, a nested conjunct {@code []P} of a property is found too.
+ * Formulas without such a conjunct are passed to TLC unchanged.
  */
 @Only17
 final class NestedSpec {
@@ -40,7 +44,10 @@ final class NestedSpec {
 
   private final Tool tool;
 
-  private NestedSpec(SpecProcessor spec) {
+  private final boolean findsInvariants;
+
+  private NestedSpec(SpecProcessor spec, boolean findsInvariants) {
+    this.findsInvariants = findsInvariants;
     this.tool = (Tool) TlcInternals.get(SpecProcessor.class, "opDefEvaluator", spec);
   }
 
@@ -50,7 +57,9 @@ final class NestedSpec {
     Method process =
         TlcInternals.method(
             SpecProcessor.class, "processConfigSpec", ExprNode.class, Context.class, SUBSTITUTIONS);
-    List<ContextualFormula> parts = new NestedSpec(spec).parts(conjunct, context, substitutions);
+    NestedSpec nested = new NestedSpec(spec, /* findsInvariants= */ false);
+    nested.rejectAlternatives(new ContextualFormula(conjunct, context));
+    List<ContextualFormula> parts = nested.parts(conjunct, context, substitutions);
     if (parts == null) {
       return false;
     }
@@ -75,7 +84,9 @@ final class NestedSpec {
             ExprNode.class,
             Context.class,
             SUBSTITUTIONS);
-    List<ContextualFormula> parts = new NestedSpec(spec).parts(conjunct, context, substitutions);
+    List<ContextualFormula> parts =
+        new NestedSpec(spec, CheckSettings.current().has(Flag.NESTED_INVARIANTS))
+            .parts(conjunct, context, substitutions);
     if (parts == null) {
       return false;
     }
@@ -127,7 +138,8 @@ final class NestedSpec {
     }
     if (conjunct instanceof SubstInNode
         || (conjunct instanceof OpApplNode use && (use.getArgs().length == 0 || isConjunction(use)))
-        || !hasSteps(new ContextualFormula(conjunct, context), new HashSet<>())) {
+        || !(hasSteps(new ContextualFormula(conjunct, context), new HashSet<>())
+            || (findsInvariants && hasInvariant(new ContextualFormula(conjunct, context), 0)))) {
       return null;
     }
     // Arguments are evaluated in the scope in which they are written, which is inside the
@@ -180,6 +192,46 @@ final class NestedSpec {
           formula.operands().stream().anyMatch(part -> hasSteps(part, visited));
       default -> false;
     };
+  }
+
+  /** Returns whether TLC 1.8 finds a conjunct {@code []P} with a state predicate in a formula. */
+  private boolean hasInvariant(ContextualFormula formula, int depth) {
+    if (depth == ContextualFormula.MAX_RECURSION_DEPTH
+        || (formula.meaning(tool) instanceof OpDefNode called && called.getInRecursive())) {
+      return false;
+    }
+    ContextualFormula inner = formula.expanded(tool);
+    if (inner != null) {
+      return hasInvariant(inner, depth + 1);
+    }
+    return switch (formula.opcode()) {
+      case ToolGlobals.OPCODE_box ->
+          formula.operands().getFirst().level(tool) < LevelConstants.ActionLevel;
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land, ToolGlobals.OPCODE_bf ->
+          formula.operands().stream().anyMatch(part -> hasInvariant(part, depth + 1));
+      default -> false;
+    };
+  }
+
+  /**
+   * Rejects a specification that chooses between next-state relations. A state does not record the
+   * choice, so a search cannot tell which relation applies to it.
+   */
+  private void rejectAlternatives(ContextualFormula formula) {
+    String operator =
+        switch (formula.opcode()) {
+          case ToolGlobals.OPCODE_be, ToolGlobals.OPCODE_ue -> "\\E";
+          case ToolGlobals.OPCODE_lor, ToolGlobals.OPCODE_dl -> "\\/";
+          default -> null;
+        };
+    if (operator != null
+        && formula.operands().stream().anyMatch(part -> hasSteps(part, new HashSet<>()))) {
+      Assert.fail(
+          ("the specification has [][Next]_vars inside %s, which cannot be checked. Store"
+                  + " the choice in a variable that Init sets and Next leaves unchanged, or make"
+                  + " it a constant. %s")
+              .formatted(operator, formula.node().getLocation()));
+    }
   }
 
   private Object lookup(OpApplNode use, Context context) {

@@ -31,6 +31,10 @@ public record CheckSettings(
       new CheckSettings(
           Set.of(), OptionalLong.empty(), List.of(), Optional.empty(), CheckListener.NONE);
 
+  /** The warning of a check in which {@link Flag#SYMMETRY_WITH_LIVENESS} has kept a symmetry. */
+  public static final String SYMMETRY_WITH_LIVENESS_WARNING =
+      "temporal properties were checked under SYMMETRY, which can hide violations of them";
+
   private static final InheritableThreadLocal<CheckSettings> CURRENT =
       new InheritableThreadLocal<>();
 
@@ -48,6 +52,12 @@ public record CheckSettings(
     NO_DEADLOCK,
     /** Count the steps of TLC's actions, for {@link CheckListener#coverageStarted}. */
     TLC_COVERAGE,
+    /**
+     * Check a conjunct {@code []P} of a property as an invariant even inside {@code \A}, {@code
+     * LET} or an operator with arguments, as TLC 1.8 does. Otherwise it counts as a temporal
+     * property, which is what existing checkpoints assume.
+     */
+    NESTED_INVARIANTS,
     /** Allow the operators of {@code IOUtils} that start programs. */
     RUN_PROGRAMS,
     /** In a simulation, choose at random inside the next-state relation ({@code -generate}). */

@@ -53,7 +53,7 @@ public final class CounterexampleReview {
    */
   private static final int FAIRNESS_TEST_STATES = 10_000;
 
-  private static final int BYTES_PER_STATE = 4_000;
+  static final int BYTES_PER_STATE = 4_000;
 
   /** Thrown if the search can neither find a behaviour nor show that there is none. */
   private static final class UndecidedException extends Exception {
@@ -181,7 +181,7 @@ public final class CounterexampleReview {
             : resultWithoutViolation(graph, found, requiresActions));
   }
 
-  private BehaviourGraph fromInitialStates(StepLabels labels, LtlFormula conjuncts) {
+  BehaviourGraph fromInitialStates(StepLabels labels, LtlFormula conjuncts) {
     BehaviourGraph graph = new BehaviourGraph(spec, labels, conjuncts);
     tool.getInitStates(
         state -> {
@@ -291,7 +291,7 @@ public final class CounterexampleReview {
     throw new UndecidedException("a property has different values when it is evaluated again");
   }
 
-  private Result livenessViolation(Behaviour behaviour, Progress counts) {
+  Result livenessViolation(Behaviour behaviour, Progress counts) {
     List<TLCState> run = behaviour.states();
     int loop = behaviour.loopsBackTo();
     Violation violation =

@@ -1,10 +1,14 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
 import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -26,15 +30,19 @@ public final class LivenessUnderReduction {
   private LivenessUnderReduction() {}
 
   /**
-   * If the model has temporal properties, disables its symmetry, and warns about the symmetry and
-   * about any constraints.
+   * If the model has temporal properties, disables its symmetry unless the settings keep it, and
+   * warns about the symmetry and about any constraints.
    */
-  public static void prepare(LoadedSpec spec) {
+  public static void prepare(LoadedSpec spec, boolean mayKeepSymmetry) {
     FastTool tool = spec.tool();
     if (tool.livenessIsTrue()) {
       return;
     }
-    if (tool.hasSymmetry()) {
+    if (tool.hasSymmetry()
+        && mayKeepSymmetry
+        && CheckSettings.current().has(Flag.SYMMETRY_WITH_LIVENESS)) {
+      spec.diagnostics().warn(CheckSettings.SYMMETRY_WITH_LIVENESS_WARNING);
+    } else if (tool.hasSymmetry()) {
       disableSymmetry(tool.getModelConfig());
       spec.diagnostics()
           .warn(
@@ -45,6 +53,26 @@ public final class LivenessUnderReduction {
     if (tool.hasStateOrActionConstraints()) {
       spec.diagnostics().warn(TlcWarnings.WITHIN_CONSTRAINTS);
     }
+  }
+
+  /** Disables the symmetry for a second search, after the first has found a doubtful loop. */
+  public static void dropSymmetry(LoadedSpec spec) {
+    disableSymmetry(spec.tool().getModelConfig());
+    spec.diagnostics()
+        .warn(
+            "the search under SYMMETRY found a loop that may not be real, so the model was checked"
+                + " again without SYMMETRY");
+  }
+
+  /**
+   * Returns the result of the search that followed {@link #dropSymmetry}. If the model holds and
+   * the first search was complete, the result gets that search's counts, which are the ones that
+   * TLC reports.
+   */
+  public static Result withReducedCounts(Result result, Progress reduced) {
+    return result.verdict() == Verdict.HOLDS && reduced.queued() == 0
+        ? StepChecker.noViolation(reduced)
+        : result;
   }
 
   /**

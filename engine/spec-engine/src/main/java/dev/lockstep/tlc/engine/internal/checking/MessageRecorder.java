@@ -118,6 +118,14 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
     errors.clear();
   }
 
+  /** Discards the violation and its run, before the model is searched again. */
+  public synchronized void clearViolation() {
+    finding = Optional.empty();
+    states.clear();
+    loopsBackTo = OptionalInt.empty();
+    stutters = false;
+  }
+
   /** Returns whether memory ran out. */
   public synchronized boolean outOfMemory() {
     return outOfMemory;

@@ -17,13 +17,14 @@ import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.Worker;
 import tlc2.tool.fp.FPSetConfiguration;
+import tlc2.tool.liveness.ILiveCheck;
 import tlc2.tool.queue.MemStateQueue;
 import tlc2.util.NoopStateWriter;
 
 /**
  * TLC's model checker with two additions. It exposes the state in which a check failed. It also
- * lets a caller cancel a check, and then skips the liveness check that TLC otherwise runs at the
- * end.
+ * lets a caller cancel a check, in which case temporal properties are checked only on the states
+ * found so far.
  */
 public abstract class CancellableChecker extends ModelChecker {
 
@@ -47,7 +48,11 @@ public abstract class CancellableChecker extends ModelChecker {
 
   private final SearchExtensions extensions;
   private final SearchRun run;
-  private boolean cancelled;
+
+  /** TLC's liveness check without the {@link EarlyLiveCheck} around it. */
+  private final ILiveCheck plainLiveCheck;
+
+  private volatile boolean cancelled;
   private volatile boolean hasPrintedError;
   private volatile int statesBeforeError;
   private List<TLCStateInfo> runToError = List.of();
@@ -74,6 +79,7 @@ public abstract class CancellableChecker extends ModelChecker {
     }
     TableauPatch.apply(liveCheck, setup.tool());
     NodeTablePatch.install(liveCheck);
+    this.plainLiveCheck = liveCheck;
   }
 
   /** Replaces the queue with a {@link MemStateQueue}, which a patch has turned into a stack. */
@@ -88,7 +94,11 @@ public abstract class CancellableChecker extends ModelChecker {
   @Override
   protected IWorker[] startWorkers(AbstractChecker checker, int depth) {
     run.initialStatesComputed();
-    extensions.begin(this, Arrays.stream(workers).map(Worker.class::cast).toList(), liveCheck);
+    extensions.begin(this, Arrays.stream(workers).map(Worker.class::cast).toList(), plainLiveCheck);
+    if (checkLiveness) {
+      TlcInternals.set(
+          AbstractChecker.class, "liveCheck", this, EarlyLiveCheck.around(liveCheck, this));
+    }
     return super.startWorkers(checker, depth);
   }
 
@@ -107,7 +117,7 @@ public abstract class CancellableChecker extends ModelChecker {
   @Override
   protected void checkpoint() {
     try {
-      extensions.checkpointer().ifPresent(checkpointer -> checkpointer.save(this, liveCheck));
+      extensions.checkpointer().ifPresent(checkpointer -> checkpointer.save(this, plainLiveCheck));
     } finally {
       theStateQueue.resumeAll();
     }
@@ -135,6 +145,15 @@ public abstract class CancellableChecker extends ModelChecker {
    */
   boolean hasPrintedError() {
     return hasPrintedError;
+  }
+
+  boolean isCancelled() {
+    return cancelled;
+  }
+
+  /** Lets the workers end as if all states had been explored. */
+  void endExploration() {
+    theStateQueue.finishAll();
   }
 
   /** Returns whether the checker is still exploring states. */
@@ -239,7 +258,11 @@ public abstract class CancellableChecker extends ModelChecker {
       while (Arrays.stream(workers).anyMatch(CancellableChecker::isLiveThread)) {
         wait(10);
       }
-      throw new CheckCancelledException();
+      if (!checkLiveness) {
+        throw new CheckCancelledException();
+      }
+      // TLC goes on to its final liveness check, which EarlyLiveCheck replaces.
+      done = true;
     }
   }
 

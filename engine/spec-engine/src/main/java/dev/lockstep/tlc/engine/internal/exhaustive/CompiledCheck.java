@@ -69,7 +69,7 @@ final class CompiledCheck implements ModelChecker.Run {
 
   private volatile @Nullable StallWatchdog stallWatchdog;
   private volatile Progress counts = new Progress(0, 0, 0, 0, false, Duration.ZERO);
-  private volatile boolean isCheckingLiveness;
+  private volatile @Nullable TemporalCheck temporalCheck;
   private volatile boolean stoppedWhenAsked;
   private volatile boolean cancelled;
   private @Nullable Thread thread;
@@ -121,7 +121,17 @@ final class CompiledCheck implements ModelChecker.Run {
     registerThread();
     try {
       TermCompiler translator = new TermCompiler(tool);
-      return check(translator, ModelTranslation.of(spec, translator));
+      try {
+        return check(translator, ModelTranslation.of(spec, translator));
+      } catch (TemporalCheck.SpuriousLoopException e) {
+        if (cancelled) {
+          throw EvaluationException.error("the search was ended early");
+        }
+        Progress reduced = counts;
+        LivenessUnderReduction.dropSymmetry(spec);
+        return LivenessUnderReduction.withReducedCounts(
+            check(translator, ModelTranslation.of(spec, translator)), reduced);
+      }
     } finally {
       unregisterThread();
     }
@@ -131,16 +141,18 @@ final class CompiledCheck implements ModelChecker.Run {
   Result check(TermCompiler translator, SearchModel model) throws SpecException {
     long graphBytes = memoryBytes / 3;
     try (TemporalCheck temporal =
-        TemporalCheck.of(spec, translator, model, directory, graphBytes)) {
+        TemporalCheck.of(spec, translator, model, directory, graphBytes, workers)) {
+      temporalCheck = temporal;
       ModelSearch search =
           temporal == null
               ? new ModelSearch(model, new SearchOptions(workers, memoryBytes, directory))
               : new ModelSearch(
-                  model,
-                  new SearchOptions(workers, memoryBytes - graphBytes, directory),
-                  temporal.observers());
+                  model, new SearchOptions(workers, memoryBytes - graphBytes, directory), temporal);
       TlcReplay replay = new TlcReplay(spec, translator.values());
       SearchOutcome outcome = run(search, new StallWatchdog(search, replay));
+      if (outcome instanceof SearchOutcome.Cancelled || outcome instanceof SearchOutcome.Stopped) {
+        return incomplete(temporal, replay);
+      }
       if (search.hasInitialWarning()) {
         replay.repeatInitialWarnings(search.progress().initialGenerated());
       }
@@ -155,8 +167,7 @@ final class CompiledCheck implements ModelChecker.Run {
         searchRun.warnOfExit();
       }
       if (temporal != null) {
-        isCheckingLiveness = true;
-        Optional<TemporalCheck.Counterexample> lasso = temporal.check(workers);
+        Optional<TemporalCheck.Counterexample> lasso = temporal.check();
         if (lasso.isPresent()) {
           return violated(lasso.get(), replay);
         }
@@ -187,10 +198,7 @@ final class CompiledCheck implements ModelChecker.Run {
     }
   }
 
-  /**
-   * Runs the search, and returns its outcome if it completed or found a violation or an evaluation
-   * error.
-   */
+  /** Runs the search, and returns its outcome unless TLC has to take over. */
   private SearchOutcome run(ModelSearch search, StallWatchdog watch) {
     running = search;
     stallWatchdog = watch;
@@ -211,11 +219,26 @@ final class CompiledCheck implements ModelChecker.Run {
               ? "memory ran out"
               : "the disk failed: " + exhausted.detail());
     }
-    if (outcome instanceof SearchOutcome.Cancelled || outcome instanceof SearchOutcome.Stopped) {
-      stoppedWhenAsked = true;
-      throw EvaluationException.error("the search was ended early");
-    }
     return outcome;
+  }
+
+  /** Returns the violation of a temporal property in a search that has ended early, or throws. */
+  private Result incomplete(@Nullable TemporalCheck temporal, TlcReplay replay) {
+    if (temporal != null) {
+      // The caller interrupts this thread again if it cannot wait for the result.
+      clearInterrupt();
+      Optional<TemporalCheck.Counterexample> lasso = temporal.checkIncomplete();
+      if (lasso.isPresent()) {
+        return violated(lasso.get(), replay);
+      }
+    }
+    stoppedWhenAsked = true;
+    throw EvaluationException.error("the search was ended early");
+  }
+
+  /** Clears the interrupt of {@link #cancel}, which the lock allows to finish first. */
+  private synchronized void clearInterrupt() {
+    Thread.interrupted();
   }
 
   private Result violated(SearchOutcome.Violated found, TlcReplay replay) throws SpecException {
@@ -264,12 +287,13 @@ final class CompiledCheck implements ModelChecker.Run {
       return counts;
     }
     var now = search.progress();
+    TemporalCheck temporal = temporalCheck;
     return new Progress(
         now.generated(),
         now.distinct(),
         now.queued(),
         now.depth(),
-        isCheckingLiveness,
+        temporal != null && temporal.isRunning(),
         Duration.ZERO);
   }
 
@@ -304,6 +328,7 @@ final class CompiledCheck implements ModelChecker.Run {
     thread = null;
     running = null;
     stallWatchdog = null;
+    temporalCheck = null;
     Thread.interrupted();
   }
 

@@ -13,6 +13,7 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcExit;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.behaviours.MachineClosure;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
@@ -21,11 +22,13 @@ import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.tlc.engine.internal.reduction.LoopUnderView;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +44,7 @@ import tlc2.tool.TLCStateInfo;
 import tlc2.tool.fp.FPSetConfiguration;
 import tlc2.tool.fp.MSBDiskFPSet;
 import tlc2.tool.impl.FastTool;
+import tlc2.tool.liveness.LiveWorker;
 import tlc2.value.RandomEnumerableValues;
 import util.ToolIO;
 
@@ -77,7 +81,8 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     TlcCompatibility.redirectOutput(printed);
     plan.checkpoints().ifPresent(Checkpointer::prepare);
     this.spec = LoadedSpec.forSearch(source);
-    LivenessUnderReduction.prepare(spec);
+    // A checkpoint belongs to one search, and a loop under a symmetry requires a second search.
+    LivenessUnderReduction.prepare(spec, /* mayKeepSymmetry= */ plan.checkpoints().isEmpty());
     if (plan.checkpoints().isPresent() && CheckSettings.current().isDepthFirst()) {
       throw new SpecException(
           source.module(),
@@ -137,20 +142,33 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     TlcExit.onExit(this::cancel);
     try {
       int code;
+      Progress reduced = null;
       try {
-        code = checkModel();
+        code = checkModel(metaDirectory);
         if (code == EC.TLC_LIVE_FORMULA_TAUTOLOGY) {
           // TLC stops with this code before it explores any state, so the other properties are
           // still unchecked.
           LivenessUnderReduction.disableTemporalProperties(spec);
-          code = checkModel();
+          code = checkModel(metaDirectory);
+        }
+        if (hasLoopUnderSymmetry() && !cancelled) {
+          reduced = progress();
+          recorder.clearViolation();
+          // TLC reports only the first loop that it finds in a class loader.
+          TlcInternals.set(LiveWorker.class, "errFoundByThread", null, -1);
+          LivenessUnderReduction.dropSymmetry(spec);
+          code = checkModel(Files.createDirectories(metaDirectory.resolve("unreduced")));
         }
       } finally {
         // From now on TLC evaluates only to explain the result, so discard what the spec prints.
         TlcCompatibility.redirectOutput(new PrintBuffer());
       }
       CancellableChecker checker = Objects.requireNonNull(activeChecker);
-      return result(checker, code);
+      if (hasLoopUnderSymmetry()) {
+        return resultWithoutViolation().inconclusive("it was ended early");
+      }
+      Result result = result(checker, code);
+      return reduced == null ? result : LivenessUnderReduction.withReducedCounts(result, reduced);
     } catch (OutOfMemoryError e) {
       return resultWithoutViolation().inconclusive("memory ran out");
     } catch (StackOverflowError e) {
@@ -167,13 +185,22 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     }
   }
 
-  /** Runs TLC's checker and returns its exit code. */
-  private int checkModel() throws Exception {
+  /** Returns whether TLC has reported a loop that may exist only under the symmetry. */
+  private boolean hasLoopUnderSymmetry() {
+    return tool.hasSymmetry()
+        && recorder
+            .finding()
+            .filter(found -> found.code() == EC.TLC_TEMPORAL_PROPERTY_VIOLATED)
+            .isPresent();
+  }
+
+  /** Runs TLC's checker with its files in {@code directory}, and returns its exit code. */
+  private int checkModel(Path directory) throws Exception {
     CancellableChecker checker =
         newChecker(
             new CancellableChecker.Setup(
                 tool,
-                metaDirectory.toString(),
+                directory.toString(),
                 tool.getModelConfig().getCheckDeadlock(),
                 fingerprintSetConfiguration(),
                 extensions,
@@ -232,7 +259,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
    */
   private Optional<Result> reportedViolation() {
     CancellableChecker checker = activeChecker;
-    if (checker == null) {
+    if (checker == null || hasLoopUnderSymmetry()) {
       return Optional.empty();
     }
     return recorder
@@ -368,6 +395,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         };
     if (finding.code() == EC.TLC_TEMPORAL_PROPERTY_VIOLATED
         && tool.getViewSpec() == null
+        && SideEffects.withTemporalFormulas(spec).readsOtherThanLevel().isEmpty()
         && !properties.violatesAny(states, loop.orElse(states.size() - 1))) {
       spec.diagnostics()
           .warn(

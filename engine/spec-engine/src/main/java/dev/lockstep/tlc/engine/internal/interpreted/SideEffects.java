@@ -53,16 +53,21 @@ public final class SideEffects {
     walk.run(this::operator);
   }
 
-  /**
-   * Returns the operator applications in all formulas that TLC evaluates, including temporal ones.
-   */
-  static List<OpApplNode> applications(LoadedSpec spec) {
+  /** Scans all formulas that TLC evaluates for the model, including temporal ones. */
+  public static SideEffects withTemporalFormulas(LoadedSpec spec) {
     SideEffects uses = new SideEffects(spec);
     Stream.of(spec.tool().getTemporals(), spec.tool().getImpliedTemporals())
         .flatMap(Stream::of)
         .forEach(formula -> uses.walk.add(formula.pred));
     uses.walk.run(uses::operator);
-    return uses.walk.seen().stream()
+    return uses;
+  }
+
+  /**
+   * Returns the operator applications in all formulas that TLC evaluates, including temporal ones.
+   */
+  static List<OpApplNode> applications(LoadedSpec spec) {
+    return withTemporalFormulas(spec).walk.seen().stream()
         .filter(OpApplNode.class::isInstance)
         .map(OpApplNode.class::cast)
         .sorted(Comparator.comparingInt(SemanticNode::getUid))

@@ -11,10 +11,12 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
+import dev.lockstep.tlc.engine.internal.behaviours.UnreducedSearch;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker.CheckFailure;
+import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.compiler.ValueConverter;
 import dev.lockstep.tlc.engine.internal.interpreted.ActionCallFinder;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
@@ -42,6 +44,15 @@ import tlc2.util.IdThread;
 public final class ReductionGuard {
 
   private static final int MAX_STATE_LENGTH = 300;
+
+  /**
+   * The number of states that are searched without the view if it is known to be unsound and a
+   * temporal property reads a variable that it omits.
+   */
+  private static final int STATES_IF_DOUBTFUL = 200_000;
+
+  /** The number of such states if only one of these two conditions holds. */
+  private static final int STATES_AS_PRECAUTION = 5_000;
 
   private final LoadedSpec spec;
   private final FastTool tool;
@@ -96,7 +107,7 @@ public final class ReductionGuard {
     }
     // Discard what the spec prints from now on, because it belongs to no step of the search.
     TlcCompatibility.redirectOutput(new PrintBuffer());
-    SideEffects effects = new SideEffects(spec);
+    SideEffects effects = SideEffects.withTemporalFormulas(spec);
     Optional<SideEffects.Use> use =
         effects.writes().or(effects::readsOtherThanLevel).or(effects::draws).or(effects::files);
     if (use.isPresent()) {
@@ -130,9 +141,54 @@ public final class ReductionGuard {
       return confirmViolation(
           space.confirmRun(suspect.get().run()), suspect.get().fault().subject());
     }
+    Optional<Result> temporal =
+        hasView && !tool.livenessIsTrue() && !space.hasLevels()
+            ? checkWithoutView(warnings, comparison.difference().isPresent(), sampler.isComplete())
+            : Optional.empty();
     comparison.difference().ifPresent(difference -> warn(space, difference));
     warnings.warn(sampler.isComplete());
-    return Optional.empty();
+    return temporal;
+  }
+
+  /**
+   * Checks the temporal properties again if the view may have hidden a violation of them. Returns
+   * empty if the model may be said to hold.
+   *
+   * @param isUnsound whether the sample has shown that merged states behave differently
+   */
+  private Optional<Result> checkWithoutView(
+      ReductionWarnings warnings, boolean isUnsound, boolean isSampleComplete) {
+    Optional<String> reader =
+        new ViolatedProperties(tool)
+            .temporalNames().stream()
+                .filter(property -> !warnings.hiddenVariables(property).isEmpty())
+                .findFirst();
+    if (!isUnsound && (isSampleComplete || reader.isEmpty())) {
+      return Optional.empty();
+    }
+    boolean isDoubtful = isUnsound && reader.isPresent();
+    UnreducedSearch search = new UnreducedSearch(spec, cancelled);
+    Optional<Result> violated =
+        search.findViolation(isDoubtful ? STATES_IF_DOUBTFUL : STATES_AS_PRECAUTION, counts);
+    if (violated.isPresent()) {
+      warnOfHiddenRun();
+    } else if (isDoubtful && !search.isComplete()) {
+      return Optional.of(
+          StepChecker.noViolation(counts)
+              .inconclusive(
+                  "%s reads %s, which the VIEW leaves out, and the states that the VIEW merges do not behave alike. %s"
+                      .formatted(
+                          reader.get(),
+                          String.join(", ", warnings.hiddenVariables(reader.get())),
+                          advice())));
+    }
+    return violated;
+  }
+
+  private void warnOfHiddenRun() {
+    warn(
+        "%s hid this run from the search, because it merges states that do not behave alike"
+            .formatted(reduction()));
   }
 
   /**
@@ -165,9 +221,7 @@ public final class ReductionGuard {
       if (!reviewed.equals(violated)) {
         return Optional.of(reviewed);
       }
-      warn(
-          "%s hid this run from the search, because it merges states that do not behave alike"
-              .formatted(reduction()));
+      warnOfHiddenRun();
       return Optional.of(violated);
     } catch (SpecException e) {
       warn(
@@ -197,7 +251,7 @@ public final class ReductionGuard {
     warn(
         "it was not tested whether %s preserves the steps and the properties, because %s"
             .formatted(reduction(), reason));
-    if (!tool.livenessIsTrue()) {
+    if (hasView && !tool.livenessIsTrue()) {
       warn("temporal properties were checked up to the VIEW: it can hide violations of them");
     }
     new ReductionWarnings(spec).warn(/* isEveryStateChecked= */ false);

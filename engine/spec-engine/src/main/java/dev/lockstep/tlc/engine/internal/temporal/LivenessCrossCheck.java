@@ -13,7 +13,6 @@ import dev.lockstep.tlc.engine.internal.compiler.ValueConverter;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.temporal.FormulaTranslator.Origin;
 import dev.lockstep.tlc.internal.EngineErrors;
-import java.util.ArrayList;
 import java.util.List;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
@@ -62,20 +61,30 @@ final class LivenessCrossCheck {
    * violates.
    */
   Violation confirmViolation(Run run) {
-    List<TLCState> states = new ArrayList<>();
-    for (Value[] state : run.states()) {
-      states.add(values.toTlc(state));
-    }
-    TLCState afterLast = states.removeLast();
-    if (afterLast.fingerPrint() != states.get(run.loopsBackTo()).fingerPrint()
-        || !isStep(states.getLast(), run.states().getLast())) {
+    List<TLCState> states = states(run);
+    if (states.getLast().fingerPrint() != states.get(run.loopsBackTo()).fingerPrint()
+        || !isStep(states.get(states.size() - 2), run.states().getLast())) {
       throw disagreement("for TLC, the loop of a counterexample does not close");
     }
-    TlcLasso lasso = new TlcLasso(tool, states, run.loopsBackTo(), afterLast);
+    TlcLasso lasso = lasso(run, states);
     if (!lasso.holds(formula)) {
       throw disagreement("for TLC, a counterexample is not fair, or breaks no temporal property");
     }
     return new ViolatedProperties(tool).ofRun(lasso);
+  }
+
+  /** Returns whether a run is fair and violates a property. */
+  boolean isCounterexample(Run run) {
+    return lasso(run, states(run)).holds(formula);
+  }
+
+  private List<TLCState> states(Run run) {
+    return run.states().stream().map(values::toTlc).toList();
+  }
+
+  private TlcLasso lasso(Run run, List<TLCState> states) {
+    return new TlcLasso(
+        tool, states.subList(0, states.size() - 1), run.loopsBackTo(), states.getLast());
   }
 
   private boolean isStep(TLCState from, Value[] to) {

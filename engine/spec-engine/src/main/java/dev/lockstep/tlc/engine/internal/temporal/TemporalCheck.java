@@ -1,7 +1,8 @@
 package dev.lockstep.tlc.engine.internal.temporal;
 
-import dev.lockstep.evaluator.internal.liveness.LabeledStep;
+import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.liveness.LivenessCheck;
+import dev.lockstep.evaluator.internal.liveness.LivenessCheck.Finding;
 import dev.lockstep.evaluator.internal.liveness.LivenessCheck.Run;
 import dev.lockstep.evaluator.internal.liveness.LtlFormula;
 import dev.lockstep.evaluator.internal.search.SearchModel;
@@ -13,19 +14,23 @@ import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.settings.CheckListener;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.impl.FastTool;
 import tlc2.tool.liveness.LiveExprNode;
 
 /**
  * Checks the temporal properties of a model. The check runs on the state graph that Lockstep's
- * engine records during one search.
+ * engine records during one search. It runs at the points of the {@link EarlyCheckSchedule}, where
+ * it stops the search if it finds a violation, and again when the search has ended.
  */
-public final class TemporalCheck implements AutoCloseable {
+public final class TemporalCheck implements SearchObserver.Factory, AutoCloseable {
 
   /**
    * A fair run that violates a property. TLC has confirmed the violation and the step that closes
@@ -36,15 +41,37 @@ public final class TemporalCheck implements AutoCloseable {
    */
   public record Counterexample(Violation violation, List<Value[]> states, int loopsBackTo) {}
 
+  /** Thrown if a counterexample of the graph that a symmetry has reduced is not a real one. */
+  public static final class SpuriousLoopException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    SpuriousLoopException() {
+      super("the loop exists only under the symmetry", null, false, false);
+    }
+  }
+
   private final LtlFormula formula;
   private final LivenessCheck liveness;
   private final LivenessCrossCheck confirmation;
+  private final boolean hasSymmetry;
+  private final int workers;
+  private final EarlyCheckSchedule schedule = new EarlyCheckSchedule();
+  private final CheckListener listener = CheckSettings.current().listener();
+  private Optional<Finding> finding = Optional.empty();
+  private volatile boolean isRunning;
 
   private TemporalCheck(
-      LtlFormula formula, LivenessCheck liveness, LivenessCrossCheck confirmation) {
+      LtlFormula formula,
+      LivenessCheck liveness,
+      LivenessCrossCheck confirmation,
+      boolean hasSymmetry,
+      int workers) {
     this.formula = formula;
     this.liveness = liveness;
     this.confirmation = confirmation;
+    this.hasSymmetry = hasSymmetry;
+    this.workers = workers;
   }
 
   /**
@@ -59,7 +86,8 @@ public final class TemporalCheck implements AutoCloseable {
       TermCompiler translator,
       SearchModel model,
       Path directory,
-      long memoryBytes) {
+      long memoryBytes,
+      int workers) {
     FastTool tool = spec.tool();
     if (tool.livenessIsTrue()) {
       return null;
@@ -74,12 +102,38 @@ public final class TemporalCheck implements AutoCloseable {
     return new TemporalCheck(
         formula,
         new LivenessCheck(model, formulas.propositions(), directory, memoryBytes),
-        new LivenessCrossCheck(spec, translator.values(), tree, formulas.origins()));
+        new LivenessCrossCheck(spec, translator.values(), tree, formulas.origins()),
+        !model.permutations().isEmpty(),
+        workers);
   }
 
-  /** Returns the factory for the observers to which the search must report its states. */
-  public SearchObserver.Factory observers() {
-    return liveness;
+  @Override
+  public SearchObserver create(Evaluator evaluator) {
+    return liveness.create(evaluator);
+  }
+
+  @Override
+  public boolean continuesAfterLevel(long expandedStates) {
+    if (schedule.advance(expandedStates)) {
+      search(/* isComplete= */ false);
+    }
+    return finding.isEmpty();
+  }
+
+  /** Returns whether the graph is being searched for a loop. Any thread may call this method. */
+  public boolean isRunning() {
+    return isRunning;
+  }
+
+  /**
+   * Returns a counterexample among the states of a search that has ended before it was complete.
+   * This method throws the same exceptions as {@link #check}.
+   */
+  public Optional<Counterexample> checkIncomplete() {
+    if (finding.isEmpty() && schedule.isEnabled()) {
+      search(/* isComplete= */ false);
+    }
+    return finding.map(this::confirm);
   }
 
   /**
@@ -87,27 +141,51 @@ public final class TemporalCheck implements AutoCloseable {
    *
    * @throws EvaluationException if the model has to be checked by TLC, or the thread is interrupted
    * @throws EngineErrors.Disagreement if TLC's evaluator contradicts the result
+   * @throws SpuriousLoopException if the model has to be checked without its symmetry
    */
-  public Optional<Counterexample> check(int workers) {
+  public Optional<Counterexample> check() {
+    search(/* isComplete= */ true);
+    if (finding.isEmpty()) {
+      withTlc(
+          () -> {
+            liveness.sample().forEach(confirmation::confirm);
+            return true;
+          });
+    }
+    return finding.map(this::confirm);
+  }
+
+  private void search(boolean isComplete) {
     try {
-      return confirm(liveness.find(formula, workers));
+      int states = liveness.flush();
+      if (isComplete) {
+        liveness.requireComplete();
+      }
+      listener.temporalCheckStarted(isComplete, states);
+      isRunning = true;
+      finding = liveness.find(formula, workers);
+      listener.temporalCheckEnded();
     } catch (UncheckedIOException e) {
       throw EvaluationException.error("the graph of states cannot be written: " + e.getMessage());
+    } finally {
+      isRunning = false;
     }
   }
 
-  private Optional<Counterexample> confirm(Optional<Run> found) {
+  private Counterexample confirm(Finding found) {
+    Run run = found.replay().orElseThrow(SpuriousLoopException::new);
+    if (hasSymmetry && !withTlc(() -> confirmation.isCounterexample(run))) {
+      throw new SpuriousLoopException();
+    }
+    return new Counterexample(
+        withTlc(() -> confirmation.confirmViolation(run)),
+        run.states().subList(0, run.states().size() - 1),
+        run.loopsBackTo());
+  }
+
+  private static <T> T withTlc(Supplier<T> evaluation) {
     try {
-      if (found.isEmpty()) {
-        for (LabeledStep step : liveness.sample()) {
-          confirmation.confirm(step);
-        }
-        return Optional.empty();
-      }
-      Run run = found.get();
-      List<Value[]> states = run.states().subList(0, run.states().size() - 1);
-      return Optional.of(
-          new Counterexample(confirmation.confirmViolation(run), states, run.loopsBackTo()));
+      return evaluation.get();
     } catch (EngineErrors.Disagreement | EvaluationException e) {
       throw e;
     } catch (RuntimeException e) {
