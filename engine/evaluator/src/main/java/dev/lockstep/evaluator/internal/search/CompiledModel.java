@@ -119,9 +119,17 @@ final class CompiledModel {
    * CompiledPredicates#NONE}. The base state must satisfy all the predicates.
    */
   int firstViolated(CompiledPredicates predicates, int index) {
+    return firstViolated(predicates, index, batch.changes(index), 0);
+  }
+
+  /**
+   * Returns the first violated predicate whose index is at least {@code from}. Only the conjuncts
+   * that read one of the {@code changes} are evaluated.
+   */
+  int firstViolated(CompiledPredicates predicates, int index, long changes, int from) {
     position.successor = index;
     try {
-      return predicates.firstViolated(batch.values(), batch.offset(index), batch.changes(index));
+      return predicates.firstViolated(batch.values(), batch.offset(index), changes, from);
     } finally {
       position.successor = SearchPosition.NO_SUCCESSOR;
     }

@@ -54,10 +54,17 @@ final class CompiledPredicates {
    * same meaning as in {@link #dependsOn}.
    */
   int firstViolated(Value[] values, int offset, long changes) {
+    return firstViolated(values, offset, changes, 0);
+  }
+
+  /** Returns the first violated predicate whose index is at least {@code from}. */
+  int firstViolated(Value[] values, int offset, long changes, int from) {
     if (dependsOn(changes)) {
       evaluator.setState(values, offset);
       for (Part part : parts) {
-        if (((part.reads() & changes) != 0 || part.isImpure()) && !part.formula().holds()) {
+        if (part.index() >= from
+            && ((part.reads() & changes) != 0 || part.isImpure())
+            && !part.formula().holds()) {
           return part.index();
         }
       }

@@ -8,6 +8,8 @@ import dev.lockstep.evaluator.internal.value.Value;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,11 @@ public final class ModelSearch {
   private final WorkerPool pool = new WorkerPool(job);
   private final List<SearchWorker> workers = new CopyOnWriteArrayList<>();
   private SearchControl control = SearchControl.DEFAULT;
+
+  /** The violations that the search has passed, and has not reported to its control yet. */
+  private final Queue<SearchFinding> passed = new ConcurrentLinkedQueue<>();
+
+  private @Nullable RunRebuilder runs;
   private boolean hasRun;
   private boolean hasInitialWarning;
 
@@ -102,6 +109,7 @@ public final class ModelSearch {
       if (isCancelled()) {
         return new SearchOutcome.Cancelled();
       }
+      reportPassed();
       if (failure != null) {
         return failure instanceof SearchFinding finding ? explain(finding) : outcomeOf(failure);
       }
@@ -203,6 +211,7 @@ public final class ModelSearch {
   private boolean explore() throws InterruptedException {
     SearchWorker worker = job.newWorker(0);
     addInitialStates(worker);
+    reportPassed();
     control.initialStatesComputed();
     if (!(control.isDepthFirst() ? exploreDepthFirst(worker) : exploreByLevels(worker))) {
       return false;
@@ -227,6 +236,7 @@ public final class ModelSearch {
       StateStack.Entry top = stack.pop();
       beginLevel(top.level());
       expand(worker, top.block());
+      reportPassed();
       stack.pushQueued(top.level() + 1);
     }
     return !pool.isStopped();
@@ -243,6 +253,7 @@ public final class ModelSearch {
         expandAlone(worker);
       } else {
         expandWithHelpers(worker);
+        reportPassed();
       }
       if (pool.isStopped() || (control.hasExited() && progress().queued() > 0)) {
         return false;
@@ -278,6 +289,7 @@ public final class ModelSearch {
   private void expandAlone(SearchWorker worker) {
     for (StateBlock block; (block = take(worker, Integer.MAX_VALUE)) != null; ) {
       expand(worker, block);
+      reportPassed();
     }
   }
 
@@ -314,17 +326,37 @@ public final class ModelSearch {
     }
   }
 
+  private void reportPassed() {
+    if (passed.isEmpty()) {
+      return;
+    }
+    SearchPosition position = SearchPosition.current();
+    SearchPosition.setCurrent(null);
+    try {
+      for (SearchFinding finding; !isCancelled() && (finding = passed.poll()) != null; ) {
+        control.violated((SearchOutcome.Violated) finding.outcome(runTo(finding.state())));
+      }
+    } finally {
+      SearchPosition.setCurrent(position);
+    }
+  }
+
   private SearchOutcome explain(SearchFinding finding) {
     try {
-      return finding.outcome(
-          finding.state() == SearchFinding.NO_STATE ? List.of() : runTo(finding.state()));
+      return finding.outcome(runTo(finding.state()));
     } catch (EvaluationException | UncheckedIOException | VirtualMachineError e) {
       return isCancelled() ? new SearchOutcome.Cancelled() : outcomeOf(e);
     }
   }
 
   private List<Value[]> runTo(long state) {
-    return new RunRebuilder(model, stores.log(), options.workerBytes()).runTo(state);
+    if (state == SearchFinding.NO_STATE) {
+      return List.of();
+    }
+    if (runs == null) {
+      runs = new RunRebuilder(model, stores.log(), options.workerBytes());
+    }
+    return runs.runTo(state);
   }
 
   private static SearchOutcome outcomeOf(Throwable failure) {
@@ -346,6 +378,9 @@ public final class ModelSearch {
     @Override
     public SearchWorker newWorker(int id) {
       SearchWorker worker = new SearchWorker(id, split, options.workerBytes(), stores, observers);
+      if (control.continuesAfterViolation()) {
+        worker.continueAfterViolations(passed);
+      }
       workers.add(worker);
       return worker;
     }

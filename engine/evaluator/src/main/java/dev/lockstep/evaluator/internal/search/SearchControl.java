@@ -14,6 +14,20 @@ public interface SearchControl {
     return false;
   }
 
+  /**
+   * Returns whether the search goes on after an invariant or an implied action has been violated.
+   * Other violations always end it.
+   */
+  default boolean continuesAfterViolation() {
+    return false;
+  }
+
+  /**
+   * Called for each violation after which the search goes on. The thread that runs the search calls
+   * this method while all other workers are idle.
+   */
+  default void violated(SearchOutcome.Violated violation) {}
+
   /** Called once, when all initial states have been computed and checked. */
   default void initialStatesComputed() {}
 

@@ -9,6 +9,7 @@ import dev.lockstep.evaluator.internal.store.StateQueue;
 import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,12 @@ final class SearchWorker {
 
   private @Nullable SearchFinding deferredFinding;
 
+  /** The successor at whose implied action the search ends. TLC does not enqueue that state. */
+  private int lastSuccessor = -1;
+
+  /** The violations after which the search goes on, or null if every violation ends it. */
+  private @Nullable Queue<SearchFinding> passed;
+
   @SuppressWarnings("unused") // See FingerprintSet.prefetch.
   private long prefetched;
 
@@ -97,6 +104,11 @@ final class SearchWorker {
     return queue;
   }
 
+  /** Makes this worker add violated invariants and implied actions to a queue, and go on. */
+  void continueAfterViolations(Queue<SearchFinding> violations) {
+    passed = violations;
+  }
+
   boolean takeWarning() {
     boolean isRaised = evaluator.takeWarning();
     return (compiled.isSequential && compiled.generator.takeWarning()) || isRaised;
@@ -137,10 +149,18 @@ final class SearchWorker {
   private void finishInitialBatch() {
     try {
       EvaluationException.throwIfInterrupted();
-      classify(null, 0, 0);
       long firstOrdinal = counts.sum(WorkerCounters.GENERATED);
+      // A constraint that reads the statistics must find its state among the generated ones.
+      boolean isCounted = compiled.isSequential && batch.size() == 1;
+      if (isCounted) {
+        counts.increment(id, WorkerCounters.GENERATED);
+      }
+      classify(null, 0, 0);
       int lastNew = -1;
       for (int i = 0; i < batch.size(); i++) {
+        if (!isCounted) {
+          counts.increment(id, WorkerCounters.GENERATED);
+        }
         if (admit(i, PredecessorLog.initialOrigin(firstOrdinal + i))) {
           lastNew = i;
           if (observer != null) {
@@ -170,10 +190,7 @@ final class SearchWorker {
       generate(values, offset, fingerprint);
       if (!compiled.isSequential) {
         classify(values, offset, 0);
-        checkImpliedActions(values, offset, 0);
-        for (int i = 0; i < batch.size(); i++) {
-          admit(i, PredecessorLog.successorOrigin(number, i));
-        }
+        admitSuccessors(values, offset);
       }
       throwDeferredFinding();
       if (checksDeadlock && batch.size() == 0) {
@@ -192,6 +209,20 @@ final class SearchWorker {
       }
       if (isImpure) {
         position.finish(/* keepsLevel= */ observer != null || sample.mayContain(fingerprint));
+      }
+    }
+  }
+
+  private void admitSuccessors(Value[] predecessor, int offset) {
+    if (passed == null) {
+      checkImpliedActions(predecessor, offset, 0, batch.size());
+    }
+    for (int i = 0; i < batch.size(); i++) {
+      counts.increment(id, WorkerCounters.GENERATED);
+      admit(i, PredecessorLog.successorOrigin(number, i));
+      if (passed != null) {
+        // All violations are reported, so they must be found in TLC's order.
+        checkImpliedActions(predecessor, offset, i, i + 1);
       }
     }
   }
@@ -220,9 +251,12 @@ final class SearchWorker {
       counts.increment(id, WorkerCounters.GENERATED);
       classify(predecessor, offset, index);
       throwDeferredFinding();
-      admitCounted(index, PredecessorLog.successorOrigin(number, index));
-      checkImpliedActions(predecessor, offset, index);
+      boolean isNew = checkIfNew(index);
+      checkImpliedActions(predecessor, offset, index, index + 1);
       throwDeferredFinding();
+      if (isNew) {
+        enqueue(index, PredecessorLog.successorOrigin(number, index));
+      }
       position.isGenerating = true;
     };
   }
@@ -269,19 +303,24 @@ final class SearchWorker {
     }
   }
 
-  private void checkImpliedActions(Value[] predecessor, int offset, int from) {
+  private void checkImpliedActions(Value[] predecessor, int offset, int from, int to) {
     if (!compiled.hasImpliedActions()) {
       return;
     }
     evaluator.setState(predecessor, offset);
-    for (int i = from; i < batch.size(); i++) {
+    for (int i = from; i < Math.min(to, batch.size()); i++) {
       try {
         int violated = compiled.violatedImpliedAction(i);
         if (violated != CompiledPredicates.NONE) {
-          defer(
+          SearchFinding finding =
               new SearchFinding(
-                  number, SearchOutcome.Kind.IMPLIED_ACTION, violated, batch.copyOf(i)),
-              i + 1);
+                  number, SearchOutcome.Kind.IMPLIED_ACTION, violated, batch.copyOf(i));
+          if (passed == null) {
+            lastSuccessor = i;
+            defer(finding, i + 1);
+          } else {
+            passed.add(finding);
+          }
         }
       } catch (EvaluationException | StackOverflowError e) {
         defer(new SearchFinding(number, e), i + 1);
@@ -301,15 +340,22 @@ final class SearchWorker {
   }
 
   /**
-   * Counts a state of the batch, and checks it unless it was already seen. Returns whether the
-   * state was enqueued.
+   * Checks a state of the batch unless it was already seen. Returns whether the state was enqueued.
    */
   private boolean admit(int index, long origin) {
-    counts.increment(id, WorkerCounters.GENERATED);
-    return admitCounted(index, origin);
+    boolean isNew = checkIfNew(index);
+    if (isNew && index != lastSuccessor) {
+      enqueue(index, origin);
+    }
+    return isNew;
   }
 
-  private boolean admitCounted(int index, long origin) {
+  private void enqueue(int index, long origin) {
+    queue.add(batch.values(), batch.offset(index), batch.fingerprint(index), origin);
+  }
+
+  /** Checks a state unless it was already seen, and returns whether it is new and in the model. */
+  private boolean checkIfNew(int index) {
     long fingerprint = batch.fingerprint(index);
     boolean isInModel = fingerprint != StateBatch.OUTSIDE_MODEL;
     if (isInModel
@@ -319,14 +365,34 @@ final class SearchWorker {
     if (isInModel) {
       counts.increment(id, WorkerCounters.DISTINCT);
     }
-    require(compiled.invariants, SearchOutcome.Kind.INVARIANT, index);
+    if (passed == null) {
+      require(compiled.invariants, SearchOutcome.Kind.INVARIANT, index);
+    } else {
+      collectViolatedInvariants(index, passed);
+    }
     if (number == SearchFinding.NO_STATE) {
       require(compiled.impliedInits, SearchOutcome.Kind.IMPLIED_INIT, index);
     }
-    if (isInModel) {
-      queue.add(batch.values(), batch.offset(index), fingerprint, origin);
-    }
     return isInModel;
+  }
+
+  /**
+   * Adds the violated invariants of a state to {@code violations}. Like TLC, this method reports
+   * all of them for an initial state, and only the first for a successor.
+   */
+  private void collectViolatedInvariants(int index, Queue<SearchFinding> violations) {
+    int from = 0;
+    do {
+      // The base state may violate an invariant, so unchanged variables prove nothing.
+      int violated =
+          compiled.firstViolated(compiled.invariants, index, StateBatch.ALL_CHANGED, from);
+      if (violated == CompiledPredicates.NONE) {
+        return;
+      }
+      violations.add(
+          new SearchFinding(number, SearchOutcome.Kind.INVARIANT, violated, batch.copyOf(index)));
+      from = violated + 1;
+    } while (number == SearchFinding.NO_STATE);
   }
 
   private void require(CompiledPredicates predicates, SearchOutcome.Kind kind, int index) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import tlc2.TLCGlobals;
 import tlc2.output.EC;
 import tlc2.output.MP;
 import tlc2.tool.TLCStateInfo;
@@ -22,8 +23,23 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
   /** A violation that TLC reported: the code of the message and the name of the formula. */
   public record ReportedViolation(int code, String name) {}
 
+  /**
+   * A violation after which TLC has continued its search.
+   *
+   * @param initialState the text of the violating state if it is an initial state, or else empty
+   * @param run the counterexample, unless the violating state is an initial state
+   */
+  public record ContinuedViolation(
+      ReportedViolation violation, String initialState, List<TLCStateInfo> run) {}
+
+  private final List<ContinuedViolation> continued = new ArrayList<>();
   private final List<TLCStateInfo> states = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
+
+  /** The run that TLC is printing, and the run that it will print next. */
+  private List<TLCStateInfo> printing = states;
+
+  private List<TLCStateInfo> announced = states;
   private String callStack = "";
   private Optional<ReportedViolation> finding = Optional.empty();
   private OptionalInt loopsBackTo = OptionalInt.empty();
@@ -35,7 +51,7 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
 
   @Override
   public synchronized void record(int code, Object... objects) {
-    if (!recording) {
+    if (!recording || (TLCGlobals.continuation && recordIfContinued(code, objects))) {
       return;
     }
     switch (code) {
@@ -48,7 +64,7 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
           recordViolation(new ReportedViolation(code, String.valueOf(objects[0])));
       case EC.TLC_DEADLOCK_REACHED, EC.TLC_TEMPORAL_PROPERTY_VIOLATED ->
           recordViolation(new ReportedViolation(code, ""));
-      case EC.TLC_STATE_PRINT1, EC.TLC_STATE_PRINT2 -> states.add((TLCStateInfo) objects[0]);
+      case EC.TLC_STATE_PRINT1, EC.TLC_STATE_PRINT2 -> printing.add((TLCStateInfo) objects[0]);
       case EC.TLC_STATE_PRINT3 -> {
         stutters = true;
         loopsBackTo = OptionalInt.of((Integer) objects[1] - 2);
@@ -72,7 +88,37 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
     }
   }
 
-  /** Returns the first violation that TLC reported. */
+  /** Records the message if it reports a violation that does not end TLC's search. */
+  private boolean recordIfContinued(int code, Object[] objects) {
+    switch (code) {
+      case EC.TLC_INVARIANT_VIOLATED_INITIAL,
+          EC.TLC_INVARIANT_VIOLATED_BEHAVIOR,
+          EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR -> {
+        boolean isInitial = code == EC.TLC_INVARIANT_VIOLATED_INITIAL;
+        List<TLCStateInfo> run = new ArrayList<>();
+        continued.add(
+            new ContinuedViolation(
+                new ReportedViolation(code, String.valueOf(objects[0])),
+                isInitial ? String.valueOf(objects[1]) : "",
+                run));
+        announced = isInitial ? states : run;
+        return true;
+      }
+      case EC.TLC_BEHAVIOR_UP_TO_THIS_POINT, EC.TLC_COUNTER_EXAMPLE -> {
+        printing = announced;
+        announced = states;
+      }
+      default -> {}
+    }
+    return false;
+  }
+
+  /** Returns the violations after which TLC has continued its search. */
+  public synchronized List<ContinuedViolation> continued() {
+    return List.copyOf(continued);
+  }
+
+  /** Returns the first violation that has ended TLC's search. */
   public synchronized Optional<ReportedViolation> finding() {
     return finding;
   }

@@ -149,6 +149,7 @@ final class CompiledCheck implements ModelChecker.Run {
               : new ModelSearch(
                   model, new SearchOptions(workers, memoryBytes - graphBytes, directory), temporal);
       TlcReplay replay = new TlcReplay(spec, translator.values());
+      searchRun.confirmWith(found -> confirmed(found, replay));
       SearchOutcome outcome = run(search, new StallWatchdog(search, replay));
       if (outcome instanceof SearchOutcome.Cancelled || outcome instanceof SearchOutcome.Stopped) {
         return incomplete(temporal, replay);
@@ -167,10 +168,14 @@ final class CompiledCheck implements ModelChecker.Run {
         searchRun.warnOfExit();
       }
       if (temporal != null) {
-        Optional<TemporalCheck.Counterexample> lasso = temporal.check();
+        Optional<TemporalCheck.Counterexample> lasso =
+            temporal.check(outcome instanceof SearchOutcome.Complete);
         if (lasso.isPresent()) {
           return violated(lasso.get(), replay);
         }
+      }
+      if (searchRun.firstPassed().isPresent()) {
+        return StepChecker.noViolation(counts);
       }
       new SampleCheck(spec, translator.values(), new StateExplorer(model))
           .compare(search.sample(), counts.generated());
@@ -239,6 +244,16 @@ final class CompiledCheck implements ModelChecker.Run {
   /** Clears the interrupt of {@link #cancel}, which the lock allows to finish first. */
   private synchronized void clearInterrupt() {
     Thread.interrupted();
+  }
+
+  /** Returns the result for a violation after which the search goes on. */
+  private Result confirmed(SearchOutcome.Violated found, TlcReplay replay) {
+    counts = progress();
+    try {
+      return violated(found, replay);
+    } catch (SpecException e) {
+      throw EvaluationException.error("a counterexample cannot be reviewed: " + e.getMessage());
+    }
   }
 
   private Result violated(SearchOutcome.Violated found, TlcReplay replay) throws SpecException {
@@ -334,7 +349,7 @@ final class CompiledCheck implements ModelChecker.Run {
 
   @Override
   public Optional<Result> found() {
-    return counterexamples.preliminaryResult();
+    return searchRun.firstPassed().or(counterexamples::preliminaryResult);
   }
 
   @Override

@@ -135,6 +135,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     TLCGlobals.setNumWorkers(workers);
     TLCGlobals.lnCheck = "final";
     TLCGlobals.chkptDuration = 0;
+    TLCGlobals.continuation = searchRun.continuesAfterViolation();
     RandomEnumerableValues.setSeed(CheckSettings.current().seed().orElse(0));
     TlcCompatibility.redirectOutput(printed);
     TlcCompatibility.addListener(recorder);
@@ -163,6 +164,8 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         // From now on TLC evaluates only to explain the result, so discard what the spec prints.
         TlcCompatibility.redirectOutput(new PrintBuffer());
       }
+      new ContinuedViolations(tool, counterexamples)
+          .report(recorder.continued(), progress(), searchRun::pass);
       CancellableChecker checker = Objects.requireNonNull(activeChecker);
       if (hasLoopUnderSymmetry()) {
         return resultWithoutViolation().inconclusive("it was ended early");
@@ -249,7 +252,10 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
 
   @Override
   public Optional<Result> found() {
-    return counterexamples.preliminaryResult().or(this::reportedViolation);
+    return searchRun
+        .firstPassed()
+        .or(counterexamples::preliminaryResult)
+        .or(this::reportedViolation);
   }
 
   /**
@@ -360,6 +366,9 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     }
     if (code != EC.NO_ERROR || !recorder.succeeded()) {
       return failed(recorder.errors(), null);
+    }
+    if (searchRun.firstPassed().isPresent()) {
+      return resultWithoutViolation();
     }
     LivenessUnderReduction.warnOfNonTemporalProperties(spec);
     LivenessUnderReduction.warnOfNoState(spec, progress());

@@ -1,11 +1,14 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
 import dev.lockstep.evaluator.internal.search.SearchControl;
+import dev.lockstep.evaluator.internal.search.SearchOutcome;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.checking.PostconditionCheck;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
@@ -14,10 +17,16 @@ import dev.lockstep.tlc.engine.internal.operators.Registers;
 import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCStateInfo;
@@ -39,6 +48,14 @@ public final class SearchRun extends RunningCheck implements SearchControl {
   /** The number of generated initial states, or -1 until all of them are known. */
   private volatile long initialStates = -1;
 
+  /** The violations that the listener has got, by their property and their last two states. */
+  private final Set<List<Object>> announced = new HashSet<>();
+
+  /** The violations that the listener has got before a fallback, and must not get again. */
+  private Set<List<Object>> announcedEarlier = Set.of();
+
+  private volatile @Nullable Result firstPassed;
+  private @Nullable Function<SearchOutcome.Violated, Result> confirmation;
   private boolean hasAnnouncedInitialStates;
   private @Nullable Registers finalRegisters;
   private @Nullable Counterexample violatingRun;
@@ -61,12 +78,76 @@ public final class SearchRun extends RunningCheck implements SearchControl {
     initialStates = -1;
     finalRegisters = null;
     violatingRun = null;
+    announcedEarlier = Set.copyOf(announced);
     start();
   }
 
   @Override
   public boolean isDepthFirst() {
     return settings.isDepthFirst();
+  }
+
+  @Override
+  public boolean continuesAfterViolation() {
+    return settings.has(CheckSettings.Flag.CONTINUE);
+  }
+
+  /** Sets the function with which TLC confirms a violation that Lockstep's engine has passed. */
+  void confirmWith(Function<SearchOutcome.Violated, Result> confirmation) {
+    this.confirmation = confirmation;
+  }
+
+  @Override
+  public void violated(SearchOutcome.Violated violation) {
+    // TLC evaluates the steps again, which must have no effect on the rest of the search.
+    Registers saved = registers().copy();
+    boolean hadExited = hasExited;
+    TlcCompatibility.redirectOutput(new PrintBuffer());
+    try {
+      pass(Objects.requireNonNull(confirmation).apply(violation));
+    } finally {
+      TlcCompatibility.redirectOutput(printed);
+      setRegisters(saved);
+      hasExited = hadExited;
+      violatingRun = null;
+    }
+  }
+
+  /**
+   * Reports a violation after which the search has continued. The result is inconclusive if the
+   * counterexample may not be the beginning of a behaviour.
+   */
+  void pass(Result result) {
+    boolean isViolated = result.verdict() == Verdict.VIOLATED;
+    if (firstPassed == null || (isViolated && firstPassed.verdict() != Verdict.VIOLATED)) {
+      firstPassed = result;
+    }
+    if (isViolated) {
+      List<TraceStep> trace = result.trace();
+      List<Object> key = new ArrayList<>(List.of(result.violation()));
+      trace
+          .subList(Math.max(0, trace.size() - 2), trace.size())
+          .forEach(step -> key.add(step.state()));
+      announced.add(key);
+      if (!announcedEarlier.contains(key)) {
+        settings.listener().violated(result);
+      }
+    }
+  }
+
+  /** Returns the first violation after which the search has continued, with the current counts. */
+  Optional<Result> firstPassed() {
+    Result first = firstPassed;
+    return first == null
+        ? Optional.empty()
+        : Optional.of(
+            first
+                .violation()
+                .map(
+                    violation ->
+                        StepChecker.violated(
+                            violation, first.trace(), first.loopsBackTo(), counts.get()))
+                .orElse(first));
   }
 
   @Override
@@ -117,6 +198,11 @@ public final class SearchRun extends RunningCheck implements SearchControl {
     if (found.verdict() != Verdict.INCONCLUSIVE) {
       settings.listener().searchEnded(counts.get(), found.verdict() == Verdict.VIOLATED);
     }
+    Result result = withPostconditions(found);
+    return result.verdict() == Verdict.VIOLATED ? result : firstPassed().orElse(result);
+  }
+
+  private Result withPostconditions(Result found) throws SpecException {
     boolean isDue =
         found.verdict() == Verdict.HOLDS
             || found

@@ -122,7 +122,10 @@ public final class CheckerRecords {
 
   /** Returns the record that stands for an action that the check has not recorded. */
   public static Value unknownAction() {
-    return value(named("UnnamedAction", Location.nullLoc));
+    return value(
+        named(
+            "UnnamedAction",
+            new Location(UniqueString.uniqueStringOf("--TLA+ BUILTINS--"), 0, 0, 0, 0)));
   }
 
   private static Value actions(Action[] actions) {

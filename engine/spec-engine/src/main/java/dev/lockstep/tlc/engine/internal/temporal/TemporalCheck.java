@@ -137,14 +137,15 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
   }
 
   /**
-   * Searches for a counterexample. The search of the states must be complete.
+   * Searches for a counterexample after the search of the states has come to its end.
    *
+   * @param isComplete false if the spec has ended the search before all states were explored
    * @throws EvaluationException if the model has to be checked by TLC, or the thread is interrupted
    * @throws EngineErrors.Disagreement if TLC's evaluator contradicts the result
    * @throws SpuriousLoopException if the model has to be checked without its symmetry
    */
-  public Optional<Counterexample> check() {
-    search(/* isComplete= */ true);
+  public Optional<Counterexample> check(boolean isComplete) {
+    search(isComplete);
     if (finding.isEmpty()) {
       withTlc(
           () -> {
