@@ -25,6 +25,7 @@ import dev.lockstep.cli.internal.shutdown.ShutdownWatchdog;
 import dev.lockstep.cli.internal.shutdown.SignalListener;
 import dev.lockstep.cli.internal.simulate.ScenarioCommand;
 import dev.lockstep.cli.internal.simulate.SimulateCommand;
+import dev.lockstep.cli.internal.tlc.TlcCommand;
 import dev.lockstep.cli.internal.validate.ValidateCommand;
 import dev.lockstep.cli.internal.validate.WatchCommand;
 import dev.lockstep.cli.internal.warm.ValidationClient;
@@ -101,6 +102,7 @@ public final class Main {
   private static final List<Class<?>> VERBS =
       List.of(
           CheckCommand.class,
+          TlcCommand.class,
           WorkerCommand.class,
           ProveCommand.class,
           ConformCommand.class,
@@ -193,6 +195,12 @@ public final class Main {
     if (named.contains(WarmCommand.class)) {
       // The arguments of the user's command must be passed on unparsed.
       command.setExpandAtFiles(false).setStopAtPositional(true);
+    }
+    if (named.contains(TlcCommand.class)) {
+      command
+          .setExpandAtFiles(false)
+          .setUnmatchedOptionsArePositionalParams(true)
+          .setPosixClusteredShortOptionsAllowed(false);
     }
     if (named.contains(ClusterCommand.class)) {
       // An argument such as @options belongs to the node's program.

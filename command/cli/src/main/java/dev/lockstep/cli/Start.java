@@ -1,5 +1,8 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.cli.internal.tlc.TlcMain;
+import java.util.List;
+
 /**
  * The entry point of the JVM. This class is small enough to load even if there is not enough memory
  * for {@link Main}. If {@code Main} were the entry point, that lack of memory would make the JVM
@@ -18,7 +21,13 @@ public final class Start {
   /** Runs one command and exits the JVM with its exit code. */
   public static void main(String[] arguments) {
     try {
-      Main.main(arguments);
+      if (arguments.length > 0
+          && arguments[0].equals("tlc")
+          && !List.of(arguments).contains("--help")) {
+        TlcMain.runVerb(List.of(arguments).subList(1, arguments.length));
+      } else {
+        Main.main(arguments);
+      }
     } catch (Throwable failure) {
       if (failure instanceof NoClassDefFoundError
           && failure.getCause() instanceof ClassNotFoundException) {

@@ -3,6 +3,7 @@ package dev.lockstep.tlc;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.tlc.internal.BackgroundWork;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.ThreadStacks;
 import dev.lockstep.value.TlaValue;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -668,7 +669,7 @@ public final class ModelChecker {
     }
 
     Result await() throws SpecException, InterruptedException {
-      Thread thread = new Thread(threads, this::attempt, "tlc");
+      Thread thread = new Thread(threads, this::attempt, "tlc", ThreadStacks.bytes());
       thread.setDaemon(true);
       thread.start();
       try {

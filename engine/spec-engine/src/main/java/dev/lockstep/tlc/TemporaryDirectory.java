@@ -30,7 +30,9 @@ public final class TemporaryDirectory implements AutoCloseable {
    */
   public static TemporaryDirectory create(String prefix) {
     try {
-      TemporaryDirectory made = new TemporaryDirectory(Files.createTempDirectory(prefix));
+      // The JDK reads the property only once, but TLC's option -metadir changes it later.
+      Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+      TemporaryDirectory made = new TemporaryDirectory(Files.createTempDirectory(parent, prefix));
       // A run that the user interrupts may have written a lot of data by then.
       Runtime.getRuntime().addShutdownHook(made.atExit);
       return made;

@@ -42,7 +42,12 @@ public final class BackgroundWork {
               SETTLED.set(settled);
               return limit.run(work);
             });
-    Thread thread = Thread.ofPlatform().daemon().name("lockstep-background").start(task);
+    Thread thread =
+        Thread.ofPlatform()
+            .daemon()
+            .stackSize(ThreadStacks.bytes())
+            .name("lockstep-background")
+            .start(task);
     boolean interrupted = false;
     try {
       while (thread.isAlive()) {

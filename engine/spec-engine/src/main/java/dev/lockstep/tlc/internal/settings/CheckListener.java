@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.internal.settings;
 
 import dev.lockstep.tlc.ModelChecker;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -12,6 +13,25 @@ public interface CheckListener {
 
   /** The listener that ignores all events. */
   CheckListener NONE = new CheckListener() {};
+
+  /** Called once, when the model has been loaded. It needs the flag {@code DESCRIBE}. */
+  default void loaded(ModelDescription model) {}
+
+  /** Called with the parser's output if the modules do not parse. */
+  default void parsingFailed(String output) {}
+
+  /**
+   * Called when a counterexample has been constructed, before it is reported in a result or an
+   * exception. It may also be discarded afterwards. This event needs the flag {@code DESCRIBE}.
+   */
+  default void described(List<ModelChecker.TraceStep> trace, TraceDescription description) {}
+
+  /**
+   * Called when TLC rejects the configuration or, with the flag {@code DESCRIBE}, when an
+   * expression cannot be evaluated. The error is then reported in an exception or as a false
+   * assertion.
+   */
+  default void failed(ErrorDescription error) {}
 
   /** Called for each evaluation of {@code Print} or {@code PrintT}, with the text of the value. */
   default void printed(String text) {}

@@ -40,6 +40,12 @@ public record CheckSettings(
 
   /** A switch that changes how a model is checked. */
   public enum Flag {
+    /** Describe the model, counterexamples and errors to the listener in TLC's terms. */
+    DESCRIBE,
+    /** Do not enumerate lazy values in the output of {@code Print} ({@code -terse}). */
+    TERSE,
+    /** Describe a state by the value of the configuration's {@code VIEW} ({@code -view}). */
+    SHOW_VIEW,
     /** Explore the most recently found state first, like TLC's queue {@code StateDeque}. */
     DEPTH_FIRST,
     /** Report each violation of a safety property to the listener, and go on searching. */

@@ -161,6 +161,17 @@ public final class EvaluationFailure {
    * @param reason receives TLC's message if the evaluation fails
    */
   public static String callStack(FastTool tool, List<TLCState> run, Consumer<String> reason) {
+    return replay(
+        tool,
+        run,
+        failure ->
+            Optional.ofNullable(
+                    failure instanceof StackOverflowError ? OVERFLOW : failure.getMessage())
+                .ifPresent(reason));
+  }
+
+  /** Does the same as {@link #callStack}, but passes on the exception instead of its message. */
+  static String replay(FastTool tool, List<TLCState> run, Consumer<Throwable> failure) {
     CallStackTool traced = new CallStackTool(tool);
     AtomicReference<@Nullable Action> current = new AtomicReference<>();
     try {
@@ -175,7 +186,7 @@ public final class EvaluationFailure {
         evaluate(traced, run, current);
       }
     } catch (StackOverflowError expected) {
-      reason.accept(OVERFLOW);
+      failure.accept(expected);
       // A stack overflow leaves no call stack, so report the formula with which the evaluation
       // began.
       Action action = current.get();
@@ -185,7 +196,7 @@ public final class EvaluationFailure {
           expected instanceof FingerprintException fingerprintFailure
               ? fingerprintFailure.getRootCause()
               : expected;
-      Optional.ofNullable(cause.getMessage()).ifPresent(reason);
+      failure.accept(cause);
       return traced.toString();
     }
     return "";

@@ -279,6 +279,7 @@ public final class StepChecker {
     if (EvaluationFailure.isOutOfMemory(errors)) {
       return noViolation(counts).inconclusive("memory ran out");
     }
+    new TlcDescriptions(spec).error(errors, run, "", cause);
     List<Place> evaluating =
         EvaluationFailure.places(diagnosis, EvaluationFailure.callStack(tool, run, again -> {}));
     SpecException failure =
@@ -376,7 +377,8 @@ public final class StepChecker {
       trace.add(
           new TraceStep(trace.isEmpty() ? Optional.empty() : action.apply(trace.size()), values));
     }
-    return spec.withAliases(trace, run, loopsBackTo);
+    return new TlcDescriptions(spec)
+        .trace(spec.withAliases(trace, run, loopsBackTo), run, loopsBackTo);
   }
 
   /**

@@ -14,6 +14,7 @@ import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.checking.TlcDescriptions;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.ActionCallFinder;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
@@ -117,6 +118,7 @@ final class CounterexampleReporter {
     List<TLCStateInfo> run = new ArrayList<>(reached);
     // The last state may lack the values that could not be evaluated.
     run.removeIf(info -> !TlcCompatibility.originalState(info).allAssigned());
+    new TlcDescriptions(spec).error(errors, states(run), callStack, cause);
     List<Place> evaluating = EvaluationFailure.places(spec.diagnostics(), callStack);
     // TLC 1.8 gives no message for an evaluation error in a temporal property.
     List<String> reasons = new ArrayList<>();
@@ -184,9 +186,11 @@ final class CounterexampleReporter {
                   spec.state(trace.getLast().state()), to -> to.values().equals(step.state()));
       trace.add(new TraceStep(action.or(step::action), step.state(), step.alias()));
     }
-    return TlcCompatibility.keywords().contains("ALIAS")
-        ? trace
-        : spec.withAliases(trace, states(printed), loop);
+    List<TraceStep> aliased =
+        TlcCompatibility.keywords().contains("ALIAS")
+            ? trace
+            : spec.withAliases(trace, states(printed), loop);
+    return new TlcDescriptions(spec).trace(aliased, states(printed), loop);
   }
 
   private Map<String, TlaValue> values(TLCStateInfo info) {

@@ -20,6 +20,7 @@ import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
 import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.checking.TlcDescriptions;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
@@ -81,6 +82,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     TlcCompatibility.redirectOutput(printed);
     plan.checkpoints().ifPresent(Checkpointer::prepare);
     this.spec = LoadedSpec.forSearch(source);
+    new TlcDescriptions(spec).modelLoaded();
     // A checkpoint belongs to one search, and a loop under a symmetry requires a second search.
     LivenessUnderReduction.prepare(spec, /* mayKeepSymmetry= */ plan.checkpoints().isEmpty());
     if (plan.checkpoints().isPresent() && CheckSettings.current().isDepthFirst()) {

@@ -6,6 +6,8 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.ErrorDescription;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -217,6 +219,11 @@ public final class Diagnostics {
           || exception.errorCode == EC.TLC_PARSING_FAILED2) {
         return ofParsing(exception);
       }
+      CheckSettings.current()
+          .listener()
+          .failed(
+              new ErrorDescription(
+                  exception.errorCode, false, List.of(String.valueOf(exception.getMessage())), ""));
       Optional<SpecException> known = config.ofTlc(exception);
       if (known.isPresent()) {
         return known.get();
@@ -247,6 +254,7 @@ public final class Diagnostics {
     } catch (FrontEndException | RuntimeException e) {
       failure.addSuppressed(e);
     }
+    CheckSettings.current().listener().parsingFailed(output.toString(StandardCharsets.UTF_8));
     List<String> errors = TlcCompatibility.parserErrors(spec);
     SpecException unreadable = ofGrammar(output.toString(StandardCharsets.UTF_8), failure);
     if (unreadable != null) {

@@ -17,6 +17,7 @@ import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker.CheckFailure;
+import dev.lockstep.tlc.engine.internal.checking.TlcDescriptions;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
@@ -89,6 +90,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     this.printed = new PrintBuffer();
     TlcCompatibility.redirectOutput(printed);
     this.spec = LoadedSpec.forSearch(source);
+    new TlcDescriptions(spec).modelLoaded();
     checkSupportedFeatures(spec);
     this.plan =
         search instanceof Search.Swarm swarm ? swarm.simulation() : (Search.Simulation) search;

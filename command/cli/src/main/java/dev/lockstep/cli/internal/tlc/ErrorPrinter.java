@@ -1,0 +1,131 @@
+package dev.lockstep.cli.internal.tlc;
+
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.settings.ErrorDescription;
+import dev.lockstep.tlc.internal.settings.TraceDescription;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Prints the errors of a spec or a configuration, and determines TLC's exit code for them. */
+final class ErrorPrinter {
+
+  /** The codes of TLC's messages about evaluation errors, by their first words. */
+  private static final Map<String, Integer> CODE_OF_BEGINNING =
+      Map.of(
+          "Evaluating assumption", Code.ASSUMPTION_FAILED,
+          "Evaluating postcondition", Code.POSTCONDITION_FAILED,
+          "Evaluating invariant", Code.INVARIANT_FAILED,
+          "Evaluating action property", Code.ACTION_PROPERTY_FAILED,
+          "Successor state is not completely", Code.INCOMPLETE_SUCCESSOR,
+          "State is not completely", Code.INCOMPLETE_INITIAL_STATE,
+          "No next state actions", Code.NO_NEXT_ACTION,
+          "TLC cannot handle the temporal formula", Code.UNSUPPORTED_TEMPORAL_FORMULA,
+          "This was a Java StackOverflowError", Code.STACK_OVERFLOW);
+
+  private final Messages messages;
+  private final TracePrinter traces;
+
+  ErrorPrinter(Messages messages, TracePrinter traces) {
+    this.messages = messages;
+    this.traces = traces;
+  }
+
+  /** Prints an error that occurred while the model was loaded, and returns the exit code. */
+  int printLoadingError(SpecException failure, RunListener events, String configName) {
+    Optional<String> parserOutput = events.parserOutput();
+    Optional<ErrorDescription> error = events.error();
+    if (parserOutput.isPresent() || (error.isEmpty() && isInModule(failure, configName))) {
+      messages.line(parserOutput.orElseGet(() -> asParserOutput(failure)));
+      events.endParsing();
+      // Lockstep's own message may say what to do, as for a missing module.
+      return messages.error(
+          Code.PARSING_FAILED,
+          "Parsing or semantic analysis failed."
+              + (messages.isForTool() ? "" : "\n" + text(failure)));
+    }
+    events.endParsing();
+    if (error.isPresent()) {
+      return messages.error(error.get().code(), String.join("\n", error.get().messages()));
+    }
+    boolean lacksNext = String.valueOf(failure.getMessage()).contains("no next-state relation");
+    return messages.error(lacksNext ? Code.NO_NEXT_ACTION : Code.GENERAL, text(failure));
+  }
+
+  private static boolean isInModule(SpecException failure, String configName) {
+    return failure.file().endsWith(".tla")
+        && !failure.file().equals(configName)
+        && !String.valueOf(failure.getMessage()).startsWith("cannot ");
+  }
+
+  /** Formats an error that Lockstep has found in a module like an error of TLC's parser. */
+  private static String asParserOutput(SpecException failure) {
+    String position =
+        "line " + Math.max(1, failure.line()) + ", col " + Math.max(1, failure.column());
+    String module = ModelFiles.moduleName(Path.of(failure.file()));
+    return "Parsing file "
+        + failure.file()
+        + "\n*** Errors: 1\n\n"
+        + position
+        + " to "
+        + position
+        + " of module "
+        + module
+        + "\n\n"
+        + failure.getMessage()
+        + "\n";
+  }
+
+  /**
+   * Prints an evaluation error with the states that lead to it, and returns the exit code.
+   *
+   * @param fallback the text to print if TLC has not described the error
+   */
+  int printEvaluationError(
+      Optional<ErrorDescription> described, String fallback, TraceDescription trace) {
+    ErrorDescription error =
+        described.orElse(new ErrorDescription(Code.GENERAL, false, List.of(), ""));
+    String text = mainMessage(error.messages()).orElse(fallback);
+    int code =
+        CODE_OF_BEGINNING.entrySet().stream()
+            .filter(known -> text.startsWith(known.getKey()))
+            .map(Map.Entry::getValue)
+            .findFirst()
+            .orElse(error.code());
+    int status = messages.error(code, text);
+    if (code == Code.ASSUMPTION_FAILED || code == Code.POSTCONDITION_FAILED) {
+      return status;
+    }
+    traces.printBehaviour(trace);
+    if (error.positions().isBlank()
+        || code == Code.STACK_OVERFLOW
+        || code == Code.INCOMPLETE_SUCCESSOR) {
+      return status;
+    }
+    int nested =
+        messages.error(
+            Code.NESTED_EXPRESSION,
+            "The error occurred when TLC was evaluating the nested\n"
+                + "expressions at the following positions:\n"
+                + error.positions());
+    return error.isInOperator() && !trace.states().isEmpty() ? ExitStatus.of(error.code()) : nested;
+  }
+
+  /** Returns the message that contains the others, because TLC repeats an error with context. */
+  private static Optional<String> mainMessage(List<String> texts) {
+    return texts.stream()
+        .filter(text -> CODE_OF_BEGINNING.keySet().stream().anyMatch(text::startsWith))
+        .findFirst()
+        .or(() -> texts.stream().findFirst());
+  }
+
+  /** Returns Lockstep's own message with its position. */
+  static String text(SpecException failure) {
+    String position =
+        failure.line() > 0
+            ? failure.file() + ":" + failure.line() + ":" + failure.column() + ": "
+            : "";
+    return position + failure.getMessage();
+  }
+}

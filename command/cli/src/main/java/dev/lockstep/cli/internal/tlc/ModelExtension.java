@@ -1,0 +1,90 @@
+package dev.lockstep.cli.internal.tlc;
+
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.value.TlaValue;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Adds the formulas of {@code -inv}, {@code -invlevel} and {@code -loadTrace} to a model. They are
+ * defined in a new root module that extends the user's module.
+ */
+final class ModelExtension {
+
+  private static final String MODULE = "LockstepCommandLine";
+  private static final String LEVEL = "Lockstep_TLC!TLCGet(\"level\")";
+
+  private final SpecSource source;
+  private final StringBuilder definitions = new StringBuilder();
+  private final StringBuilder config = new StringBuilder();
+  private int invariants;
+
+  ModelExtension(SpecSource source) {
+    this.source = source;
+  }
+
+  void addInvariant(String expression) {
+    String name = "CommandLineInvariant" + ++invariants;
+    // The expression gets lines of its own, which keeps the columns of its conjunction lists.
+    definitions.append(name).append(" ==\n").append(expression.indent(2));
+    config.append("INVARIANT ").append(name).append('\n');
+  }
+
+  /** Adds the invariant that the level of each state is less than {@code bound}. */
+  void addLevelBound(long bound) {
+    addInvariant("Lockstep_Integers!<(" + LEVEL + ", " + bound + ")");
+  }
+
+  /**
+   * Restricts the search to the states of a counterexample, as far as that counterexample goes.
+   *
+   * @param variables the variables of the spec. Other names in the states come from an alias
+   * @param modelValues the model values that the states may contain
+   */
+  void follow(
+      List<Map<String, TlaValue>> states, List<String> variables, List<String> modelValues) {
+    for (String name : modelValues) {
+      definitions.append("CONSTANT ").append(ValueText.constantFor(name)).append('\n');
+      config
+          .append("CONSTANT ")
+          .append(ValueText.constantFor(name))
+          .append(" = ")
+          .append(name)
+          .append('\n');
+    }
+    definitions.append("Lockstep_OnTrace ==\n  /\\ TRUE\n");
+    for (int i = 0; i < states.size(); i++) {
+      String equations =
+          states.get(i).entrySet().stream()
+              .filter(variable -> variables.contains(variable.getKey()))
+              .map(
+                  variable ->
+                      " /\\ " + variable.getKey() + " = " + ValueText.of(variable.getValue()))
+              .collect(Collectors.joining());
+      definitions.append("  /\\ " + LEVEL + " = " + (i + 1) + " => (TRUE" + equations + ")\n");
+    }
+    config.append("CONSTRAINT Lockstep_OnTrace\n");
+  }
+
+  /** Returns the extended model, or the original one if nothing was added. */
+  SpecSource build(ModelFiles files) throws IOException {
+    if (definitions.isEmpty()) {
+      return source;
+    }
+    String text =
+        "---- MODULE "
+            + MODULE
+            + " ----\nEXTENDS "
+            + source.module()
+            + "\nLockstep_TLC == INSTANCE TLC\nLockstep_Integers == INSTANCE Integers\n"
+            + definitions
+            + "====\n";
+    List<Path> path = new ArrayList<>(source.directories());
+    path.add(files.write(MODULE, text));
+    return new SpecSource(MODULE, path, source.configName(), source.config() + "\n" + config);
+  }
+}

@@ -1,0 +1,245 @@
+package dev.lockstep.cli.internal.tlc;
+
+import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.ModelChecker.TraceStep;
+import dev.lockstep.tlc.internal.settings.CheckListener;
+import dev.lockstep.tlc.internal.settings.ErrorDescription;
+import dev.lockstep.tlc.internal.settings.ModelDescription;
+import dev.lockstep.tlc.internal.settings.TlcCoverage;
+import dev.lockstep.tlc.internal.settings.TraceDescription;
+import dev.lockstep.tlc.internal.settings.TraceDescription.Binding;
+import dev.lockstep.value.TlaValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Prints the events of a running check, and keeps the descriptions that are needed to report its
+ * result. This class is thread-safe.
+ */
+final class RunListener implements CheckListener {
+
+  private record FailedPostcondition(int code, String message) {}
+
+  private final Messages messages;
+  private final TracePrinter traces;
+  private final Statistics statistics;
+  private final Consumer<String> userOutput;
+  private final List<FailedPostcondition> postconditions = new ArrayList<>();
+  private final List<String> printedWhileParsing = new ArrayList<>();
+  private final Map<List<TraceStep>, TraceDescription> descriptions = new HashMap<>();
+  private ModelDescription model = new ModelDescription(Map.of(), List.of(), List.of());
+  private Optional<String> parserOutput = Optional.empty();
+  private Optional<ErrorDescription> error = Optional.empty();
+  private Optional<Result> firstViolation = Optional.empty();
+  private long violations;
+  private boolean isParsing = true;
+  private boolean hasInitialStates;
+  private long temporalCheckStart;
+
+  /** Creates a listener that passes the output of {@code Print} to {@code userOutput}. */
+  RunListener(
+      Messages messages, TracePrinter traces, Statistics statistics, Consumer<String> userOutput) {
+    this.statistics = statistics;
+    this.messages = messages;
+    this.traces = traces;
+    this.userOutput = userOutput;
+  }
+
+  @Override
+  public synchronized void loaded(ModelDescription loaded) {
+    if (!isParsing) {
+      return;
+    }
+    model = loaded;
+    List.copyOf(loaded.files().values())
+        .reversed()
+        .forEach(file -> messages.line("Parsing file " + file));
+    loaded.files().keySet().forEach(name -> messages.line("Semantic processing of module " + name));
+    endParsing();
+    messages.information(Code.COMPUTING_INITIAL_STATES, "Computing initial states...");
+  }
+
+  /** Ends the parser's output, which an editor does not search for other text. */
+  synchronized void endParsing() {
+    if (isParsing) {
+      isParsing = false;
+      if (messages.isForTool()) {
+        messages.information(Code.PARSER_END, "SANY finished.");
+      }
+      messages.information(Code.STARTING, "Starting... (" + messages.now() + ")");
+      printedWhileParsing.forEach(userOutput);
+    }
+  }
+
+  @Override
+  public synchronized void printed(String text) {
+    if (isParsing) {
+      printedWhileParsing.add(text);
+    } else {
+      userOutput.accept(text);
+    }
+  }
+
+  @Override
+  public synchronized void initialStatesComputed(long generated, long distinct) {
+    // After a fallback, TLC computes the initial states again.
+    if (hasInitialStates) {
+      return;
+    }
+    hasInitialStates = true;
+    String states = generated == 1 ? "state" : "states";
+    String start = "Finished computing initial states: " + generated;
+    String end = " at " + messages.now() + ".";
+    if (generated == distinct) {
+      messages.information(Code.INITIAL_STATES, start + " distinct " + states + " generated" + end);
+    } else {
+      messages.information(
+          Code.INITIAL_STATES_WITH_DUPLICATES,
+          start + " " + states + " generated, with " + distinct + " of them distinct" + end);
+    }
+  }
+
+  @Override
+  public synchronized void temporalCheckStarted(boolean isComplete, long distinct) {
+    temporalCheckStart = System.nanoTime();
+    messages.information(
+        Code.TEMPORAL_CHECK_START,
+        "Checking temporal properties for the "
+            + (isComplete ? "complete" : "current")
+            + " state space with "
+            + distinct
+            + " total distinct states at ("
+            + messages.now()
+            + ")");
+  }
+
+  @Override
+  public synchronized void temporalCheckEnded() {
+    Duration time = Duration.ofNanos(System.nanoTime() - temporalCheckStart);
+    messages.information(
+        Code.TEMPORAL_CHECK_END,
+        "Finished checking temporal properties in "
+            + Messages.duration(time)
+            + " at "
+            + messages.now());
+  }
+
+  @Override
+  public synchronized void violated(Result violation) {
+    printViolation(violation);
+    if (violations++ == 0) {
+      firstViolation = Optional.of(violation);
+    } else if (!violation.trace().equals(firstViolation.orElseThrow().trace())) {
+      descriptions.remove(violation.trace());
+    }
+  }
+
+  @Override
+  public void coverageStarted(Supplier<TlcCoverage> counts) {
+    statistics.setCoverage(counts);
+  }
+
+  @Override
+  public void searchEnded(Progress counts, boolean stoppedAtViolation) {
+    statistics.setFinalQueue(counts.queued());
+  }
+
+  @Override
+  public synchronized void postconditionFailed(
+      String name, String location, Optional<String> reason) {
+    String subject = name + " at " + location;
+    postconditions.add(
+        reason.isEmpty()
+            ? new FailedPostcondition(
+                Code.POSTCONDITION_FALSE, "Postcondition " + subject + " is false.")
+            : new FailedPostcondition(
+                Code.POSTCONDITION_FAILED,
+                "Evaluating postcondition " + subject + " failed.\n" + reason.get()));
+  }
+
+  synchronized boolean hasFailedPostcondition() {
+    return !postconditions.isEmpty();
+  }
+
+  /** Prints the postconditions that have failed, and returns the exit code for them. */
+  synchronized int printPostconditions() {
+    postconditions.forEach(failed -> messages.error(failed.code(), failed.message()));
+    return ExitStatus.ASSUMPTION;
+  }
+
+  @Override
+  public synchronized void parsingFailed(String output) {
+    parserOutput = Optional.of(output);
+  }
+
+  @Override
+  public synchronized void described(List<TraceStep> trace, TraceDescription description) {
+    descriptions.put(trace, description);
+  }
+
+  @Override
+  public synchronized void failed(ErrorDescription described) {
+    error = Optional.of(described);
+  }
+
+  /** Prints the violation of a result, and returns the exit code. */
+  synchronized int printViolation(Result result) {
+    return new ViolationPrinter(messages, traces, model)
+        .print(result, description(result.trace()), error);
+  }
+
+  /**
+   * Returns TLC's description of a counterexample. A check that is ended early may report a
+   * counterexample before it has described it. The actions are then unknown.
+   */
+  synchronized TraceDescription description(List<TraceStep> trace) {
+    TraceDescription described = descriptions.get(trace);
+    if (described != null) {
+      return described;
+    }
+    List<TraceDescription.State> states = new ArrayList<>();
+    for (TraceStep step : trace) {
+      List<Binding> bindings = new ArrayList<>();
+      Map<String, TlaValue> shown = step.alias().isEmpty() ? step.state() : step.alias();
+      shown.forEach(
+          (name, value) ->
+              bindings.add(new Binding(name, value, value.toString(), value.toString())));
+      states.add(new TraceDescription.State(Optional.empty(), bindings, Optional.empty()));
+    }
+    return new TraceDescription(states, Optional.empty());
+  }
+
+  /** Returns whether the model has been loaded. */
+  synchronized boolean isLoaded() {
+    return !model.files().isEmpty();
+  }
+
+  synchronized ModelDescription model() {
+    return model;
+  }
+
+  synchronized Optional<String> parserOutput() {
+    return parserOutput;
+  }
+
+  synchronized Optional<ErrorDescription> error() {
+    return error;
+  }
+
+  /** Returns the first of the violations after which the search has continued. */
+  synchronized Optional<Result> firstViolation() {
+    return firstViolation;
+  }
+
+  /** Returns the number of the violations after which the search has continued. */
+  synchronized long violations() {
+    return violations;
+  }
+}

@@ -1,0 +1,291 @@
+package dev.lockstep.cli.internal.tlc;
+
+import dev.lockstep.cli.internal.tlc.TlcOptions.TraceFile;
+import dev.lockstep.tlc.CheckException;
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.EngineResult;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.ModelChecker.TraceStep;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.value.TlaValue;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+
+/** One check for TLC's command line: it runs the model checker and reports the outcome. */
+final class TlcRun {
+
+  /** The message for a check that has no verdict because memory ran out. */
+  static final String OUT_OF_MEMORY =
+      "Java ran out of memory. Give it a larger heap with the option -Xmx.";
+
+  /** TLC's default interval between checkpoints, which applies to a recovered search. */
+  private static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(30);
+
+  private final TlcOptions options;
+  private final Messages messages;
+  private final Path directory;
+  private final Engine engine;
+  private final long seed;
+  private final Consumer<String> userOutput;
+  private final RunListener events;
+  private final ErrorPrinter errors;
+  private final Statistics statistics;
+
+  /**
+   * Prepares a check.
+   *
+   * @param directory the current directory
+   * @param userOutput receives the output of {@code Print}
+   */
+  TlcRun(
+      TlcOptions options,
+      Messages messages,
+      Path directory,
+      Engine engine,
+      Consumer<String> userOutput) {
+    this.options = options;
+    this.messages = messages;
+    this.directory = directory;
+    this.engine = engine;
+    this.userOutput = userOutput;
+    this.seed = options.seed.orElseGet(() -> ThreadLocalRandom.current().nextLong());
+    TracePrinter traces = new TracePrinter(messages, options);
+    this.statistics = new Statistics(messages, options);
+    this.events = new RunListener(messages, traces, statistics, userOutput);
+    this.errors = new ErrorPrinter(messages, traces);
+  }
+
+  /** Checks the model, and returns the exit code. */
+  int run(ModelFiles files) throws IOException, InterruptedException {
+    printMode();
+    ModelFiles.Config config = files.config();
+    if (messages.isForTool()) {
+      messages.information(Code.PARSER_START, "Starting SANY...");
+    }
+    try {
+      return report(search(extend(files.source(config), files)));
+    } catch (SpecException e) {
+      return events.isLoaded() ? report(e) : errors.printLoadingError(e, events, config.name());
+    } finally {
+      events.endParsing();
+    }
+  }
+
+  private void printMode() {
+    Runtime runtime = Runtime.getRuntime();
+    String resources =
+        "seed "
+            + seed
+            + " with "
+            + options.workers
+            + (options.workers == 1 ? " worker" : " workers")
+            + " on "
+            + runtime.availableProcessors()
+            + " cores with "
+            + (runtime.maxMemory() >> 20)
+            + "MB heap and 0MB offheap memory [pid: "
+            + ProcessHandle.current().pid()
+            + "] ("
+            + System.getProperty("os.name")
+            + " "
+            + System.getProperty("os.version")
+            + " "
+            + System.getProperty("os.arch")
+            + ", "
+            + System.getProperty("java.vendor")
+            + " "
+            + System.getProperty("java.version")
+            + ", Lockstep).";
+    if (options.simulation) {
+      messages.information(Code.MODE_SIMULATION, "Running Random Simulation with " + resources);
+    } else {
+      String order = options.flags.contains(Flag.DEPTH_FIRST) ? "depth" : "breadth";
+      messages.information(
+          Code.MODE_MODEL_CHECKING,
+          "Running "
+              + order
+              + "-first search Model-Checking with fp "
+              + options.fingerprintIndex
+              + " and "
+              + resources);
+    }
+  }
+
+  /** Adds what the command line says about the model itself. */
+  private SpecSource extend(SpecSource source, ModelFiles files) throws IOException {
+    ModelExtension extension = new ModelExtension(source);
+    options.invariants.forEach(extension::addInvariant);
+    options.levelBounds.forEach(extension::addLevelBound);
+    return extension.build(files);
+  }
+
+  private EngineResult search(SpecSource source) throws SpecException, InterruptedException {
+    Options unlimited =
+        Options.deterministic().withWorkers(options.workers).withProgress(statistics::update);
+    Options limits = options.stopAfter.map(unlimited::withBudget).orElse(unlimited);
+    CheckSettings settings =
+        new CheckSettings(
+            options.flags, OptionalLong.of(seed), options.postconditions, options.dump, events);
+    return settings.<EngineResult, SpecException, InterruptedException>during(
+        () -> ModelChecker.search(source, limits, plan(), engine));
+  }
+
+  private Search plan() {
+    if (options.simulation) {
+      // TLC's depth counts steps, and its number of behaviours applies to each worker.
+      int states =
+          options.depth < 0
+              ? Integer.MAX_VALUE
+              : Math.clamp(options.depth + 1L, 2, Integer.MAX_VALUE);
+      long each = options.behaviours.orElse(Long.MAX_VALUE);
+      OptionalLong behaviours =
+          each >= Long.MAX_VALUE / options.workers
+              ? OptionalLong.empty()
+              : OptionalLong.of(each * options.workers);
+      return new Search.Simulation(seed + options.aril, states, behaviours, /* coverage= */ false);
+    }
+    return new Search.Exhaustive(/* coverage= */ false, checkpoints());
+  }
+
+  private Optional<Search.Checkpoints> checkpoints() {
+    if (options.recover.isEmpty() && options.checkpointInterval.isEmpty()) {
+      return Optional.empty();
+    }
+    Path folder =
+        options.recover.orElseGet(
+            () ->
+                options
+                    .metaDirectory
+                    .orElse(directory.resolve("states"))
+                    .resolve(
+                        messages.now().replaceAll("\\W", "-")
+                            + "-"
+                            + ProcessHandle.current().pid()));
+    return Optional.of(
+        new Search.Checkpoints(
+            folder,
+            options.checkpointInterval.orElse(CHECKPOINT_INTERVAL),
+            options.recover.isPresent(),
+            note ->
+                messages.information(
+                    Code.CHECKPOINT, "Checkpointing of run " + folder + ": " + note)));
+  }
+
+  private int report(EngineResult found) throws IOException {
+    Result result = found.result();
+    statistics.update(result);
+    events.endParsing();
+    boolean hasFatalWarning = Warnings.print(result.warnings(), options, messages);
+    int status;
+    boolean isPostcondition =
+        result.violation().filter(each -> each.kind() == Kind.POSTCONDITION).isPresent();
+    if (result.verdict() == Verdict.VIOLATED
+        && !wasReported(result)
+        && !(isPostcondition && events.hasFailedPostcondition())) {
+      status = events.printViolation(result);
+      events.printPostconditions();
+    } else if (events.hasFailedPostcondition()) {
+      status = events.printPostconditions();
+    } else if (result.verdict() == Verdict.INCONCLUSIVE && !endedAsRequested(result)) {
+      status = printInconclusive(result);
+    } else if (hasFatalWarning) {
+      status = ExitStatus.ERROR;
+    } else {
+      printSuccess(result);
+      status = ExitStatus.SUCCESS;
+    }
+    dumpTrace(result.trace(), result.loopsBackTo());
+    statistics.printCounts(seed, status == ExitStatus.SUCCESS);
+    messages.information(
+        Code.VERSION,
+        "Engine: " + found.engine() + found.fallback().map(why -> " (" + why + ")").orElse(""));
+    return status;
+  }
+
+  private int report(SpecException failure) throws IOException {
+    List<TraceStep> run = List.of();
+    if (failure instanceof CheckException known) {
+      Warnings.print(known.warnings(), options, messages);
+      run = known.run();
+    }
+    int status =
+        events.hasFailedPostcondition() && run.isEmpty()
+            ? events.printPostconditions()
+            : errors.printEvaluationError(
+                events.error(), ErrorPrinter.text(failure), events.description(run));
+    dumpTrace(run, OptionalInt.empty());
+    statistics.printCounts(seed, false);
+    return status;
+  }
+
+  /** Returns whether the violation of a result is one after which the search has continued. */
+  private boolean wasReported(Result result) {
+    return events
+        .firstViolation()
+        .filter(
+            first ->
+                first.violation().equals(result.violation())
+                    && first.trace().equals(result.trace()))
+        .isPresent();
+  }
+
+  /** Returns whether a search without a verdict has done all that the user has asked for. */
+  private boolean endedAsRequested(Result result) {
+    String reason = result.reason();
+    return (options.stopAfter.isPresent() && reason.matches("the time of \\d+ s ran out"))
+        || (options.simulation && reason.startsWith("no violation in "));
+  }
+
+  private int printInconclusive(Result result) {
+    return result.reason().contains("memory ran out")
+        ? messages.error(Code.OUT_OF_MEMORY, OUT_OF_MEMORY)
+        : messages.error(Code.GENERAL, "The check is inconclusive: " + result.reason());
+  }
+
+  private void printSuccess(Result result) {
+    if (options.simulation) {
+      return;
+    }
+    if (result.verdict() == Verdict.INCONCLUSIVE) {
+      messages.warning(
+          Code.OTHER_WARNING,
+          OptionParser.STOP_AFTER + " has ended the search before all states were checked.");
+    }
+    if (events.violations() > 0) {
+      messages.warning(
+          Code.OTHER_WARNING,
+          "The model is violated ("
+              + events.violations()
+              + " times). With -continue, the next message and the exit code do not count these"
+              + " violations.");
+    }
+    statistics.printSuccess();
+  }
+
+  private void dumpTrace(List<TraceStep> trace, OptionalInt loop) throws IOException {
+    if (trace.isEmpty()) {
+      return;
+    }
+    for (TraceFile file : options.traceDumps) {
+      if (new TraceDump(events.description(trace), loop, events.model().modelValues())
+          .write(file)) {
+        userOutput.accept(TlaValue.of("CounterExample written: " + file.name()).toString());
+      }
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package dev.lockstep.cli.internal.tlc;
+
+import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.ModelChecker.Violation;
+import dev.lockstep.tlc.internal.settings.ErrorDescription;
+import dev.lockstep.tlc.internal.settings.ModelDescription;
+import dev.lockstep.tlc.internal.settings.ModelDescription.PropertyPart;
+import dev.lockstep.tlc.internal.settings.TraceDescription;
+import java.util.List;
+import java.util.Optional;
+
+/** Prints a violation with its counterexample, and determines TLC's exit code for it. */
+final class ViolationPrinter {
+
+  private final Messages messages;
+  private final TracePrinter traces;
+  private final ModelDescription model;
+
+  ViolationPrinter(Messages messages, TracePrinter traces, ModelDescription model) {
+    this.messages = messages;
+    this.traces = traces;
+    this.model = model;
+  }
+
+  /**
+   * Prints the violation of a result, and returns the exit code.
+   *
+   * @param error the last evaluation error, which describes a false assertion
+   */
+  int print(Result result, TraceDescription trace, Optional<ErrorDescription> error) {
+    Violation violation = result.violation().orElseThrow();
+    Kind kind = kind(violation, result);
+    String name = label(kind, violation.property());
+    return switch (kind) {
+      case INVARIANT ->
+          trace.states().size() == 1
+              ? initial(Code.INVARIANT_VIOLATED_INITIALLY, "Invariant " + name, trace)
+              : finite(Code.INVARIANT_VIOLATED, "Invariant " + name + " is violated.", trace);
+      case INITIAL_PROPERTY -> initial(Code.PROPERTY_VIOLATED_INITIALLY, "Property " + name, trace);
+      case ACTION_PROPERTY ->
+          finite(Code.ACTION_PROPERTY_VIOLATED, "Action property " + name + " is violated.", trace);
+      case DEADLOCK -> finite(Code.DEADLOCK, "Deadlock reached.", trace);
+      case TEMPORAL_PROPERTY, REFINEMENT -> temporal(name, result, trace);
+      case ASSUMPTION ->
+          messages.error(Code.ASSUMPTION_FALSE, "Assumption " + violation.detail() + " is false.");
+      case POSTCONDITION ->
+          messages.error(Code.POSTCONDITION_FALSE, "Postcondition " + name + " is false.");
+      case ASSERTION ->
+          new ErrorPrinter(messages, traces)
+              .printEvaluationError(
+                  error.or(
+                      () ->
+                          Optional.of(
+                              new ErrorDescription(Code.ASSERTION_FALSE, true, List.of(), ""))),
+                  "The first argument of Assert evaluated to FALSE; the second argument was:\n"
+                      + violation.detail(),
+                  trace);
+    };
+  }
+
+  /** Returns the kind of a violation. TLC reports a refinement by the part of it that is false. */
+  private static Kind kind(Violation violation, Result result) {
+    if (violation.kind() != Kind.REFINEMENT || result.loopsBackTo().isPresent()) {
+      return violation.kind();
+    }
+    if (violation.detail().startsWith("the last state")) {
+      return Kind.INVARIANT;
+    }
+    if (violation.detail().startsWith("the first state")) {
+      return Kind.INITIAL_PROPERTY;
+    }
+    return violation.detail().startsWith("the last step") ? Kind.ACTION_PROPERTY : Kind.REFINEMENT;
+  }
+
+  /** Returns TLC's name of the violated part of a property, if only one part can be meant. */
+  private String label(Kind kind, String property) {
+    List<String> labels =
+        model.conjuncts().stream()
+            .filter(part -> part.kind() == kind && part.property().equals(property))
+            .map(PropertyPart::label)
+            .distinct()
+            .toList();
+    return labels.size() == 1 ? labels.getFirst() : property;
+  }
+
+  private int initial(int code, String subject, TraceDescription trace) {
+    String state =
+        trace.states().isEmpty() ? "" : TracePrinter.text(trace.states().getFirst(), List.of());
+    return messages.error(code, subject + " is violated by the initial state:\n" + state);
+  }
+
+  private int finite(int code, String text, TraceDescription trace) {
+    int status = messages.error(code, text);
+    traces.printBehaviour(trace);
+    return status;
+  }
+
+  private int temporal(String name, Result result, TraceDescription trace) {
+    int status =
+        messages.error(
+            Code.TEMPORAL_PROPERTY_VIOLATED,
+            name.isEmpty()
+                ? "Temporal properties were violated.\n"
+                : "Temporal property " + name + " was violated.\n");
+    if (!trace.states().isEmpty()) {
+      messages.error(
+          Code.COUNTEREXAMPLE, "The following behavior constitutes a counter-example:\n");
+      traces.print(trace, result.loopsBackTo());
+    }
+    return status;
+  }
+}
