@@ -45,6 +45,16 @@ final class ClassFiles {
     }
   }
 
+  /** Returns whether the library is Lockstep's {@code tla2tools.jar}, whose classes are patched. */
+  boolean isPatched() {
+    return jar != null && isToolsJar(jar);
+  }
+
+  /** Returns whether a jar is Lockstep's {@code tla2tools.jar}. */
+  static boolean isToolsJar(ZipFile jar) {
+    return jar.getEntry("META-INF/lockstep/digest") != null;
+  }
+
   /**
    * Returns the bytes of a file from the library or, failing that, from the rest of the class path.
    */

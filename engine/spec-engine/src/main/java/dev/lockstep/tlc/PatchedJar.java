@@ -3,7 +3,9 @@ package dev.lockstep.tlc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -24,19 +26,30 @@ final class PatchedJar {
 
   /** Writes the jar. The only argument is the output file. */
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
+    try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(Path.of(arguments[0])))) {
+      for (Map.Entry<String, byte[]> file : classes().entrySet()) {
+        jar.putNextEntry(new ZipEntry(file.getKey()));
+        jar.write(file.getValue());
+      }
+    }
+  }
+
+  /**
+   * Returns the patched class files by name. The build of {@code tla2tools.jar} also calls this.
+   */
+  static Map<String, byte[]> classes() throws ClassNotFoundException {
     Set<String> names = new TreeSet<>(Remappings.classes());
     Patches.HOOKS.forEach(hook -> names.add(hook.type()));
     Patches.NAMES.forEach(name -> names.add(Patches.PACKAGE + name));
     TlcClassLoader loader = new TlcClassLoader(Tlc.bundled());
-    try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(Path.of(arguments[0])))) {
-      for (String name : names) {
-        String file = TlcClassLoader.file(name);
-        // Some of the classes exist only in other releases of TLC.
-        if (loader.getResource(file) != null) {
-          jar.putNextEntry(new ZipEntry(file));
-          jar.write(loader.read(name));
-        }
+    Map<String, byte[]> classes = new TreeMap<>();
+    for (String name : names) {
+      String file = TlcClassLoader.file(name);
+      // Some of the classes exist only in other releases of TLC.
+      if (loader.getResource(file) != null) {
+        classes.put(file, loader.read(name));
       }
     }
+    return classes;
   }
 }

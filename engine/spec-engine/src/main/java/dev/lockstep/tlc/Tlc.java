@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Predicate;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,8 @@ public final class Tlc {
   /**
    * Returns the TLC in the given jars, which stay open as long as the result is reachable. Modules
    * and operators written in Java are looked for in all these jars, and in the jars that their
-   * manifests name.
+   * manifests name. If one of the jars is Lockstep's own {@code tla2tools.jar}, the result is the
+   * {@linkplain #bundled bundled} TLC.
    *
    * @param jars the jars, separated as in a class path: by colons, or on Windows by semicolons
    * @throws IllegalArgumentException if a file is missing or is not a jar, or if the jars contain
@@ -85,6 +87,9 @@ public final class Tlc {
         paths.add(jar);
         addresses.add(address(jar));
       }
+    }
+    if (paths.stream().anyMatch(jar -> has(jar, ClassFiles::isToolsJar))) {
+      return BUNDLED;
     }
     Tlc tlc =
         new Tlc(
@@ -152,8 +157,12 @@ public final class Tlc {
   }
 
   private static boolean hasTlc(Path jar) {
+    return has(jar, zip -> zip.getEntry(MAIN) != null);
+  }
+
+  private static boolean has(Path jar, Predicate<ZipFile> content) {
     try (ZipFile zip = new ZipFile(jar.toFile())) {
-      return zip.getEntry(MAIN) != null;
+      return content.test(zip);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

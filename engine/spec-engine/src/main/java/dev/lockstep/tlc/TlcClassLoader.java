@@ -150,7 +150,7 @@ final class TlcClassLoader extends ClassLoader {
         && !new String(bytes, StandardCharsets.ISO_8859_1).contains("tlc2/");
   }
 
-  private Optional<byte[]> unpatched(String name) throws IOException {
+  private Optional<byte[]> classFile(String name) throws IOException {
     if (name.startsWith(ENGINE)) {
       return ClassFiles.BRIDGE.read(file(name));
     }
@@ -161,9 +161,10 @@ final class TlcClassLoader extends ClassLoader {
 
   /** Returns a class file with its patches applied. */
   byte[] read(String name) throws ClassNotFoundException {
+    boolean isPatched = tlc.isBundled() && ClassFiles.BUNDLED_TLC.isPatched();
     try {
-      return unpatched(name)
-          .map(bytes -> Remappings.apply(name, Patches.apply(name, bytes, tlc)))
+      return classFile(name)
+          .map(bytes -> isPatched ? bytes : Remappings.apply(name, Patches.apply(name, bytes, tlc)))
           .orElseThrow(() -> new ClassNotFoundException(name));
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);

@@ -158,6 +158,14 @@ class AcceptedSpecsTest {
   }
 
   @Test
+  void an_imported_module_may_follow_the_root_module_in_its_file() throws Exception {
+    String module =
+        TestSpecs.COUNTER.replace("Naturals", "Appended")
+            + "\n---- MODULE Appended ----\nEXTENDS Naturals\n====\n";
+    assertThat(warnings(module, CONFIG, StandardCharsets.UTF_8)).isEmpty();
+  }
+
+  @Test
   void a_spec_may_supply_its_own_tlaps_module() throws IOException, SpecException {
     TestSpecs.writeModule(directory, "TLAPS", "Mine == 2");
     String module =

@@ -15,6 +15,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -1059,6 +1060,43 @@ class TlcFaultsTest extends SmallModelTestBase {
         .hasMessageContaining("number of parameters of Op is 1 in the instantiated module and 2");
     assertThatThrownBy(() -> assertHolds("Op == 5\nI == INSTANCE Inner", ""))
         .hasMessageContaining("number of parameters of Op is 1 in the instantiated module and 0");
+  }
+
+  @Test
+  @Patch("UnicodeAlgorithm")
+  void an_algorithm_may_have_unicode_symbols() throws Exception {
+    String model =
+        """
+        (* --algorithm count
+        variables x ∈ 0‥1, r = [x ↦ ⟨⟩];
+        begin A: await ∀ m, n ∈ {1} : m ≤ n ∧ x ∈ ℕ;
+                 x ≔ x + 1 ‖ r ≔ [x ↦ ⟨1⟩];
+        end algorithm *)
+        """;
+
+    assertThat(assertHolds(model, "SPECIFICATION Spec")).isEqualTo(4);
+  }
+
+  @Test
+  @Patch("PlusCalOutput")
+  void the_checksum_of_an_algorithm_may_be_from_either_release() throws Exception {
+    for (String checksum : List.of("4848139c", "a8212d8e", "1")) {
+      String module =
+          """
+          (* --algorithm step
+          variables k = 0;
+          begin Add: await k = 0 /\\ TRUE;
+          end algorithm; *)
+          \\* BEGIN TRANSLATION (chksum(pcal) = "%s" /\\ chksum(tla) \\in STRING)
+          VARIABLE k
+          Init == k = 0
+          Next == UNCHANGED k
+          \\* END TRANSLATION
+          """
+              .formatted(checksum);
+
+      assertThat(check(module, STEPS).warnings()).hasSize(checksum.equals("1") ? 1 : 0);
+    }
   }
 
   @Test

@@ -48,6 +48,7 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
   private static final String MODULE_SUFFIX = ".tla";
 
   private final List<Path> path;
+  private final String rootFile;
   private final TemporaryDirectory temporary;
   private final Path scratch;
   private final Path config;
@@ -68,6 +69,7 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
   public ModuleResolver(SpecSource source, boolean isForSearch) throws IOException {
     this.isForSearch = isForSearch;
     this.path = source.directories();
+    this.rootFile = source.module() + MODULE_SUFFIX;
     this.temporary = TemporaryDirectory.create("lockstep-spec-");
     this.scratch = temporary.path();
     this.config = scratch.resolve(configFile(source));
@@ -276,7 +278,44 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
         }
       }
     }
-    return new TLAFile(standardModule(fileName).toString(), true, this);
+    Path standard = standardModule(fileName);
+    File other = isModule && !Files.exists(standard) ? resolveElsewhere(fileName) : null;
+    return other == null ? new TLAFile(standard.toString(), true, this) : other;
+  }
+
+  /**
+   * Looks for a module among the standard modules of the jars on the path, where Apalache keeps its
+   * own, and then after the end of the root module. Returns null if it is in neither place.
+   */
+  private @Nullable File resolveElsewhere(String fileName) {
+    for (Path location : path) {
+      Path unpacked =
+          SpecSource.isJar(location) ? unpack(STANDARD_MODULES + fileName, location) : null;
+      if (unpacked != null) {
+        return new TLAFile(unpacked.toString(), true, this);
+      }
+    }
+    Path copy = read.computeIfAbsent(fileName, this::appendedModule);
+    return copy == null ? null : new TLAFile(copy.toString(), false, this);
+  }
+
+  private @Nullable Path appendedModule(String fileName) {
+    Optional<Path> root =
+        path.stream()
+            .map(folder -> folder.resolve(rootFile))
+            .filter(Files::isRegularFile)
+            .findFirst();
+    if (root.isEmpty()) {
+      return null;
+    }
+    try {
+      String module = fileName.substring(0, fileName.length() - MODULE_SUFFIX.length());
+      Optional<String> text = AppendedModules.find(module, SpecSource.text(root.get()));
+      text.ifPresent(found -> originalFiles.put(fileName, root.get()));
+      return text.map(found -> lastingCopy(Path.of(fileName), found)).orElse(null);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + root.get() + ": " + e.getMessage(), e);
+    }
   }
 
   /**

@@ -1,11 +1,8 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
-import tla2sany.parser.SimpleCharStream;
 import tla2sany.parser.TLAplusParserConstants;
 import tla2sany.parser.TLAplusParserTokenManager;
 import tla2sany.parser.Token;
@@ -64,9 +61,7 @@ final class SingleLineFormatter {
   static String of(String definitions) {
     TLAplusParserTokenManager lexer =
         new TLAplusParserTokenManager(
-            new SimpleCharStream(
-                new ByteArrayInputStream(definitions.getBytes(StandardCharsets.UTF_8)), 1, 1),
-            ConfigTokens.SPEC_LEXER_STATE);
+            UnicodeText.forLexer(definitions), ConfigTokens.SPEC_LEXER_STATE);
     SingleLineFormatter line = new SingleLineFormatter();
     for (Token word = lexer.getNextToken();
         word.kind != TLAplusParserConstants.EOF;
