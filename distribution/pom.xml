@@ -22,6 +22,7 @@
     <gpg.skip>true</gpg.skip>
 
     <command.jar>${project.basedir}/../command/cli/target/lockstep-cli-${project.version}.jar</command.jar>
+    <tools.jar>${project.build.directory}/tla2tools.jar</tools.jar>
   </properties>
 
   <dependencies>
@@ -57,6 +58,27 @@
                 <argument>${project.build.directory}/installed</argument>
                 <argument>${command.jar}</argument>
                 <argument>${project.basedir}/../command/cli/target/lib</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>tla2tools-jar</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.command}</executable>
+              <arguments>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-cp</argument>
+                <argument>${command.jar}</argument>
+                <argument>dev.lockstep.cli.internal.jar.build.ToolsJar</argument>
+                <argument>${project.basedir}/..</argument>
+                <argument>${tools.jar}</argument>
+                <argument>${project.version}</argument>
+                <argument>${project.build.outputTimestamp}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -116,8 +138,8 @@
 
   <profiles>
     <!--
-      A module with the packaging "pom" runs no tests by default. This test runs after the phase "package", because it reads the
-      archive.
+      A module with the packaging "pom" runs no tests by default. These tests run after the phase "package", because they read
+      the archive and tla2tools.jar.
     -->
     <profile>
       <id>check-archive</id>
@@ -159,6 +181,7 @@
                 <configuration>
                   <systemPropertyVariables>
                     <lockstep.archive>${project.build.directory}/lockstep-${project.version}.zip</lockstep.archive>
+                    <lockstep.tools>${tools.jar}</lockstep.tools>
                   </systemPropertyVariables>
                 </configuration>
               </execution>

@@ -30,6 +30,13 @@
       <directoryMode>0755</directoryMode>
     </dependencySet>
   </dependencySets>
+  <files>
+    <file>
+      <source>${tools.jar}</source>
+      <outputDirectory>/</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
   <fileSets>
     <fileSet>
       <directory>${project.basedir}/..</directory>

@@ -223,6 +223,7 @@ class ArchitectureTest {
     "mutation,    syntax",
     "interpreted, syntax loading",
     "proofterms,  syntax loading",
+    "programs,    loading",
     "reads,       syntax scoping interpreted checking",
     "explanation, syntax interpreted reads",
     "coverage,    syntax scoping interpreted",

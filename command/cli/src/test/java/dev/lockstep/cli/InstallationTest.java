@@ -120,6 +120,7 @@ class InstallationTest {
     List<Path> files = new ArrayList<>();
     files.add(release.resolve("lockstep-" + VERSION + ".tar.gz"));
     files.add(release.resolve("lockstep-" + VERSION + ".zip"));
+    files.add(release.resolve("tla2tools.jar"));
     files.add(deployed("lockstep-bom", ".pom"));
     for (String artifact : MODULE_NAMES.keySet()) {
       for (String suffix : List.of(".pom", ".jar", "-sources.jar", "-javadoc.jar")) {

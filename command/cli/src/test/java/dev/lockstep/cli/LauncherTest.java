@@ -140,6 +140,7 @@ class LauncherTest {
 
     assertThat(lockstep("check", "--spec", "My.tla").out())
         .contains(patched, "/patched.jar:", "/check-25.0.1.jsa\n");
+    assertThat(lockstep("tlc", "My").out()).contains(patched, "word -XX:+UseCondCardMark\n");
     assertThat(lockstep("check", "raft").out()).doesNotContain(patched);
     assertThat(lockstep("validate", "--spec", "My.tla").out()).doesNotContain(patched);
   }

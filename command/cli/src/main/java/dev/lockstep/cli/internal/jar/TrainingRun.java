@@ -1,0 +1,81 @@
+package dev.lockstep.cli.internal.jar;
+
+import java.io.IOException;
+import java.net.JarURLConnection;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.jar.JarEntry;
+
+/**
+ * Prepares the run from which a class data archive for checks is created. The archive holds the
+ * classes that this run loads.
+ */
+public final class TrainingRun {
+
+  private static final List<String> PRELOADED_PACKAGES =
+      List.of(
+          "dev/lockstep/cli/internal/tlc/",
+          "dev/lockstep/evaluator/",
+          "dev/lockstep/tlc/engine/",
+          "tla2sany/semantic/",
+          "tlc2/module/",
+          "tlc2/value/");
+
+  private static final String MODULE =
+      """
+      ---- MODULE Training ----
+      EXTENDS Integers, Sequences, FiniteSets, TLC, Json, SequencesExt
+      CONSTANT Node
+      VARIABLES phase, log
+      vars == <<phase, log>>
+      Init == phase = [n \\in Node |-> "idle"] /\\ log = <<>>
+      Send(n) == /\\ phase[n] = "idle" /\\ Len(log) < Cardinality(Node)
+                 /\\ phase' = [phase EXCEPT ![n] = "sent"]
+                 /\\ log' = Append(log, [from |-> n])
+      Reset == log # <<>> /\\ log' = Tail(log) /\\ phase' = [phase EXCEPT ![Head(log).from] = "idle"]
+      Next == Reset \\/ \\E n \\in Node : Send(n)
+      Spec == Init /\\ [][Next]_vars /\\ WF_vars(Next)
+      TypeOK == /\\ phase \\in [Node -> {"idle", "sent"}]
+                /\\ \\A i \\in 1 .. Len(log) : log[i] \\in [from : Node]
+                /\\ {n \\in Node : phase[n] = "sent"} \\subseteq {m.from : m \\in ToSet(log)}
+                /\\ ToJson([size |-> Len(log)]) # ""
+      Drains == <>[](log = <<>>)
+      ====
+      """;
+
+  private static final String CONFIG =
+      "SPECIFICATION Spec CONSTANT Node = {a, b} INVARIANT TypeOK PROPERTY Drains\n";
+
+  private TrainingRun() {}
+
+  /** Loads the classes for operators and values, of which one model would load only some. */
+  public static void preload() throws IOException, ClassNotFoundException {
+    ClassLoader loader = TrainingRun.class.getClassLoader();
+    for (String folder : PRELOADED_PACKAGES) {
+      URL address = loader.getResource(folder);
+      if (address != null && address.openConnection() instanceof JarURLConnection jar) {
+        for (JarEntry entry : Collections.list(jar.getJarFile().entries())) {
+          String file = entry.getName();
+          if (file.startsWith(folder) && file.endsWith(".class")) {
+            loader.loadClass(file.substring(0, file.lastIndexOf('.')).replace('/', '.'));
+          }
+        }
+      }
+    }
+  }
+
+  /** Writes a model that violates a temporal property, and returns TLC's arguments for it. */
+  static String[] prepare() throws IOException, ClassNotFoundException {
+    preload();
+    Path folder = Files.createTempDirectory("lockstep-training-");
+    Path module = Files.writeString(folder.resolve("Training.tla"), MODULE);
+    Path config = Files.writeString(folder.resolve("Training.cfg"), CONFIG);
+    for (Path file : List.of(folder, module, config)) {
+      file.toFile().deleteOnExit();
+    }
+    return new String[] {"-workers", "2", module.toString()};
+  }
+}

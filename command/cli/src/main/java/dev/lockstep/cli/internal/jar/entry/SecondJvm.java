@@ -1,0 +1,135 @@
+package dev.lockstep.cli.internal.jar.entry;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs a program of the jar in a child process, with the options and standard streams of this JVM.
+ * An instance is the shutdown hook that passes a signal on to the child.
+ */
+final class SecondJvm implements Runnable {
+
+  /** The options that the launcher uses for {@code check}. Decision 9 explains them. */
+  private static final String TUNING =
+      "-XX:+UseCondCardMark -XX:-UsePerfData"
+          + " -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500"
+          + " -XX:Tier3CompileThreshold=8000 -XX:Tier4InvocationThreshold=60000"
+          + " -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000"
+          + " -XX:Tier4BackEdgeThreshold=1000000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6"
+          + " -XX:InlineSmallCode=800 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -Xss16m"
+          + " -Xlog:disable -Xlog:all=error,cds=off:stderr";
+
+  private static final long SIGNAL_DELAY_MILLIS = 200;
+  private static final long EXIT_TIMEOUT_SECONDS = 20;
+
+  private final Process child;
+
+  private SecondJvm(Process child) {
+    this.child = child;
+  }
+
+  /**
+   * Runs a program and returns its exit code.
+   *
+   * @param words the name of the program and its arguments
+   * @throws IOException if the JVM cannot be started
+   */
+  static int run(Jdk jdk, File jar, String classPath, List<String> words)
+      throws IOException, InterruptedException {
+    List<String> options = new ArrayList<>();
+    boolean hasCollector = false;
+    boolean hasArchive = false;
+    for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
+      hasCollector |= isCollector(option);
+      hasArchive |=
+          option.startsWith("-XX:") && (option.contains("Archive") || option.contains("AOT"));
+      hasArchive |= option.startsWith("-Xshare");
+      if (option.startsWith("-") && !opensPort(option)) {
+        options.add(option);
+      }
+    }
+    if (!hasCollector) {
+      options.add("-XX:+UseParallelGC");
+    }
+    if (!hasArchive) {
+      options.addAll(StartupCache.options(jdk, jar));
+    }
+    options.add("-D" + Entry.CLASS_PATH + "=" + classPath);
+    Process child = command(jdk, jar, options, words).inheritIO().start();
+    Runtime.getRuntime().addShutdownHook(new Thread(new SecondJvm(child), "lockstep-stop-child"));
+    return child.waitFor();
+  }
+
+  private static boolean isCollector(String option) {
+    for (String name : new String[] {"Serial", "Parallel", "G1", "Z", "Shenandoah", "Epsilon"}) {
+      if (option.equals("-XX:+Use" + name + "GC")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether an option makes the JVM listen on a port, which only one JVM can do. */
+  static boolean opensPort(String option) {
+    return option.startsWith("-agentlib:jdwp")
+        || option.startsWith("-Xrunjdwp")
+        || option.startsWith("-Dcom.sun.management.jmxremote");
+  }
+
+  /** Returns the command for a program. The given options override the default ones. */
+  static ProcessBuilder command(Jdk jdk, File jar, List<String> options, List<String> words) {
+    List<String> line = new ArrayList<>();
+    line.add(jdk.program().getPath());
+    // The user's options may be ones that only an older JVM knows.
+    line.add("-XX:+IgnoreUnrecognizedVMOptions");
+    line.addAll(Arrays.asList(TUNING.split(" ", -1)));
+    if (new File("/sys/kernel/mm/transparent_hugepage").isDirectory()) {
+      line.add("-XX:+UseTransparentHugePages");
+    }
+    if (jdk.major() >= 24) {
+      line.add("--sun-misc-unsafe-memory-access=allow");
+    }
+    line.addAll(options);
+    line.addAll(
+        Arrays.asList("-D" + Entry.PARENT + "=" + pid(), "-cp", jar.getPath(), Entry.PROGRAMS));
+    line.addAll(words);
+    ProcessBuilder command = new ProcessBuilder(line);
+    // The options in these variables are among the options of this JVM already.
+    for (String name : new String[] {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"}) {
+      command.environment().remove(name);
+    }
+    return command;
+  }
+
+  private static String pid() {
+    try {
+      Class<?> handle = Class.forName("java.lang.ProcessHandle");
+      return String.valueOf(
+          handle.getMethod("pid").invoke(handle.getMethod("current").invoke(null)));
+    } catch (ReflectiveOperationException java8) {
+      return ManagementFactory.getRuntimeMXBean().getName().split("@", -1)[0];
+    }
+  }
+
+  /** Ends the child, and lets it print its last lines before this JVM exits. */
+  @Override
+  public void run() {
+    try {
+      // A terminal sends its signal to both processes, so the child may be exiting already.
+      if (!child.waitFor(SIGNAL_DELAY_MILLIS, TimeUnit.MILLISECONDS)) {
+        child.destroy();
+        if (!child.waitFor(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+          child.destroyForcibly();
+        }
+      }
+    } catch (InterruptedException e) {
+      child.destroyForcibly();
+      Thread.currentThread().interrupt();
+    }
+  }
+}

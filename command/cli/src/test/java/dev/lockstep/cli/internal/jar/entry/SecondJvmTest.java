@@ -1,0 +1,34 @@
+package dev.lockstep.cli.internal.jar.entry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class SecondJvmTest {
+
+  @Test
+  void a_check_has_the_options_of_the_launcher_before_those_of_the_user() throws IOException {
+    String script = Files.readString(Path.of("../../lockstep"));
+    String check = script.substring(script.indexOf("check | tlc"), script.indexOf("case \"$*\""));
+    List<String> options =
+        Pattern.compile("-XX:[^\\s\"]+").matcher(check).results().map(MatchResult::group).toList();
+
+    List<String> command =
+        SecondJvm.command(
+                Jdk.running(),
+                new File("my.jar"),
+                List.of("-XX:+UseParallelGC", "-Xss64m"),
+                List.of())
+            .command();
+
+    assertThat(options).hasSizeGreaterThan(10);
+    assertThat(command).containsAll(options).containsSubsequence("-Xss16m", "-Xss64m", "my.jar");
+  }
+}

@@ -1,0 +1,162 @@
+package dev.lockstep.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the programs of the {@code tla2tools.jar} that this build has made. */
+@Tag("ci")
+class ToolsJarTest {
+
+  private static final String JAR = System.getProperty("lockstep.tools");
+
+  @TempDir Path folder;
+
+  @BeforeEach
+  void writeModel() throws IOException {
+    writeModule(
+        "Count",
+        """
+        EXTENDS Naturals
+        VARIABLE x
+        Init ≜ x = 0
+        Next ≜ x' = x + 1
+        Small ≜ x < 3
+        """);
+    Files.writeString(folder.resolve("Count.cfg"), "INIT Init NEXT Next INVARIANT Small");
+  }
+
+  @Test
+  void a_check_gives_the_exit_code_of_tlc_with_and_without_the_start_up_cache() throws Exception {
+    for (int start = 1; start <= 2; start++) {
+      assertThat(java(12, "-ea", "-jar", JAR, "Count")).contains("Invariant Small is violated");
+    }
+
+    assertThat(folder.resolve("lockstep/tla2tools")).isDirectoryContaining("glob:**.jsa");
+  }
+
+  @Test
+  void another_jar_provides_modules_but_does_not_replace_classes() throws Exception {
+    Map<String, String> files =
+        Map.of(
+            "tla2sany/StandardModules/Extra.tla", "---- MODULE Extra ----\nOne == 1\n====\n",
+            "dev/lockstep/tlc/ModelChecker.class", "not a class",
+            "com/fasterxml/jackson/core/JsonFactory.class", "not a class");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("a.jar")))) {
+      for (Map.Entry<String, String> file : files.entrySet()) {
+        zip.putNextEntry(new ZipEntry(file.getKey()));
+        zip.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+      }
+    }
+    writeModule("Wide", "EXTENDS Count, Extra\nASSUME One = 1\n");
+    String path = String.join(File.pathSeparator, "missing.jar", "a.jar", JAR);
+
+    java(12, "-Dlockstep.fork=false", "-cp", path, "tlc2.TLC", "-config", "Count.cfg", "Wide");
+  }
+
+  @Test
+  void the_check_ends_when_its_parent_is_killed() throws Exception {
+    Files.writeString(folder.resolve("Count.cfg"), "INIT Init NEXT Next");
+    Process parent = command("-jar", JAR, "Count").start();
+    try {
+      assertThat(parent.getInputStream().read()).isPositive();
+      ProcessHandle child = parent.children().findAny().orElseThrow();
+      try {
+        parent.toHandle().destroyForcibly();
+
+        child.onExit().get(1, TimeUnit.MINUTES);
+      } finally {
+        child.destroyForcibly();
+      }
+    } finally {
+      parent.destroyForcibly();
+    }
+  }
+
+  @Test
+  void the_parser_has_the_exit_codes_of_release_18() throws Exception {
+    writeModule("Unknown", "It == y\n");
+    writeModule("Broken", "It == (\n");
+
+    java(0, "-cp", JAR, "tla2sany.SANY", "Count.tla", "Unknown");
+    assertThat(java(4, "-cp", JAR, "tla2sany.SANY", "-error-codes", "Count", "Unknown"))
+        .contains("Semantic processing of module Count", "Unknown operator");
+    assertThat(java(255, "-cp", JAR, "tla2sany.SANY", "Broken")).contains("***Parse Error***");
+  }
+
+  @Test
+  void the_exporter_can_leave_out_imports_and_keeps_comments() throws Exception {
+    writeModule("Noted", "EXTENDS Count\n\\* The limit.\nLimit == 3\n");
+
+    assertThat(java(0, "-cp", JAR, "tla2sany.xml.XMLExporter", "-o", "-u", "-r", "Noted.tla"))
+        .contains("<uniquename>Limit</uniquename>", "<![CDATA[The limit.]]>")
+        .doesNotContain("Small");
+  }
+
+  @Test
+  void the_translator_declares_pc_first() throws Exception {
+    writeModule("Step", "(* --algorithm s\nvariables k ∈ {0};\nbegin A: k ≔ 1; end algorithm *)\n");
+
+    java(0, "-cp", JAR, "pcal.trans", "-nocfg", "-noold", "Step.tla");
+
+    assertThat(folder.resolve("Step.tla")).content(StandardCharsets.UTF_8).contains("VARIABLES pc, k");
+    assertThat(folder.resolve("Step.old")).doesNotExist();
+  }
+
+  @Test
+  void the_repl_is_refused_by_name() throws Exception {
+    assertThat(java(1, "-cp", JAR, "tlc2.REPL")).contains("does not support tlc2.REPL");
+  }
+
+  @Test
+  void the_entry_classes_are_for_java_8_and_the_jar_has_only_what_a_check_needs() throws Exception {
+    try (ZipFile jar = new ZipFile(JAR)) {
+      for (String type : List.of("tlc2/TLC", "pcal/trans", "dev/lockstep/cli/internal/jar/entry/Jdk")) {
+        byte[] header = jar.getInputStream(jar.getEntry(type + ".class")).readNBytes(8);
+
+        assertThat(header[7]).as(type).isEqualTo((byte) 52);
+      }
+      assertThat(jar.stream().map(ZipEntry::getName))
+          .contains("META-INF/licenses/LICENSES.txt", "META-INF/licenses/jackson-core/NOTICE")
+          .noneMatch(name -> name.matches("dev/lockstep/(prover|site|cluster|consensus)/.*"));
+    }
+  }
+
+  private void writeModule(String name, String body) throws IOException {
+    Files.writeString(folder.resolve(name + ".tla"), "---- MODULE " + name + " ----\n" + body + "====\n");
+  }
+
+  private ProcessBuilder command(String... arguments) {
+    List<String> line = new ArrayList<>();
+    line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    line.add("-XX:TieredStopAtLevel=1");
+    line.addAll(List.of(arguments));
+    ProcessBuilder command = new ProcessBuilder(line).directory(folder.toFile());
+    command.environment().put("XDG_CACHE_HOME", folder.toString());
+    command.environment().put("LOCKSTEP_TLC", JAR);
+    return command.redirectErrorStream(true);
+  }
+
+  /** Runs Java, checks its exit code, and returns its output. */
+  private String java(int exitCode, String... arguments) throws Exception {
+    Process process = command(arguments).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
+    return output;
+  }
+}
