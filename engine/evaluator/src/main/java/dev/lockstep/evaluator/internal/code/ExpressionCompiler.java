@@ -36,6 +36,7 @@ final class ExpressionCompiler {
   final SelectionFinder selections;
   private final MemoInputFinder inputs = new MemoInputFinder(this);
   private final StrictOperations primitives;
+  private final int variables;
   final MemoBudget budget;
   final ValueInterner interner;
   final PausedMemos paused = new PausedMemos();
@@ -46,6 +47,7 @@ final class ExpressionCompiler {
 
   ExpressionCompiler(TermFactory terms, MemoBudget budget) {
     this.primitives = terms.primitives();
+    this.variables = terms.variables();
     this.budget = budget;
     this.interner = new ValueInterner(budget.exchange(0, Long.MAX_VALUE));
     this.selections = new SelectionFinder(this, terms.variables());
@@ -166,6 +168,7 @@ final class ExpressionCompiler {
       case FOREIGN -> OperationNodes.foreign((ForeignOperator) term.detail(), operands);
       case CALL, ACTION_CALL ->
           BinderNodes.call(this, (RecursiveDefinition) term.detail(), operands);
+      case ONCE -> new OnceNode(term.slot(), variables, operands[0]);
       case LET -> BinderNodes.let(term.slot(), operands[0], operands[1]);
       case ARGUMENT -> BinderNodes.argument(term.slot(), operands[0], operands[1]);
       case EXCEPT -> BinderNodes.except(term.slot(), operands, interner, warnings);

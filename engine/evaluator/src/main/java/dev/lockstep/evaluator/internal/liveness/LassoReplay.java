@@ -2,6 +2,8 @@ package dev.lockstep.evaluator.internal.liveness;
 
 import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.liveness.LivenessCheck.Run;
+import dev.lockstep.evaluator.internal.search.ReplayPosition;
+import dev.lockstep.evaluator.internal.search.ReplayPosition.Phase;
 import dev.lockstep.evaluator.internal.search.SearchModel;
 import dev.lockstep.evaluator.internal.search.StateExplorer;
 import dev.lockstep.evaluator.internal.search.Successor;
@@ -43,9 +45,8 @@ final class LassoReplay {
       return Optional.empty();
     }
     if (lasso.loop().isEmpty()) {
-      labeler.setState(states.getLast(), 0);
       int last = lasso.prefix().isEmpty() ? lasso.first() : lasso.prefix().getLast().target();
-      if (!hasSymmetry && !labeler.label(states.getLast()).equals(stutteringLabel(last))) {
+      if (!hasSymmetry && !hasLabel(states.getLast(), stutteringLabel(last))) {
         throw missing(model, "the last state of the run");
       }
       states.add(states.getLast());
@@ -77,10 +78,9 @@ final class LassoReplay {
   private Optional<Value[]> successor(Value[] state, Lasso.Step step) {
     long fingerprint = fingerprint(step.target());
     Optional<Value[]> withOtherLabel = Optional.empty();
-    labeler.setState(state, 0);
-    for (Successor successor : explorer.successors(state)) {
+    for (Successor successor : explorer.successors(state, states.size())) {
       if (successor.isInModel() && successor.fingerprint() == fingerprint) {
-        if (labeler.label(successor.state()).equals(graph.label(step.label()))) {
+        if (hasLabel(successor.state(), graph.label(step.label()))) {
           return Optional.of(successor.state());
         }
         withOtherLabel = Optional.of(successor.state());
@@ -90,6 +90,20 @@ final class LassoReplay {
       throw missing(model, "a step of the run");
     }
     return withOtherLabel;
+  }
+
+  /**
+   * Returns whether the step from the last state of the run to {@code next} has a label. This is
+   * assumed if the label cannot be computed again.
+   */
+  private boolean hasLabel(Value[] next, BitSet label) {
+    return new ReplayPosition(model.terms().journal(), states.getLast(), states.size(), Phase.STEP)
+        .attempt(
+            () -> {
+              labeler.setState(states.getLast(), 0);
+              return labeler.label(next).equals(label);
+            })
+        .orElse(true);
   }
 
   private static boolean isSame(Value[] first, Value[] second) {

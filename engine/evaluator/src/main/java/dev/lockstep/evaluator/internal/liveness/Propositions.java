@@ -32,10 +32,11 @@ public final class Propositions {
 
   private final Map<List<?>, Integer> numbers = new HashMap<>();
 
-  /** Adds a visible state predicate, and returns its number. */
+  /** Adds a state predicate, which is visible if it is pure, and returns its number. */
   public int addStatePredicate(Term predicate) {
     int number = addEnabledPredicate(predicate);
-    visible.set(number);
+    // An impure predicate can have different values even in one state.
+    visible.set(number, !predicate.isImpure());
     return number;
   }
 

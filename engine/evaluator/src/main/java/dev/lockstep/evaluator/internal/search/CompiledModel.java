@@ -49,7 +49,7 @@ final class CompiledModel {
     long formulaBytes = (memoryBytes - symmetryBytes) / (isSequential ? 2 : 1);
     evaluator = new Evaluator(model.terms(), formulaBytes);
     batch = new StateBatch(variables);
-    position = new ReplayPosition(model.terms().journal());
+    position = new ReplayPosition(model.terms().journal(), null, 0, ReplayPosition.Phase.STEP);
     // With side effects, each successor is checked while the next-state relation is suspended.
     generator = isSequential ? new Evaluator(model.terms(), formulaBytes) : evaluator;
     next = generator.relation(model.next());

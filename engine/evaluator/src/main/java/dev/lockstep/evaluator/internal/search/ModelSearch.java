@@ -101,6 +101,7 @@ public final class ModelSearch {
       throw new IllegalStateException("this search has run before");
     }
     hasRun = true;
+    model.terms().journal().clear();
     this.control = control;
     pool.enter();
     try (stores) {

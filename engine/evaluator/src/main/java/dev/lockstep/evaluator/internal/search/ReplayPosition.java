@@ -4,6 +4,7 @@ import dev.lockstep.evaluator.internal.term.ReadJournal;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,30 +18,40 @@ public final class ReplayPosition extends SearchPosition {
   /** The level of a state whose level only the journal can tell. */
   public static final int UNKNOWN_LEVEL = -1;
 
-  private final ReadJournal journal;
-  private Value @Nullable [] state;
-  private int level;
-  private int nextRead;
-  private boolean isExact = true;
+  /** The kind of formula that is evaluated. */
+  public enum Phase {
+    /** The initial predicate or the next-state relation. Only their reads are in the journal. */
+    GENERATION,
 
-  /** Creates the position for the initial predicate. */
-  public ReplayPosition(ReadJournal journal) {
-    this.journal = journal;
+    /** A predicate on the expanded state, or on a step from it. */
+    STEP,
+
+    /** A predicate on a state that was generated. */
+    SUCCESSOR
   }
 
+  private final ReadJournal journal;
+  private final Value @Nullable [] state;
+  private final Phase phase;
+  private final int levelIfUnrecorded;
+  private @Nullable List<Value> reads;
+  private int nextRead;
+  private boolean hasMissed;
+
   /**
-   * Moves to the start of the expansion of a state, or of the initial predicate if {@code expanded}
-   * is null. A level in the journal takes precedence over the given one.
+   * Creates a position in the expansion of a state, or in the initial predicate if {@code state} is
+   * null. A level in the journal takes precedence over the given one.
    */
-  public void moveTo(Value @Nullable [] expanded, int levelIfUnrecorded) {
-    state = expanded;
-    level = levelIfUnrecorded;
-    successor = NO_SUCCESSOR;
-    nextRead = 0;
+  public ReplayPosition(ReadJournal journal, Value @Nullable [] state, int level, Phase phase) {
+    this.journal = journal;
+    this.state = state;
+    this.levelIfUnrecorded = state == null ? 0 : level;
+    this.phase = phase;
+    this.successor = phase == Phase.SUCCESSOR ? 0 : NO_SUCCESSOR;
   }
 
   /** Evaluates formulas at this position, and then restores the position of the thread. */
-  public <T extends @Nullable Object> T during(Supplier<T> work) {
+  public <T> T during(Supplier<T> work) {
     SearchPosition outer = current();
     setCurrent(this);
     try {
@@ -50,14 +61,20 @@ public final class ReplayPosition extends SearchPosition {
     }
   }
 
-  /** Evaluates formulas whose unprimed variables refer to a successor, such as invariants. */
-  public <T> T atSuccessor(Supplier<T> work) {
-    int outer = successor;
-    successor = 0;
+  /**
+   * Runs a cross-check at this position, and returns empty if its outcome means nothing. This is so
+   * if it needed a result that is not in the journal. It is also so if it failed after it had used
+   * the journal, because another evaluator may ask for the results in another order.
+   */
+  public <T> Optional<T> attempt(Supplier<T> work) {
     try {
-      return work.get();
-    } finally {
-      successor = outer;
+      T result = during(work);
+      return hasMissed ? Optional.empty() : Optional.of(result);
+    } catch (RuntimeException e) {
+      if (hasMissed || hasUsedJournal()) {
+        return Optional.empty();
+      }
+      throw e;
     }
   }
 
@@ -67,44 +84,45 @@ public final class ReplayPosition extends SearchPosition {
    * @throws EvaluationException if there is none
    */
   public Value recorded() {
-    isExact = false;
-    ReadJournal.Entry entry = journal.get(state);
-    if (entry == null || successor != NO_SUCCESSOR || nextRead == entry.reads().size()) {
-      throw unrepeatable();
+    if (reads == null) {
+      reads = phase == Phase.GENERATION ? journal.reads(state, expandedLevel()) : List.of();
     }
-    return entry.reads().get(nextRead++);
+    if (nextRead == reads.size()) {
+      throw miss();
+    }
+    return reads.get(nextRead++);
   }
 
-  /**
-   * Returns whether everything that was evaluated at this position could be recomputed. Otherwise,
-   * two evaluators may get different results although both are right.
-   */
-  public boolean isExact() {
-    return isExact;
+  /** Returns whether a recorded result was used at this position. */
+  public boolean hasUsedJournal() {
+    return nextRead > 0;
   }
 
   @Override
   public int worker() {
-    isExact = false;
-    return 0;
+    throw miss();
   }
 
   @Override
   public int level() {
-    ReadJournal.Entry entry = journal.get(state);
-    if (entry == null && level == UNKNOWN_LEVEL) {
-      throw unrepeatable();
+    return levelFrom(expandedLevel());
+  }
+
+  private int expandedLevel() {
+    int level = journal.level(state, levelIfUnrecorded);
+    if (level == UNKNOWN_LEVEL) {
+      throw miss();
     }
-    return levelFrom(entry == null ? level : entry.level());
+    return level;
   }
 
   @Override
   public List<Value[]> trace() {
-    throw unrepeatable();
+    throw miss();
   }
 
-  private EvaluationException unrepeatable() {
-    isExact = false;
+  private EvaluationException miss() {
+    hasMissed = true;
     return EvaluationException.unsupported("repeating a formula that reads more than the state");
   }
 }

@@ -2,10 +2,12 @@ package dev.lockstep.evaluator.internal.search;
 
 import dev.lockstep.evaluator.internal.code.CompiledRelation;
 import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.search.ReplayPosition.Phase;
 import dev.lockstep.evaluator.internal.store.PredecessorLog;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recomputes the run that leads to a state, from the ordinals in the {@link PredecessorLog}. The
@@ -42,19 +44,19 @@ final class RunRebuilder {
     }
     run.subList(shared, run.size()).clear();
     ordinals = path;
-    ReplayPosition position = new ReplayPosition(model.terms().journal());
-    return position.during(
-        () -> {
-          for (int level = run.size(); level < path.size(); level++) {
-            if (level > 0) {
-              position.moveTo(run.getLast(), level);
-              evaluator.setState(run.getLast(), 0);
-            }
-            run.add(
-                StateEnumeration.stateAt(
-                    level == 0 ? init : next, path.get(level), model.variables()));
-          }
-          return new ArrayList<>(run);
-        });
+    while (run.size() < path.size()) {
+      run.add(successor(run.isEmpty() ? null : run.getLast(), path.get(run.size())));
+    }
+    return new ArrayList<>(run);
+  }
+
+  private Value[] successor(Value @Nullable [] state, long ordinal) {
+    if (state != null) {
+      evaluator.setState(state, 0);
+    }
+    return new ReplayPosition(model.terms().journal(), state, run.size(), Phase.GENERATION)
+        .during(
+            () ->
+                StateEnumeration.stateAt(state == null ? init : next, ordinal, model.variables()));
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * recomputes the successors starts with empty caches, and so does not reproduce the fault.
  */
 @SuppressWarnings("ArrayRecordComponent") // States are arrays throughout; nothing compares these.
-public record SampledState(Value[] state, int successors, long fingerprintSum) {
+public record SampledState(Value[] state, int level, int successors, long fingerprintSum) {
 
   /** Returns whether the search computed the same successors, in any order. */
   public boolean agreesWith(List<Successor> recomputed) {

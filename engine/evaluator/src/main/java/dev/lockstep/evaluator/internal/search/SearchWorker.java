@@ -196,7 +196,7 @@ final class SearchWorker {
       if (checksDeadlock && batch.size() == 0) {
         throw new SearchFinding(number, SearchOutcome.Kind.DEADLOCK, 0, null);
       }
-      sample.offer(values, offset, fingerprint, batch);
+      sample.offer(values, offset, fingerprint, level, batch);
       if (observer != null) {
         observer.expanded(values, offset, fingerprint, batch.retainInModel());
       }
@@ -208,7 +208,7 @@ final class SearchWorker {
         sample.offerWarned(values, offset);
       }
       if (isImpure) {
-        position.finish(/* keepsLevel= */ observer != null || sample.mayContain(fingerprint));
+        position.finish(/* keepsLevel= */ observer != null && !compiled.hasImpureView());
       }
     }
   }

@@ -2,8 +2,10 @@ package dev.lockstep.evaluator.internal.search;
 
 import dev.lockstep.evaluator.internal.code.FreeSlots;
 import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.TermFactory;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +28,10 @@ record SplitModel(
   record Conjunct(int index, long reads, Term term) {}
 
   static SplitModel of(SearchModel model) {
+    if (model.view() != null && model.view().purity() == Purity.READS) {
+      // A state would not have a fingerprint by which a replay could find it again.
+      throw EvaluationException.unsupported("a VIEW that reads more than the state and its level");
+    }
     FreeSlots free = new FreeSlots();
     return new SplitModel(
         model,

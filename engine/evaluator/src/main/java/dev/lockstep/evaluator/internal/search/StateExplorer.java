@@ -2,6 +2,7 @@ package dev.lockstep.evaluator.internal.search;
 
 import dev.lockstep.evaluator.internal.code.CompiledRelation;
 import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.search.ReplayPosition.Phase;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
@@ -24,14 +25,11 @@ public final class StateExplorer {
   private final SearchModel model;
   private final CompiledModel compiled;
   private final StateBatch batch;
-  private final ReplayPosition position;
 
   /** Creates an explorer. This creates terms, which only one thread at a time may do. */
   public StateExplorer(SearchModel model) {
     this.model = model;
     this.compiled = new CompiledModel(SplitModel.of(model.repeatable()), MEMORY_BYTES);
-    this.position = new ReplayPosition(model.terms().journal());
-    compiled.position = position;
     this.batch = compiled.batch;
   }
 
@@ -41,7 +39,13 @@ public final class StateExplorer {
 
   /** Evaluates formulas as in the expansion of a state, or of the initial predicate for null. */
   private <T> T at(Value @Nullable [] state, Supplier<T> work) {
-    position.moveTo(state, state == null ? 0 : ReplayPosition.UNKNOWN_LEVEL);
+    return at(state, ReplayPosition.UNKNOWN_LEVEL, work);
+  }
+
+  private <T> T at(Value @Nullable [] state, int level, Supplier<T> work) {
+    ReplayPosition position =
+        new ReplayPosition(model.terms().journal(), state, level, Phase.GENERATION);
+    compiled.position = position;
     return position.during(work);
   }
 
@@ -85,11 +89,16 @@ public final class StateExplorer {
    * constraints.
    */
   public List<Successor> successors(Value[] state) {
-    return at(state, () -> generateSuccessors(state));
+    return successors(state, ReplayPosition.UNKNOWN_LEVEL);
+  }
+
+  /** Returns the {@link #successors(Value[]) successors} of a state at the given level. */
+  public List<Successor> successors(Value[] state, int level) {
+    return at(state, level, () -> generateSuccessors(state));
   }
 
   private List<Successor> generateSuccessors(Value[] state) {
-    compiled.generate(state, 0, fingerprint(state));
+    compiled.generate(state, 0, compiled.fingerprint(state));
     List<Successor> successors = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
       classifySuccessor(state, i);
@@ -142,7 +151,7 @@ public final class StateExplorer {
   }
 
   private Value[] findSuccessor(Value[] state, long fingerprint) {
-    long own = fingerprint(state);
+    long own = compiled.fingerprint(state);
     compiled.generate(state, 0, own);
     for (int i = 0; i < batch.size(); i++) {
       classifySuccessor(state, i);

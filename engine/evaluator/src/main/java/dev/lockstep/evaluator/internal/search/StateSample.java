@@ -32,18 +32,13 @@ final class StateSample {
     this.memoryBytes = memoryBytes;
   }
 
-  /** Returns whether a state with this fingerprint may be in the sample. */
-  boolean mayContain(long fingerprint) {
-    return fingerprint < bound;
-  }
-
-  void offer(Value[] values, int offset, long fingerprint, StateBatch successors) {
+  void offer(Value[] values, int offset, long fingerprint, int level, StateBatch successors) {
     if (fingerprint < bound) {
-      add(Arrays.copyOfRange(values, offset, offset + variables), fingerprint, successors);
+      add(Arrays.copyOfRange(values, offset, offset + variables), fingerprint, level, successors);
     }
   }
 
-  private synchronized void add(Value[] state, long fingerprint, StateBatch successors) {
+  private synchronized void add(Value[] state, long fingerprint, int level, StateBatch successors) {
     if (fingerprint >= bound) {
       return;
     }
@@ -51,7 +46,7 @@ final class StateSample {
     for (int i = 0; i < successors.size(); i++) {
       sum += successors.fingerprint(i);
     }
-    smallest.put(fingerprint, new SampledState(state, successors.size(), sum));
+    smallest.put(fingerprint, new SampledState(state, level, successors.size(), sum));
     bytes += bytesOf(state);
     while (smallest.size() > (bytes > memoryBytes ? MIN_STATES : MAX_STATES)) {
       Map.Entry<Long, SampledState> last = smallest.pollLastEntry();

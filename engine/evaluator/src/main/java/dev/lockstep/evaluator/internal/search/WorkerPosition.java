@@ -47,13 +47,18 @@ final class WorkerPosition extends SearchPosition {
   /**
    * Writes what was read since {@link #begin} to the journal.
    *
-   * @param keepsLevel whether to write an entry even if nothing was read
+   * @param keepsLevel whether to write the level of the state as well
    */
   void finish(boolean keepsLevel) {
     if (keepsLevel || !reads.isEmpty()) {
       Value[] state = number == SearchFinding.NO_STATE ? null : batch.copyOfBase();
-      journal.put(state, new ReadJournal.Entry(level, List.copyOf(reads)));
-      reads.clear();
+      if (keepsLevel) {
+        journal.putLevel(state, level);
+      }
+      if (!reads.isEmpty()) {
+        journal.putReads(state, level, reads);
+        reads.clear();
+      }
     }
   }
 

@@ -13,6 +13,10 @@ import java.util.List;
  * {@link Op#GUARD} term. That term contains an expression that computes the number of ways in which
  * the part is true. This is an ordinary expression, so its value can be memoized. For a plain
  * predicate, the number is 1 or 0.
+ *
+ * <p>A guard is evaluated completely before the conjuncts that follow it, whereas TLC evaluates
+ * those once after each way. A part in which this would change the order of side effects is
+ * therefore not turned into a guard.
  */
 public final class ActionTerms {
 
@@ -81,6 +85,10 @@ public final class ActionTerms {
     return false;
   }
 
+  private static boolean hasEffects(List<Term> actions) {
+    return actions.stream().anyMatch(Term::hasEffects);
+  }
+
   private static List<Term> flatten(Op op, List<Term> actions, Term neutral) {
     List<Term> flat = new ArrayList<>();
     for (Term action : actions) {
@@ -103,6 +111,8 @@ public final class ActionTerms {
     List<Term> predicates = predicates(flat);
     if (predicates.equals(flat)) {
       return terms.and(flat);
+    } else if (hasEffects(flat)) {
+      return terms.make(Op.ACTION_AND, flat.toArray(new Term[0]));
     }
     Term zero = terms.constant(0);
     Term factor = terms.slot(factorSlot);
@@ -124,7 +134,7 @@ public final class ActionTerms {
     List<Term> flat = flatten(Op.ACTION_OR, actions, terms.constant(false));
     if (flat.size() <= 1) {
       return flat.isEmpty() ? terms.constant(false) : flat.get(0);
-    } else if (assign(flat)) {
+    } else if (assign(flat) || hasEffects(flat)) {
       return terms.make(Op.ACTION_OR, flat.toArray(new Term[0]));
     }
     Term ways = ways(flat.get(0));
@@ -148,7 +158,7 @@ public final class ActionTerms {
 
   /** Returns the action {@code \E}. {@code items} must come from {@link LazySets#enumeration}. */
   public Term exists(int slot, Term items, Term body) {
-    return body.assigns()
+    return body.assigns() || body.hasEffects()
         ? terms.bind(Op.ACTION_EXISTS, slot, items, body)
         : guard(
             terms.bind(Op.EXISTS, slot, items, predicate(body)),
@@ -157,7 +167,7 @@ public final class ActionTerms {
 
   /** Returns the action {@code \A}. {@code items} must come from {@link LazySets#enumeration}. */
   public Term forAll(int slot, Term items, Term body) {
-    return body.assigns()
+    return body.assigns() || body.hasEffects()
         ? terms.bind(Op.ACTION_FOR_ALL, slot, items, body)
         : guard(
             terms.bind(Op.FOR_ALL, slot, items, predicate(body)),

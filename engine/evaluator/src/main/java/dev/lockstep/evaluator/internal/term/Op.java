@@ -20,6 +20,12 @@ public enum Op {
   CALL(Form.OTHER, 200),
   /** Calls the {@link ForeignOperator} in the term's detail. */
   FOREIGN(Form.OTHER, 200),
+  /**
+   * Evaluates an operand with side effects, unless the slot caches its value. An enclosing binder
+   * must bind the slot to {@code FALSE}.
+   */
+  ONCE(Form.OTHER, 1),
+
   /** Tests whether an action is enabled. The detail lists the slots of the action's next state. */
   ENABLED(Form.OTHER, 20, true),
   /**

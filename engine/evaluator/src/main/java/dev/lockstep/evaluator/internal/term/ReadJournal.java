@@ -8,38 +8,45 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs, other than the state itself, from which a search has computed the successors of its
- * states. With these inputs, the successors can be computed again. This class is thread-safe.
+ * states. With these inputs, the successors can be computed again. A state of null stands for the
+ * initial predicate. This class is thread-safe.
  */
 public final class ReadJournal {
 
+  /** The key includes the level, because a view can make a search expand a state at each level. */
+  private final Map<Long, List<Value>> reads = new ConcurrentHashMap<>();
+
+  private final Map<Long, Integer> levels = new ConcurrentHashMap<>();
+
   /**
-   * The inputs for one state, or for the initial predicate.
-   *
-   * @param reads the results of the operators that are {@link Purity#READS}, in the order of the
-   *     calls
+   * Stores the results of the operators that are {@link Purity#READS}, in the order of the calls.
    */
-  public record Entry(int level, List<Value> reads) {}
-
-  private static final long INITIAL_PREDICATE = 0;
-
-  private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
-
-  /** Stores the entry for a state, or for the initial predicate if {@code state} is null. */
-  public void put(Value @Nullable [] state, Entry entry) {
-    entries.put(key(state), entry);
+  public void putReads(Value @Nullable [] state, int level, List<Value> results) {
+    reads.put(hash(state) + level, List.copyOf(results));
   }
 
-  /** Returns the entry that {@link #put} has stored, or null. */
-  public @Nullable Entry get(Value @Nullable [] state) {
-    return entries.get(key(state));
+  /** Returns what {@link #putReads} has stored, or an empty list. */
+  public List<Value> reads(Value @Nullable [] state, int level) {
+    return reads.getOrDefault(hash(state) + level, List.of());
   }
 
-  /** Removes all entries, to free their memory. */
+  /** Stores the level of a state, for replays that do not reach it on the path of the search. */
+  public void putLevel(Value @Nullable [] state, int level) {
+    levels.put(hash(state), level);
+  }
+
+  /** Returns what {@link #putLevel} has stored, or else the given level. */
+  public int level(Value @Nullable [] state, int otherwise) {
+    return levels.getOrDefault(hash(state), otherwise);
+  }
+
+  /** Removes the entries of an earlier search. */
   public void clear() {
-    entries.clear();
+    reads.clear();
+    levels.clear();
   }
 
-  private static long key(Value @Nullable [] state) {
-    return state == null ? INITIAL_PREDICATE : Value.sequence(state).hash();
+  private static long hash(Value @Nullable [] state) {
+    return state == null ? 0 : Value.sequence(state).hash();
   }
 }

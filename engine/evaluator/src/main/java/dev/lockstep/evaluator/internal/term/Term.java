@@ -218,6 +218,10 @@ public final class Term {
     return isLazy;
   }
 
+  public boolean mayBeLazy() {
+    return mayBeLazy;
+  }
+
   public boolean isShared() {
     return parents > 1;
   }
@@ -232,7 +236,7 @@ public final class Term {
       case CONSTANT -> ((Value) detail()).kind() == Value.BOOLEAN;
       case FAIL -> true;
       case IF -> operands[1].isBoolean() && operands[2].isBoolean();
-      case LET, ARGUMENT -> body().isBoolean();
+      case LET, ARGUMENT, ONCE -> body().isBoolean();
       default -> op.isBoolean;
     };
   }

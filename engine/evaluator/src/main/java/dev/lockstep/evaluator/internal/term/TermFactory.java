@@ -346,6 +346,11 @@ public final class TermFactory {
         : constant(Value.function(shared, values));
   }
 
+  /** Returns a term with the same operation as {@code term}, and other operands. */
+  public Term withOperands(Term term, Term... operands) {
+    return make(term.op, term.slot, term.detail, operands);
+  }
+
   /** Returns the term for a binder or a loop. */
   public Term bind(Op op, int slot, Term... operands) {
     return make(op, slot, null, operands);

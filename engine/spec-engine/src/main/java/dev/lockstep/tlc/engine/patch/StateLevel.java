@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.patch;
 
+import dev.lockstep.tlc.engine.internal.compiler.EffectGate;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,10 @@ final class StateLevel {
         int control,
         CostModel cost) {
       Value name = tool.eval(arguments[0], context, state, next, control, cost);
+      Value replayed = EffectGate.replayedGet(name, /* isPrimed= */ next == null);
+      if (replayed != null) {
+        return replayed;
+      }
       Value answer = TLC.TLCGet(name);
       return name instanceof StringValue text
               && text.val.toString().equals("level")

@@ -82,7 +82,8 @@ public final class ViolatedProperties {
     return new Violation(Kind.TEMPORAL_PROPERTY, "", "one of several temporal properties");
   }
 
-  private Violation anyTemporal() {
+  /** Returns the violation of a temporal property, for a run on which none can be evaluated. */
+  public Violation anyTemporal() {
     List<Violation> possible =
         IntStream.range(0, tool.getImpliedTemporals().length)
             .mapToObj(this::temporal)

@@ -71,7 +71,9 @@ final class BuiltInTranslator implements ToolGlobals {
           yield expression(opcode, node, scope, mode);
         }
         Term right = value(args[1], scope, mode);
-        yield opcode == OPCODE_eq ? actions.assign(target, right) : actions.pick(target, right);
+        yield opcode == OPCODE_eq
+            ? actions.assign(target, right)
+            : translator.effects.strictly(new Term[] {right}, set -> actions.pick(target, set[0]));
       }
       default -> expression(opcode, node, scope, mode);
     };
@@ -93,7 +95,7 @@ final class BuiltInTranslator implements ToolGlobals {
         return quantifiers.recursiveGuard(args[0], args[1], mode);
       }
     }
-    return sets.application(args[0], args[1]);
+    return operation(OPCODE_fa, node.getOperator(), args);
   }
 
   private Term expression(int opcode, OpApplNode node, NameScope scope, PrimeMode mode) {
@@ -118,6 +120,10 @@ final class BuiltInTranslator implements ToolGlobals {
 
   /** Translates an operator whose operands are plain expressions. */
   Term operation(int opcode, SymbolNode operator, Term[] args) {
+    return translator.effects.strictly(args, operands -> pureOperation(opcode, operator, operands));
+  }
+
+  private Term pureOperation(int opcode, SymbolNode operator, Term[] args) {
     return switch (opcode) {
       case OPCODE_land -> terms.and(args);
       case OPCODE_lor -> terms.or(args);

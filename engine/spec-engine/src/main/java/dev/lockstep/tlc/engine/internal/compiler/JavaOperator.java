@@ -9,6 +9,8 @@ import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.operators.Impure;
 import java.lang.reflect.Method;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.EvalControl;
@@ -22,9 +24,15 @@ import tlc2.value.impl.OpValue;
  *
  * @param name the name of the Java method
  * @param isPrimed whether the call stands under a prime. It is false for every pure operator
+ * @param shapes the shapes of the arguments of an impure operator
  */
 record JavaOperator(
-    String name, OpValue code, Purity purity, boolean isPrimed, ValueConverter values)
+    String name,
+    OpValue code,
+    Purity purity,
+    boolean isPrimed,
+    List<ArgumentShape> shapes,
+    ValueConverter values)
     implements ForeignOperator {
 
   private static final String OPERATORS_PACKAGE = Impure.class.getPackageName();
@@ -60,7 +68,8 @@ record JavaOperator(
     return other instanceof JavaOperator that
         && code == that.code
         && purity == that.purity
-        && isPrimed == that.isPrimed;
+        && isPrimed == that.isPrimed
+        && shapes.equals(that.shapes);
   }
 
   @Override
@@ -96,16 +105,29 @@ record JavaOperator(
     if (position instanceof ReplayPosition replay) {
       return purity == Purity.READS
           ? replay.recorded()
-          : name.equals("Print") ? arguments[1] : Value.TRUE;
+          : name.equals("Print") ? values.fromTlc(build(arguments)[1]) : Value.TRUE;
     }
     if (isRandom(name)) {
       seedRandomChoices(position);
     }
-    Value result = call(values.allToTlc(arguments));
+    Value result = call(build(arguments));
     if (purity == Purity.READS) {
       position.record(result);
     }
     return result;
+  }
+
+  private tlc2.value.impl.Value[] build(Value[] leaves) {
+    Iterator<Value> rest = List.of(leaves).iterator();
+    var arguments = new tlc2.value.impl.Value[shapes.size()];
+    try {
+      for (int i = 0; i < arguments.length; i++) {
+        arguments[i] = shapes.get(i).build(rest, values);
+      }
+    } catch (ClassCastException e) {
+      throw EvaluationException.error("a bound of a range is not an integer");
+    }
+    return arguments;
   }
 
   /** Returns whether a value is the name under which {@code TLCGet} provides the level. */

@@ -9,6 +9,8 @@ import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tlc2.value.impl.OpRcdValue;
@@ -64,9 +66,22 @@ final class JavaOperatorTranslator {
     if (name.equals("TLCGet") && JavaOperator.isLevel(args[0].constant())) {
       purity = Purity.READS_LEVEL;
     }
-    boolean isPrimed = purity != Purity.PURE && mode.isPrimed();
-    JavaOperator operator = new JavaOperator(name, value, purity, isPrimed, translator.values());
-    return mayBeSpecial ? firstOrder(operator, args) : terms.foreign(operator, args);
+    if (purity == Purity.PURE) {
+      JavaOperator operator =
+          new JavaOperator(
+              name, value, purity, /* isPrimed= */ false, List.of(), translator.values());
+      return mayBeSpecial
+          ? translator.effects.strictly(args, operands -> firstOrder(operator, operands))
+          : terms.foreign(operator, args);
+    }
+    List<Term> leaves = new ArrayList<>();
+    List<ArgumentShape> shapes = new ArrayList<>();
+    for (Term argument : args) {
+      shapes.add(ArgumentShape.of(argument, leaves, translator));
+    }
+    return terms.foreign(
+        new JavaOperator(name, value, purity, mode.isPrimed(), shapes, translator.values()),
+        leaves.toArray(new Term[0]));
   }
 
   /** Returns the method that implements an operator, or null for a table in the configuration. */

@@ -5,8 +5,10 @@ import dev.lockstep.evaluator.internal.term.TermFactory;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.scoping.OperatorClosure;
 import dev.lockstep.tlc.engine.internal.scoping.TlcContexts;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.FormalParamNode;
@@ -111,10 +113,18 @@ final class NameTranslator {
 
   Term apply(OpApplNode application, NameScope scope, PrimeMode mode, boolean isAction) {
     Object[] arguments = new Object[application.getArgs().length];
+    List<SyntaxClosure> cached = new ArrayList<>();
     for (int i = 0; i < arguments.length; i++) {
       arguments[i] = argument(application.getArgs()[i], scope);
+      // A closure of another node was passed on, and belongs to an enclosing call.
+      if (arguments[i] instanceof SyntaxClosure closure
+          && closure.node.equals(application.getArgs()[i])) {
+        closure.enableCache();
+        cached.add(closure);
+      }
     }
-    return apply(meaning(application.getOperator(), scope, mode), arguments, scope, mode, isAction);
+    Object operator = meaning(application.getOperator(), scope, mode);
+    return translator.effects.withCaches(cached, apply(operator, arguments, scope, mode, isAction));
   }
 
   Term apply(

@@ -142,6 +142,10 @@ final class OperatorCallTranslator {
         return null;
       } else if (arguments[i] instanceof SyntaxClosure argument) {
         Term value = argument.expression(translator, mode);
+        if (value.hasEffects()) {
+          // TLC evaluates an argument when it is first needed.
+          return null;
+        }
         boolean isComputed = value.deservesSlot();
         EvaluatedBinding parameter = parameter(formal, isComputed ? slot(formal) : value, mode);
         bound[i] = parameter;
@@ -207,6 +211,9 @@ final class OperatorCallTranslator {
       return call(definition, arguments, scope, mode, Use.ACTION);
     }
     Term value = call(definition, arguments, scope, mode, Use.VALUE);
+    if (isAction && value.hasEffects()) {
+      return call(definition, arguments, scope, mode, Use.ACTION);
+    }
     return isAction
         ? translator.actions.guard(value, call(definition, arguments, scope, mode, Use.WAYS))
         : value;
@@ -247,6 +254,11 @@ final class OperatorCallTranslator {
       nesting.put(definition.getUid(), depth + 1);
       NameScope inner = bind(definition.getParams(), bound, scope);
       Term body = translator.translate(definition.getBody(), inner, mode, use != Use.VALUE);
+      if (body.hasEffects()) {
+        // The recursive calls counted as pure, because the definition had no body yet.
+        recursion.define(body);
+        body = translator.translate(definition.getBody(), inner, mode, use != Use.VALUE);
+      }
       nesting.put(definition.getUid(), depth);
       recursion.define(use == Use.WAYS ? ways(body) : body);
     }

@@ -104,6 +104,27 @@ final class QuantifierTranslator {
    */
   Term quantifier(Op op, OpApplNode binder, NameScope scope, PrimeMode mode, boolean isAction) {
     List<Bound> bounds = bounds(binder, scope, mode);
+    // The names of x, y \in S share one evaluation of S.
+    List<Term> domains = bounds.stream().map(Bound::set).distinct().toList();
+    return translator.effects.strictly(
+        domains.toArray(new Term[0]),
+        evaluated -> {
+          List<Bound> shared = new ArrayList<>();
+          for (Bound bound : bounds) {
+            Term set = evaluated[domains.indexOf(bound.set())];
+            shared.add(new Bound(bound.names(), bound.isTuple(), set));
+          }
+          return quantifier(op, shared, binder, scope, mode, isAction);
+        });
+  }
+
+  private Term quantifier(
+      Op op,
+      List<Bound> bounds,
+      OpApplNode binder,
+      NameScope scope,
+      PrimeMode mode,
+      boolean isAction) {
     if (op == Op.FOR_ALL && isAction && bounds.size() > 1) {
       return universalAction(bounds, binder, scope, mode);
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.compiler;
 
+import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Term;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +22,9 @@ final class SyntaxClosure {
   final SemanticNode node;
 
   private final Map<List<Object>, Term> terms = new HashMap<>();
+  private final List<Integer> cacheSlots = new ArrayList<>(0);
   private NameScope home;
+  private boolean isCached;
 
   SyntaxClosure(SemanticNode node, NameScope home) {
     this.node = node;
@@ -48,6 +51,18 @@ final class SyntaxClosure {
     return inner;
   }
 
+  /**
+   * Declares that TLC caches the value of this expression, so that its side effects occur only
+   * once. The caller must bind the {@link #cacheSlots} (see {@link EffectOrder#withCaches}).
+   */
+  void enableCache() {
+    isCached = true;
+  }
+
+  List<Integer> cacheSlots() {
+    return cacheSlots;
+  }
+
   boolean isOperator() {
     return node instanceof SymbolNode;
   }
@@ -62,6 +77,10 @@ final class SyntaxClosure {
     Term term = terms.get(key);
     if (term == null) {
       term = translator.translate(node, home, mode, false);
+      if (isCached && term.hasEffects() && !term.mayBeLazy()) {
+        cacheSlots.add(translator.terms.newSlot());
+        term = translator.terms.bind(Op.ONCE, cacheSlots.getLast(), term);
+      }
       terms.put(key, term);
     }
     return term;

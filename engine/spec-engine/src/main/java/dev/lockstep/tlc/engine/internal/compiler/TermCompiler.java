@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.APSubstInNode;
 import tla2sany.semantic.AtNode;
@@ -17,6 +18,7 @@ import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.NumeralNode;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.StringNode;
 import tla2sany.semantic.Subst;
@@ -45,6 +47,7 @@ public final class TermCompiler {
   final LazySets sets;
   final ActionTerms actions;
   final SlotAllocator slots;
+  final EffectOrder effects;
   private final ValueConverter values;
   final NameTranslator names;
   private final BuiltInTranslator builtIns;
@@ -63,6 +66,7 @@ public final class TermCompiler {
     this.sets = new LazySets(terms);
     this.actions = new ActionTerms(terms, sets);
     this.slots = new SlotAllocator(terms);
+    this.effects = new EffectOrder(this);
     this.names = new NameTranslator(this);
     this.builtIns = new BuiltInTranslator(this);
   }
@@ -120,7 +124,13 @@ public final class TermCompiler {
   /** Returns the next-state relation. */
   public Term next() {
     var next = tool.getNextStateSpec();
-    return next == null ? terms.constant(false) : action(next.pred, scope(next.con));
+    Term whole = next == null ? terms.constant(false) : action(next.pred, scope(next.con));
+    // When TLC splits the relation into actions, it evaluates their constant arguments and the
+    // constant sets of their quantifiers, and so performs the effects in these only once.
+    return whole.hasEffects()
+        ? actions.or(
+            Stream.of(tool.getActions()).map(each -> action(each.pred, scope(each.con))).toList())
+        : whole;
   }
 
   /**
@@ -199,6 +209,9 @@ public final class TermCompiler {
             ? names.apply(application, scope, mode, isAction)
             : builtIns.translate(opcode, application, scope, mode, isAction);
       }
+      if (node instanceof LetInNode let && (!isAction || mode.isInEnabled())) {
+        return cachingLet(let, scope, mode, isAction);
+      }
       SemanticNode body = body(node);
       return body == null
           ? literal(node, scope)
@@ -206,6 +219,22 @@ public final class TermCompiler {
     } catch (EvaluationException e) {
       return terms.fail(e);
     }
+  }
+
+  /**
+   * Translates a {@code LET} whose definitions TLC caches. While TLC generates states, it instead
+   * evaluates a definition at each use.
+   */
+  private Term cachingLet(LetInNode let, NameScope scope, PrimeMode mode, boolean isAction) {
+    NameScope inner = scopeOfBody(let, scope);
+    List<SyntaxClosure> cached = new ArrayList<>();
+    for (OpDefNode definition : let.getLets()) {
+      if (inner.find(definition) instanceof SyntaxClosure closure) {
+        closure.enableCache();
+        cached.add(closure);
+      }
+    }
+    return effects.withCaches(cached, translate(let.getBody(), inner, mode, isAction));
   }
 
   /** Applies a built-in operator that was passed as an argument. */

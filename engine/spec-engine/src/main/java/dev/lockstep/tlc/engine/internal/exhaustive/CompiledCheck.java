@@ -4,7 +4,6 @@ import dev.lockstep.evaluator.internal.search.ModelSearch;
 import dev.lockstep.evaluator.internal.search.SearchModel;
 import dev.lockstep.evaluator.internal.search.SearchOptions;
 import dev.lockstep.evaluator.internal.search.SearchOutcome;
-import dev.lockstep.evaluator.internal.search.StateExplorer;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
@@ -19,7 +18,6 @@ import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
@@ -129,6 +127,10 @@ final class CompiledCheck implements ModelChecker.Run {
         }
         Progress reduced = counts;
         LivenessUnderReduction.dropSymmetry(spec);
+        if (translator.terms().purity().hasEffects()) {
+          // Only a fallback resets the registers, and skips the effects that have happened.
+          throw EvaluationException.unsupported("a second search of a model with side effects");
+        }
         return LivenessUnderReduction.withReducedCounts(
             check(translator, ModelTranslation.of(spec, translator)), reduced);
       }
@@ -148,7 +150,7 @@ final class CompiledCheck implements ModelChecker.Run {
               ? new ModelSearch(model, new SearchOptions(workers, memoryBytes, directory))
               : new ModelSearch(
                   model, new SearchOptions(workers, memoryBytes - graphBytes, directory), temporal);
-      TlcReplay replay = new TlcReplay(spec, translator.values());
+      TlcReplay replay = new TlcReplay(spec, translator.values(), model.terms().journal());
       searchRun.confirmWith(found -> confirmed(found, replay));
       SearchOutcome outcome = run(search, new StallWatchdog(search, replay));
       if (outcome instanceof SearchOutcome.Cancelled || outcome instanceof SearchOutcome.Stopped) {
@@ -177,7 +179,7 @@ final class CompiledCheck implements ModelChecker.Run {
       if (searchRun.firstPassed().isPresent()) {
         return StepChecker.noViolation(counts);
       }
-      new SampleCheck(spec, translator.values(), new StateExplorer(model))
+      new SampleCheck(spec, translator.values(), model)
           .compare(search.sample(), counts.generated());
       LivenessUnderReduction.warnOfNonTemporalProperties(spec);
       LivenessUnderReduction.warnOfNoState(spec, counts);
@@ -282,10 +284,10 @@ final class CompiledCheck implements ModelChecker.Run {
       throw found.cause();
     }
     List<TLCStateInfo> run = replay.replayRun(found.run(), /* mayLeaveModel= */ false);
-    TlcReplay.Failure failure = replay.findFailure(run.getLast().state).orElseThrow(found::cause);
+    TlcReplay.Failure failure =
+        replay.findFailure(found.run().getLast(), run.size()).orElseThrow(found::cause);
     List<String> errors = List.of(failure.message());
-    // An operator that needs TLC's checker, such as TLCGet, fails here even if the spec is correct.
-    if (EvaluationFailure.isOutOfMemory(errors) || new SideEffects(spec).needsChecker()) {
+    if (EvaluationFailure.isOutOfMemory(errors)) {
       throw found.cause();
     }
     if (failure.successor() != null) {

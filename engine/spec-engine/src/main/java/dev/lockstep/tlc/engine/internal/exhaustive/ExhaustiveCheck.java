@@ -78,8 +78,10 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       long fingerprintBytes,
       Search.Exhaustive plan)
       throws SpecException {
-    this.printed = new PrintBuffer();
+    this.printed = new PrintBuffer(CheckSettings.current().listener());
     TlcCompatibility.redirectOutput(printed);
+    // Constant definitions are evaluated while the spec is loaded, and may be random.
+    RandomEnumerableValues.setSeed(CheckSettings.current().seed().orElse(0));
     plan.checkpoints().ifPresent(Checkpointer::prepare);
     this.spec = LoadedSpec.forSearch(source);
     new TlcDescriptions(spec).modelLoaded();

@@ -7,7 +7,10 @@ import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.compiler.EffectGate;
+import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.internal.EngineErrors;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +44,11 @@ public final class FallbackCheck implements ModelChecker.Run {
 
   @Override
   public Result check() throws SpecException {
-    Printed whileLoading = tlc.printed();
+    PrintBuffer printed = tlc.printBuffer();
+    Printed whileLoading = printed.mark();
+    EffectGate effects =
+        EffectGate.install(
+            tlc.spec().tool(), SideEffects::isExternal, () -> !printed.isRecording());
     String reason;
     try {
       return compiled.check();
@@ -68,8 +75,9 @@ public final class FallbackCheck implements ModelChecker.Run {
     if (!mayFallBack) {
       throw new SpecException(tlc.spec().module(), 0, 0, EngineErrors.refusal(reason), null);
     }
-    // TLC evaluates the assumptions again, so discard what they have printed.
-    tlc.printBuffer().rewind(whileLoading);
+    // TLC starts again with the assumptions, and must not repeat what has already happened.
+    printed.rewind(whileLoading);
+    effects.rewind();
     fallback = reason;
     return tlc.check();
   }

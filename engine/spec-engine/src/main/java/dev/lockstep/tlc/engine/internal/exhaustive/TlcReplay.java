@@ -1,7 +1,11 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.evaluator.internal.search.ReplayPosition;
+import dev.lockstep.evaluator.internal.search.ReplayPosition.Phase;
 import dev.lockstep.evaluator.internal.search.SearchOutcome;
+import dev.lockstep.evaluator.internal.term.ReadJournal;
 import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
@@ -14,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.Action;
@@ -26,6 +31,9 @@ import util.Assert;
 /**
  * Uses TLC's evaluator to replay a run that Lockstep's engine has found. The replay confirms the
  * run, and the violation or error at its end.
+ *
+ * <p>All evaluation takes place at a {@link ReplayPosition}, so it has no side effects. A formula
+ * that cannot be repeated there is not confirmed.
  */
 final class TlcReplay {
 
@@ -40,8 +48,10 @@ final class TlcReplay {
   private final LoadedSpec spec;
   private final FastTool tool;
   private final ValueConverter values;
+  private final ReadJournal journal;
 
-  TlcReplay(LoadedSpec spec, ValueConverter values) {
+  TlcReplay(LoadedSpec spec, ValueConverter values, ReadJournal journal) {
+    this.journal = journal;
     this.spec = spec;
     this.tool = spec.tool();
     this.values = values;
@@ -54,35 +64,59 @@ final class TlcReplay {
    */
   List<TLCStateInfo> replayRun(List<Value[]> states, boolean mayLeaveModel) {
     List<TLCStateInfo> run = new ArrayList<>();
-    TLCState before = null;
     try {
       for (Value[] state : states) {
-        Predicate<TLCState> isSame =
-            generated -> Value.sequence(values.fromTlc(generated)).is(Value.sequence(state));
-        Optional<TLCStateInfo> step =
-            before == null
-                ? findInitial(values.toTlc(state), isSame)
-                : TlcStateFinder.findSuccessor(tool, before, isSame);
-        if (step.isEmpty()) {
-          throw disagreement(
-              "TLC does not generate state %d of a counterexample".formatted(run.size() + 1));
-        }
-        run.add(step.get());
-        TLCState reached = step.get().state;
-        spec.materialize(reached);
-        boolean isInModel =
-            tool.isInModel(reached) && (before == null || tool.isInActions(before, reached));
-        if (!isInModel && !(mayLeaveModel && run.size() == states.size())) {
+        int level = run.size();
+        Value[] expanded = level == 0 ? null : states.get(level - 1);
+        TLCState before = level == 0 ? null : run.getLast().state;
+        TLCStateInfo step =
+            attempt(expanded, level, Phase.GENERATION, () -> findStep(before, state, level + 1))
+                .orElseGet(() -> unconfirmedStep(before, state));
+        run.add(step);
+        if (!isInModel(expanded, level, before, step.state)
+            && !(mayLeaveModel && run.size() == states.size())) {
           throw disagreement(
               "for TLC, state %d of a counterexample is outside of the constraints"
                   .formatted(run.size()));
         }
-        before = reached;
       }
     } catch (RuntimeException e) {
       throw TlcStateFinder.translateFailure(e);
     }
     return run;
+  }
+
+  /** Evaluates formulas as in the expansion of a state; see {@link ReplayPosition#attempt}. */
+  <T> Optional<T> attempt(Value @Nullable [] expanded, int level, Phase phase, Supplier<T> work) {
+    return new ReplayPosition(journal, expanded, level, phase).attempt(work);
+  }
+
+  /** Returns whether a step satisfies the constraints, as far as they can be evaluated again. */
+  boolean isInModel(Value @Nullable [] expanded, int level, @Nullable TLCState from, TLCState to) {
+    return attempt(expanded, level, Phase.SUCCESSOR, () -> tool.isInModel(to)).orElse(true)
+        && (from == null
+            || attempt(expanded, level, Phase.STEP, () -> tool.isInActions(from, to)).orElse(true));
+  }
+
+  private TLCStateInfo findStep(@Nullable TLCState before, Value[] state, int number) {
+    Predicate<TLCState> isSame =
+        generated -> Value.sequence(values.fromTlc(generated)).is(Value.sequence(state));
+    Optional<TLCStateInfo> step =
+        before == null
+            ? findInitial(values.toTlc(state), isSame)
+            : TlcStateFinder.findSuccessor(tool, before, isSame);
+    if (step.isEmpty()) {
+      throw disagreement("TLC does not generate state %d of a counterexample".formatted(number));
+    }
+    spec.materialize(step.get().state);
+    return step.get();
+  }
+
+  /** Returns a step that TLC cannot repeat. It is attributed to the whole next-state relation. */
+  private TLCStateInfo unconfirmedStep(@Nullable TLCState before, Value[] state) {
+    return before == null
+        ? new TLCStateInfo(values.toTlc(state))
+        : new TLCStateInfo(values.toTlc(state), tool.getNextStateSpec().getLocation());
   }
 
   /**
@@ -111,36 +145,70 @@ final class TlcReplay {
    * configuration.
    */
   Violation confirmViolation(SearchOutcome.Violated found, List<TLCState> run) {
-    TLCState last = run.getLast();
-    int index = found.index();
-    ViolatedProperties properties = new ViolatedProperties(tool);
+    List<Value[]> states = found.run();
+    // A deadlock is found in the expansion of the last state, and the others in the one before.
+    int level = found.kind() == SearchOutcome.Kind.DEADLOCK ? run.size() : run.size() - 1;
+    Phase phase =
+        switch (found.kind()) {
+          case INVARIANT, IMPLIED_INIT -> Phase.SUCCESSOR;
+          case IMPLIED_ACTION -> Phase.STEP;
+          case DEADLOCK -> Phase.GENERATION;
+        };
     try {
       // If a temporal property cannot be evaluated in an initial state, TLC stops before it takes
       // any step.
-      EvaluationFailure.evaluateTemporalProperties(tool, run.getFirst());
-      return switch (found.kind()) {
-        case INVARIANT ->
-            requireViolated(
-                tool.isValid(tool.getInvariants()[index], last),
-                properties.ofInvariant(tool.getInvNames()[index], last));
-        case IMPLIED_INIT ->
-            requireViolated(
-                tool.isValid(tool.getImpliedInits()[index], last),
-                properties.ofInitialState(tool.getImpliedInitNames()[index], last));
-        case IMPLIED_ACTION -> {
-          TLCState before = run.get(run.size() - 2);
-          yield requireViolated(
-              tool.isValid(tool.getImpliedActions()[index], before, last),
-              properties.ofStep(tool.getImpliedActNames()[index], before, last));
-        }
-        case DEADLOCK ->
-            requireViolated(
-                TlcStateFinder.findSuccessor(tool, last, any -> true).isPresent(),
-                ViolatedProperties.deadlock());
-      };
+      attempt(
+          states.getFirst(),
+          1,
+          Phase.STEP,
+          () -> {
+            EvaluationFailure.evaluateTemporalProperties(tool, run.getFirst());
+            return true;
+          });
+      return attempt(
+              level == 0 ? null : states.get(level - 1), level, phase, () -> confirm(found, run))
+          .orElseGet(() -> unconfirmedViolation(found));
     } catch (RuntimeException e) {
       throw TlcStateFinder.translateFailure(e);
     }
+  }
+
+  private Violation confirm(SearchOutcome.Violated found, List<TLCState> run) {
+    TLCState last = run.getLast();
+    int index = found.index();
+    ViolatedProperties properties = new ViolatedProperties(tool);
+    return switch (found.kind()) {
+      case INVARIANT ->
+          requireViolated(
+              tool.isValid(tool.getInvariants()[index], last),
+              properties.ofInvariant(tool.getInvNames()[index], last));
+      case IMPLIED_INIT ->
+          requireViolated(
+              tool.isValid(tool.getImpliedInits()[index], last),
+              properties.ofInitialState(tool.getImpliedInitNames()[index], last));
+      case IMPLIED_ACTION -> {
+        TLCState before = run.get(run.size() - 2);
+        yield requireViolated(
+            tool.isValid(tool.getImpliedActions()[index], before, last),
+            properties.ofStep(tool.getImpliedActNames()[index], before, last));
+      }
+      case DEADLOCK ->
+          requireViolated(
+              TlcStateFinder.findSuccessor(tool, last, any -> true).isPresent(),
+              ViolatedProperties.deadlock());
+    };
+  }
+
+  private Violation unconfirmedViolation(SearchOutcome.Violated found) {
+    int index = found.index();
+    return switch (found.kind()) {
+      case INVARIANT -> new Violation(Kind.INVARIANT, tool.getInvNames()[index], "");
+      case IMPLIED_INIT ->
+          new Violation(Kind.INITIAL_PROPERTY, tool.getImpliedInitNames()[index], "");
+      case IMPLIED_ACTION ->
+          new Violation(Kind.ACTION_PROPERTY, tool.getImpliedActNames()[index], "");
+      case DEADLOCK -> ViolatedProperties.deadlock();
+    };
   }
 
   private Violation requireViolated(boolean holds, Violation violation) {
@@ -157,19 +225,22 @@ final class TlcReplay {
   void repeatInitialWarnings(long states) {
     AtomicLong left = new AtomicLong(states);
     try {
-      TlcStateFinder.findInitial(
-          tool,
-          state -> {
-            tool.isInModel(state);
-            state.fingerPrint();
-            return !Stream.of(tool.getInvariants(), tool.getImpliedInits())
-                    .flatMap(Stream::of)
-                    .allMatch(property -> tool.isValid(property, state))
-                || left.decrementAndGet() <= 0;
-          });
+      Predicate<TLCState> stops =
+          state ->
+              attempt(null, 0, Phase.SUCCESSOR, () -> stopsAtInitial(state)).orElse(false)
+                  || left.decrementAndGet() <= 0;
+      attempt(null, 0, Phase.GENERATION, () -> TlcStateFinder.findInitial(tool, stops));
     } catch (RuntimeException e) {
       throw TlcStateFinder.translateFailure(e);
     }
+  }
+
+  private boolean stopsAtInitial(TLCState state) {
+    tool.isInModel(state);
+    state.fingerPrint();
+    return !Stream.of(tool.getInvariants(), tool.getImpliedInits())
+        .flatMap(Stream::of)
+        .allMatch(property -> tool.isValid(property, state));
   }
 
   /**
@@ -178,7 +249,7 @@ final class TlcReplay {
    */
   void repeatWarnings(List<Value[]> states) {
     for (Value[] state : states) {
-      findFailure(values.toTlc(state));
+      findFailure(state, ReplayPosition.UNKNOWN_LEVEL);
     }
   }
 
@@ -186,46 +257,63 @@ final class TlcReplay {
    * Returns the evaluation error at which TLC's checker would stop among the steps from a state, if
    * there is one.
    */
-  Optional<Failure> findFailure(TLCState from) {
+  Optional<Failure> findFailure(Value[] state, int level) {
     List<Failure> failures = new ArrayList<>();
+    Supplier<Boolean> search =
+        () -> {
+          try {
+            return stopsAfter(state, level, failures);
+          } catch (Assert.TLCRuntimeException | EvalException e) {
+            return failures.add(new Failure(String.valueOf(e.getMessage()), e, null));
+          }
+        };
     try {
-      TlcStateFinder.findSuccessor(tool, from, to -> stopsAt(from, to, failures));
-    } catch (Assert.TLCRuntimeException | EvalException e) {
-      failures.add(new Failure(String.valueOf(e.getMessage()), e, null));
+      return attempt(state, level, Phase.GENERATION, search)
+          .flatMap(stops -> failures.stream().findFirst());
     } catch (RuntimeException e) {
       // TLC's checker has its own messages for other exceptions, so leave the report to it.
       return Optional.empty();
     }
-    return failures.stream().findFirst();
   }
 
   /** Returns whether TLC's checker would stop, for any reason, among the steps from a state. */
   boolean stopsAfter(Value[] state) {
+    int level = ReplayPosition.UNKNOWN_LEVEL;
     try {
-      TLCState from = values.toTlc(state);
-      return TlcStateFinder.findSuccessor(tool, from, to -> stopsAt(from, to, new ArrayList<>()))
-          .isPresent();
+      return attempt(
+              state, level, Phase.GENERATION, () -> stopsAfter(state, level, new ArrayList<>()))
+          .orElse(false);
     } catch (RuntimeException | StackOverflowError e) {
       return true;
     }
   }
 
-  private boolean stopsAt(TLCState from, TLCState to, List<Failure> failures) {
-    if (tool.isInModel(to) && tool.isInActions(from, to)) {
+  private boolean stopsAfter(Value[] state, int level, List<Failure> failures) {
+    TLCState from = values.toTlc(state);
+    return TlcStateFinder.findSuccessor(tool, from, to -> stopsAt(state, level, from, to, failures))
+        .isPresent();
+  }
+
+  private boolean stopsAt(
+      Value[] state, int level, TLCState from, TLCState to, List<Failure> failures) {
+    if (isInModel(state, level, from, to)) {
       // Computing the fingerprint forces the evaluation of the state's lazy values.
-      to.fingerPrint();
+      attempt(state, level, Phase.SUCCESSOR, to::fingerPrint);
     }
     String property = "";
     try {
       for (int i = 0; i < tool.getInvariants().length; i++) {
+        Action invariant = tool.getInvariants()[i];
         property = "invariant " + tool.getInvNames()[i];
-        if (!tool.isValid(tool.getInvariants()[i], to)) {
+        if (!attempt(state, level, Phase.SUCCESSOR, () -> tool.isValid(invariant, to))
+            .orElse(true)) {
           return true;
         }
       }
       for (int i = 0; i < tool.getImpliedActions().length; i++) {
+        Action action = tool.getImpliedActions()[i];
         property = "action property " + tool.getImpliedActNames()[i];
-        if (!tool.isValid(tool.getImpliedActions()[i], from, to)) {
+        if (!attempt(state, level, Phase.STEP, () -> tool.isValid(action, from, to)).orElse(true)) {
           return true;
         }
       }

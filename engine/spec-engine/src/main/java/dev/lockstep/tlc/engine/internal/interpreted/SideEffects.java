@@ -138,11 +138,16 @@ public final class SideEffects {
       }
     } else if (name.startsWith("Random")) {
       draws = draws == null ? use : draws;
-    } else if (name.matches("IO.*|CSV.*|.*(?i:serialize)")) {
+    } else if (isExternal(name)) {
       files = files == null ? use : files;
     } else if (meant instanceof OpDefNode definition) {
       walk.add(definition.getBody());
     }
+  }
+
+  /** Returns whether a bundled operator accesses a file, the environment or another program. */
+  public static boolean isExternal(String operator) {
+    return operator.matches("IO.*|CSV.*|.*(?i:serialize)");
   }
 
   private static boolean hasFirstArgument(SemanticNode node, String text) {

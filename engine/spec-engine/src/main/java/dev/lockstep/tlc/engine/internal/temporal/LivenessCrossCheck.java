@@ -3,6 +3,9 @@ package dev.lockstep.tlc.engine.internal.temporal;
 import dev.lockstep.evaluator.internal.liveness.LabeledStep;
 import dev.lockstep.evaluator.internal.liveness.LivenessCheck.Run;
 import dev.lockstep.evaluator.internal.liveness.Propositions;
+import dev.lockstep.evaluator.internal.search.ReplayPosition;
+import dev.lockstep.evaluator.internal.search.ReplayPosition.Phase;
+import dev.lockstep.evaluator.internal.term.ReadJournal;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ModelChecker.Violation;
@@ -14,24 +17,35 @@ import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.temporal.FormulaTranslator.Origin;
 import dev.lockstep.tlc.internal.EngineErrors;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
 import tlc2.tool.liveness.LiveExprNode;
 
-/** Uses TLC's evaluator to confirm the results of Lockstep's engine for a temporal formula. */
+/**
+ * Uses TLC's evaluator to confirm the results of Lockstep's engine for a temporal formula. What
+ * cannot be evaluated again at a {@link ReplayPosition} is not confirmed.
+ */
 final class LivenessCrossCheck {
 
   private final LoadedSpec spec;
   private final FastTool tool;
   private final ValueConverter values;
+  private final ReadJournal journal;
   private final LiveExprNode formula;
   private final List<Origin> origins;
 
   LivenessCrossCheck(
-      LoadedSpec spec, ValueConverter values, LiveExprNode formula, List<Origin> origins) {
+      LoadedSpec spec,
+      ValueConverter values,
+      ReadJournal journal,
+      LiveExprNode formula,
+      List<Origin> origins) {
     this.spec = spec;
     this.tool = spec.tool();
     this.values = values;
+    this.journal = journal;
     this.formula = formula;
     this.origins = origins;
   }
@@ -40,14 +54,16 @@ final class LivenessCrossCheck {
    * Evaluates each proposition for a step with TLC, and compares the values with the step's label.
    */
   void confirm(LabeledStep step) {
-    TLCState state = values.toTlc(step.state().toArray(new Value[0]));
+    Value[] source = step.state().toArray(new Value[0]);
+    TLCState state = values.toTlc(source);
     TLCState next = values.toTlc(step.next().toArray(new Value[0]));
     for (int i = 0; i < origins.size(); i++) {
       EvaluationException.throwIfInterrupted();
       Origin origin = origins.get(i);
       boolean holds =
           (origin.condition() == Propositions.NONE || step.label().get(origin.condition()))
-              && origin.predicate().eval(tool, state, next);
+              && attempt(source, Phase.STEP, () -> origin.predicate().eval(tool, state, next))
+                  .orElse(step.label().get(i));
       if (holds != step.label().get(i)) {
         throw disagreement(
             "for TLC, %s is %s of the step from %s to %s"
@@ -62,20 +78,31 @@ final class LivenessCrossCheck {
    */
   Violation confirmViolation(Run run) {
     List<TLCState> states = states(run);
-    if (states.getLast().fingerPrint() != states.get(run.loopsBackTo()).fingerPrint()
-        || !isStep(states.get(states.size() - 2), run.states().getLast())) {
+    TLCState back = states.get(run.loopsBackTo());
+    if (!onRun(() -> states.getLast().fingerPrint() == back.fingerPrint()).orElse(true)
+        || !isStep(run.states().get(states.size() - 2), run.states().getLast())) {
       throw disagreement("for TLC, the loop of a counterexample does not close");
     }
     TlcLasso lasso = lasso(run, states);
-    if (!lasso.holds(formula)) {
+    if (!onRun(() -> lasso.holds(formula)).orElse(true)) {
       throw disagreement("for TLC, a counterexample is not fair, or breaks no temporal property");
     }
-    return new ViolatedProperties(tool).ofRun(lasso);
+    ViolatedProperties properties = new ViolatedProperties(tool);
+    return onRun(() -> properties.ofRun(lasso)).orElseGet(properties::anyTemporal);
   }
 
   /** Returns whether a run is fair and violates a property. */
   boolean isCounterexample(Run run) {
-    return lasso(run, states(run)).holds(formula);
+    return onRun(() -> lasso(run, states(run)).holds(formula)).orElse(false);
+  }
+
+  private <T> Optional<T> attempt(Value[] state, Phase phase, Supplier<T> work) {
+    return new ReplayPosition(journal, state, ReplayPosition.UNKNOWN_LEVEL, phase).attempt(work);
+  }
+
+  /** Evaluates formulas in several states of a run, which have no common level. */
+  private <T> Optional<T> onRun(Supplier<T> work) {
+    return attempt(new Value[0], Phase.STEP, work);
   }
 
   private List<TLCState> states(Run run) {
@@ -87,11 +114,23 @@ final class LivenessCrossCheck {
         tool, states.subList(0, states.size() - 1), run.loopsBackTo(), states.getLast());
   }
 
-  private boolean isStep(TLCState from, Value[] to) {
+  private boolean isStep(Value[] source, Value[] to) {
+    TLCState from = values.toTlc(source);
+    TLCState target = values.toTlc(to);
     return isSame(from, to)
-        || StepChecker.findSuccessor(tool, from, next -> isSame(next, to))
-            .filter(next -> tool.isInModel(next) && tool.isInActions(from, next))
-            .isPresent();
+        || (isGenerated(source, to)
+            && attempt(source, Phase.SUCCESSOR, () -> tool.isInModel(target)).orElse(true)
+            && attempt(source, Phase.STEP, () -> tool.isInActions(from, target)).orElse(true));
+  }
+
+  private boolean isGenerated(Value[] source, Value[] to) {
+    ReplayPosition position =
+        new ReplayPosition(journal, source, ReplayPosition.UNKNOWN_LEVEL, Phase.GENERATION);
+    TLCState from = values.toTlc(source);
+    return position
+        .attempt(() -> StepChecker.findSuccessor(tool, from, next -> isSame(next, to)).isPresent())
+        .filter(isFound -> isFound || !position.hasUsedJournal())
+        .orElse(true);
   }
 
   private boolean isSame(TLCState theirs, Value[] ours) {

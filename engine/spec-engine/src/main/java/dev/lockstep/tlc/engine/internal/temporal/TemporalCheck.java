@@ -102,7 +102,8 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
     return new TemporalCheck(
         formula,
         new LivenessCheck(model, formulas.propositions(), directory, memoryBytes),
-        new LivenessCrossCheck(spec, translator.values(), tree, formulas.origins()),
+        new LivenessCrossCheck(
+            spec, translator.values(), model.terms().journal(), tree, formulas.origins()),
         !model.permutations().isEmpty(),
         workers);
   }

@@ -1,0 +1,186 @@
+package dev.lockstep.tlc.engine.internal.compiler;
+
+import dev.lockstep.evaluator.internal.search.ReplayPosition;
+import dev.lockstep.evaluator.internal.search.SearchPosition;
+import dev.lockstep.evaluator.internal.term.Purity;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ModuleNode;
+import tla2sany.semantic.OpDefNode;
+import tlc2.tool.impl.FastTool;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.MethodValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.Value;
+
+/**
+ * Intercepts the calls of a spec's impure operators, so that a formula can be evaluated a second
+ * time without repeating its effects. This class is thread-safe.
+ *
+ * <ul>
+ *   <li>At a {@link ReplayPosition}, TLC's evaluator gets the same answers as Lockstep's, and no
+ *       operator runs.
+ *   <li>The results of the operators that access files and programs are kept. They answer the same
+ *       calls again after a fallback, and while a counterexample is being explained.
+ * </ul>
+ */
+public final class EffectGate {
+
+  /** The results of the calls of one operator with the same arguments. */
+  private static final class Calls {
+    final List<Value> results = new ArrayList<>(1);
+
+    /** The number of these calls that the current search has made. */
+    int made;
+  }
+
+  private final BooleanSupplier isExplaining;
+  private final Map<List<Object>, Calls> external = new HashMap<>();
+
+  private EffectGate(BooleanSupplier isExplaining) {
+    this.isExplaining = isExplaining;
+  }
+
+  /**
+   * Creates the gate of a loaded spec.
+   *
+   * @param isExternal tests whether the operator with a name accesses files or programs
+   * @param isExplaining tests whether the calling thread evaluates only to explain a result
+   */
+  public static EffectGate install(
+      FastTool tool, Predicate<String> isExternal, BooleanSupplier isExplaining) {
+    EffectGate gate = new EffectGate(isExplaining);
+    Set<MethodValue> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (ModuleNode module : tool.getSpecProcessor().getModuleTbl().getModuleNodes()) {
+      for (OpDefNode definition : module.getOpDefs()) {
+        if (definition.getBody() != null
+            && definition.getBody().getToolObject(tool.getId()) instanceof MethodValue operator
+            && seen.add(operator)) {
+          gate.intercept(operator, isExternal.test(definition.getSource().getName().toString()));
+        }
+      }
+    }
+    return gate;
+  }
+
+  /** Notes that the search starts again. Its calls are answered as the earlier ones were. */
+  public synchronized void rewind() {
+    external.values().forEach(calls -> calls.made = 0);
+  }
+
+  /**
+   * Returns {@code TLCGet(key)} for TLC's evaluator if the thread is at a {@link ReplayPosition},
+   * and null otherwise.
+   */
+  public static @Nullable Value replayedGet(Value key, boolean isPrimed) {
+    if (!(SearchPosition.current() instanceof ReplayPosition replay)) {
+      return null;
+    }
+    return key instanceof StringValue name && name.val.toString().equals("level")
+        ? IntValue.gen(replay.level() + (isPrimed && replay.level() > 0 ? 1 : 0))
+        : new ValueConverter().toTlc(replay.recorded());
+  }
+
+  private void intercept(MethodValue operator, boolean isExternal) {
+    Method method = TlcInternals.javaMethod(operator);
+    if (method == null || JavaOperator.purityOf(method) == Purity.PURE) {
+      return;
+    }
+    MethodHandle original = (MethodHandle) TlcInternals.get(MethodValue.class, "mh", operator);
+    try {
+      MethodHandle gated =
+          MethodHandles.lookup()
+              .bind(
+                  new Interceptor(method, isExternal),
+                  "call",
+                  MethodType.methodType(Value.class, Value[].class));
+      if (method.getParameterCount() == 0) {
+        gated = gated.bindTo(new Value[0]);
+      }
+      TlcInternals.set(MethodValue.class, "mh", operator, gated.asType(original.type()));
+    } catch (ReflectiveOperationException e) {
+      throw TlcInternals.incompatibleTlc(e);
+    }
+  }
+
+  private final class Interceptor {
+
+    private final Method method;
+    private final Purity purity;
+    private final boolean isExternal;
+
+    Interceptor(Method method, boolean isExternal) {
+      this.method = method;
+      this.purity = JavaOperator.purityOf(method);
+      this.isExternal = isExternal;
+    }
+
+    @SuppressWarnings({"unused", "EffectivelyPrivate"}) // TLC calls it through a method handle.
+    Value call(Value[] arguments) {
+      if (SearchPosition.current() instanceof ReplayPosition replay) {
+        return purity == Purity.READS
+            ? new ValueConverter().toTlc(replay.recorded())
+            : method.getName().equals("Print") ? arguments[1] : BoolValue.ValTrue;
+      }
+      if (!isExternal) {
+        return invoke(arguments);
+      }
+      List<Object> key = keyOf(arguments);
+      Value result = earlierResult(key);
+      if (result == null) {
+        result = invoke(arguments);
+        keep(key, result);
+      }
+      return result;
+    }
+
+    private Value invoke(Object[] arguments) {
+      return (Value) Objects.requireNonNull(TlcInternals.call(method, null, arguments));
+    }
+
+    /** Identifies a call in a form that does not depend on the engine that built its arguments. */
+    private List<Object> keyOf(Value[] arguments) {
+      List<Object> key = new ArrayList<>(List.of(method));
+      for (Value argument : arguments) {
+        try {
+          key.add(argument.fingerPrint(1));
+        } catch (RuntimeException e) {
+          // An infinite set has no fingerprint.
+          key.add(argument.toString());
+        }
+      }
+      return key;
+    }
+  }
+
+  private synchronized @Nullable Value earlierResult(List<Object> key) {
+    Calls calls = external.get(key);
+    if (calls == null) {
+      return null;
+    } else if (isExplaining.getAsBoolean()) {
+      return calls.results.getLast();
+    }
+    return calls.made < calls.results.size() ? calls.results.get(calls.made++) : null;
+  }
+
+  private synchronized void keep(List<Object> key, Value result) {
+    Calls calls = external.computeIfAbsent(key, unknown -> new Calls());
+    calls.results.add(result);
+    calls.made++;
+  }
+}
