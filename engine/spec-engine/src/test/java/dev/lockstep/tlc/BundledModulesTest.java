@@ -208,9 +208,10 @@ class BundledModulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Json", "IOUtils", "TLCExt", "Graphs", "SequencesExtTheorems"})
-  void a_community_module_that_is_not_bundled_gets_a_hint_at_the_tlc_option(String module)
+  @CsvSource({"HTML", "DifferentialEquations"})
+  void a_community_module_that_is_not_bundled_gets_a_hint_at_the_path_option(String module)
       throws Exception {
-    assertThat(loadError(source("EXTENDS " + module, "TRUE"))).contains(module, "--tlc");
+    assertThat(loadError(source("EXTENDS " + module, "TRUE")))
+        .contains(module, "CommunityModules", "--path");
   }
 }

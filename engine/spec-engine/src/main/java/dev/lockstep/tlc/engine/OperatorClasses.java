@@ -1,12 +1,17 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.loading.BundledModules;
 import dev.lockstep.tlc.engine.internal.loading.IgnoredOperators;
 import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.output.EC;
@@ -26,6 +31,8 @@ import util.FilenameToStream;
 public final class OperatorClasses extends TLAClass {
 
   private static final String INDEX = "tlc2.overrides.TLCOverrides";
+
+  private static final String INDEX_FILE = INDEX.replace('.', '/') + ".class";
 
   private final String standard;
   private final @Nullable ModuleResolver modules;
@@ -51,7 +58,7 @@ public final class OperatorClasses extends TLAClass {
     }
 
     boolean hasIndex() {
-      return findResource(INDEX.replace('.', '/') + ".class") != null;
+      return findResource(INDEX_FILE) != null;
     }
 
     @Override
@@ -69,15 +76,14 @@ public final class OperatorClasses extends TLAClass {
   @Override
   public synchronized @Nullable Class<?> loadClass(String name) {
     try {
-      Class<?> type = find(name, userClasses);
       if (name.equals(INDEX)) {
-        Class<?> ofTlc = find(name, OperatorClasses.class.getClassLoader());
-        return OperatorIndex.of(
-            Stream.<Class<?>>concat(Stream.ofNullable(ofTlc), Stream.ofNullable(type))
-                .distinct()
-                .toList(),
-            modules);
+        return OperatorIndex.of(indexes(), otherCommunityClasses(), modules);
       }
+      if (modules != null && BundledModules.TLC_MODULES.contains(name) && modules.isBundled(name)) {
+        // A class of this name can only come from a jar of TLC 1.8 on the path.
+        return null;
+      }
+      Class<?> type = find(name, userClasses);
       if (type != null && userClasses.equals(type.getClassLoader())) {
         Optional<String> missing = LinkageCheck.findMissing(type);
         if (missing.isPresent()) {
@@ -96,6 +102,39 @@ public final class OperatorClasses extends TLAClass {
       Assert.fail(EC.TLC_ERROR_REPLACING_MODULES, new String[] {name, e.toString()});
       return null;
     }
+  }
+
+  /** Returns the index classes of TLC and of the user, except that of the CommunityModules. */
+  private List<Class<?>> indexes() throws IOException {
+    Set<Class<?>> indexes = new LinkedHashSet<>();
+    for (ClassLoader loader : List.of(OperatorClasses.class.getClassLoader(), userClasses)) {
+      URL file =
+          loader instanceof UserClassLoader own && own.hasIndex()
+              ? own.findResource(INDEX_FILE)
+              : loader.getResource(INDEX_FILE);
+      if (modules == null || !modules.overrides().isInLibrary(file)) {
+        Stream.ofNullable(find(INDEX, loader)).forEach(indexes::add);
+      }
+    }
+    return List.copyOf(indexes);
+  }
+
+  /** Returns the classes of the CommunityModules for those modules in use that Lockstep lacks. */
+  private List<Class<?>> otherCommunityClasses() {
+    if (modules == null) {
+      return List.of();
+    }
+    List<Class<?>> classes = new ArrayList<>();
+    for (String module : modules.moduleNames()) {
+      for (String name : modules.overrides().otherClasses(module)) {
+        try {
+          classes.add(Class.forName(name, /* initialize= */ false, userClasses));
+        } catch (ClassNotFoundException | LinkageError e) {
+          modules.notInJava(module);
+        }
+      }
+    }
+    return classes;
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine;
 import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -25,7 +26,12 @@ public final class OperatorIndex implements ITLCOverrides {
 
   private static @Nullable ModuleResolver modules;
 
-  static Class<?> of(List<Class<?>> found, @Nullable ModuleResolver resolver) {
+  /** Classes with operators that none of the {@link #indexes} lists. */
+  private static List<Class<?>> unlisted = List.of();
+
+  static Class<?> of(
+      List<Class<?>> found, List<Class<?>> others, @Nullable ModuleResolver resolver) {
+    unlisted = others;
     indexes = found;
     modules = resolver;
     return OperatorIndex.class;
@@ -39,13 +45,19 @@ public final class OperatorIndex implements ITLCOverrides {
       fitting.addAll(modules.bundledClasses());
     }
     try {
+      List<Class<?>> types = new ArrayList<>(unlisted);
       for (Class<?> index : indexes) {
         for (Class<?> type : ((ITLCOverrides) index.getDeclaredConstructor().newInstance()).get()) {
-          if (LinkageCheck.findMissing(type).isEmpty()) {
-            fitting.add(type);
-          } else {
-            Objects.requireNonNull(modules).notInJava(type.getSimpleName());
+          if (modules == null || !modules.overrides().replaces(type)) {
+            types.add(type);
           }
+        }
+      }
+      for (Class<?> type : types) {
+        if (LinkageCheck.findMissing(type).isEmpty()) {
+          fitting.add(type);
+        } else {
+          Objects.requireNonNull(modules).notInJava(type.getSimpleName());
         }
       }
     } catch (IOException | ReflectiveOperationException e) {

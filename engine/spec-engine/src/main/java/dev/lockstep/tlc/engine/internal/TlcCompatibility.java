@@ -17,6 +17,7 @@ import tla2sany.semantic.Errors;
 import tlc2.module.TLC;
 import tlc2.output.MP;
 import tlc2.output.MPRecorder;
+import tlc2.overrides.Evaluation;
 import tlc2.tool.Simulator;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
@@ -216,6 +217,14 @@ public final class TlcCompatibility {
    */
   public static boolean hasSimulatorControl() {
     return method(Simulator.class, "getConfig").isPresent();
+  }
+
+  /**
+   * Returns whether TLC has the modules {@code Json} and {@code TLCExt}, and can run the Java code
+   * of the CommunityModules. TLC 1.7 cannot.
+   */
+  public static boolean hasExtensionModules() {
+    return method(Evaluation.class, "silent").isPresent();
   }
 
   /** Returns whether TLC has the bug that {@code NodeTablePatch} corrects. TLC 1.8 does not. */

@@ -45,6 +45,10 @@ record JavaOperator(
 
   /** Returns the purity of a method of Lockstep's modules or TLC's standard modules. */
   static Purity purityOf(Method method) {
+    Impure impure = method.getAnnotation(Impure.class);
+    if (impure != null && impure.isAlwaysTrue()) {
+      return Purity.WRITES;
+    }
     return switch (method.getName()) {
       case "Print", "PrintT", "TLCSet" -> Purity.WRITES;
       case "TLCGet", "JavaTime" -> Purity.READS;

@@ -63,6 +63,11 @@ final class JavaOperatorTranslator {
       }
     }
     Term[] args = translator.names.values(arguments, scope, mode);
+    Term extension =
+        method == null ? null : ExtensionTranslator.translate(translator, method, args, mode);
+    if (extension != null) {
+      return extension;
+    }
     if (name.equals("TLCGet") && JavaOperator.isLevel(args[0].constant())) {
       purity = Purity.READS_LEVEL;
     }

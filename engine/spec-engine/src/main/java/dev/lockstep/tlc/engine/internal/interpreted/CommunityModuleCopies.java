@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
 import dev.lockstep.tlc.engine.internal.loading.BundledModules;
+import dev.lockstep.tlc.engine.internal.loading.ModuleOverrides;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -47,13 +48,13 @@ final class CommunityModuleCopies {
 
   private CommunityModuleCopies() {}
 
-  static void warn(LoadedSpec spec) {
+  static void warn(LoadedSpec spec, ModuleOverrides overrides) {
     Set<String> copies = new HashSet<>();
     for (ModuleNode module : spec.tool().getSpecProcessor().getModuleTbl().getModuleNodes()) {
       // A copy of Lockstep's own version of the module imports the Java loops, so it needs no
       // warning.
       if (BundledModules.COMMUNITY_MODULES.contains(module.getName().toString())
-          && module.getOpDef("javaFold") == null) {
+          && Stream.of(module.getOpDefs()).noneMatch(CommunityModuleCopies::isJavaHelper)) {
         copies.add(module.getName().toString());
       }
     }
@@ -68,7 +69,17 @@ final class CommunityModuleCopies {
         String module = definition.getSource().getLocation().source();
         String name = definition.getSource().getName().toString();
         String difference = DIFFERENCES.get(module + "!" + name);
-        if (difference != null
+        if (overrides.isMissing(module, name) && warned.add(name)) {
+          spec.diagnostics()
+              .warn(
+                  "module %s, line %d: %s is evaluated as module %s defines it, because Lockstep lacks its Java override; to use the override, name TLC 1.8 and the CommunityModules with --tlc"
+                      .formatted(
+                          call.getLocation().source(),
+                          call.getLocation().beginLine(),
+                          name,
+                          module));
+        } else if (difference != null
+            && !overrides.isRedirected(module)
             && copies.contains(module)
             && matters(difference, call.getArgs())
             && warned.add(name)) {
@@ -85,6 +96,10 @@ final class CommunityModuleCopies {
         }
       }
     }
+  }
+
+  private static boolean isJavaHelper(OpDefNode definition) {
+    return definition.getName().toString().startsWith("java");
   }
 
   private static boolean matters(String difference, ExprOrOpArgNode[] arguments) {

@@ -170,7 +170,7 @@ public final class LoadedSpec {
       }
       LoadedSpec spec = new LoadedSpec(source, tool, diagnostics);
       diagnostics.checkNext(tool);
-      CommunityModuleCopies.warn(spec);
+      CommunityModuleCopies.warn(spec, resolver.overrides());
       warnings.forEach(diagnostics::warn);
       return spec;
     } catch (IOException e) {

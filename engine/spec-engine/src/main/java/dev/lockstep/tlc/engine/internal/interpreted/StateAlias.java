@@ -5,6 +5,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
+import dev.lockstep.tlc.engine.internal.operators.TraceValues;
 import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
@@ -71,7 +72,9 @@ public final class StateAlias {
     List<TraceStep> aliased = new ArrayList<>();
     for (int i = 0; i < trace.size(); i++) {
       TLCState next = states.get(i + 1 < states.size() ? i + 1 : loopsBackTo.orElse(i));
-      Optional<Map<String, TlaValue>> fields = fields(states.get(i), i + 1, next);
+      List<TLCState> prefix = states.subList(0, i + 1);
+      Optional<Map<String, TlaValue>> fields =
+          TraceValues.withTrace(prefix, () -> fields(prefix.getLast(), prefix.size(), next));
       if (fields.isEmpty()) {
         return trace;
       }

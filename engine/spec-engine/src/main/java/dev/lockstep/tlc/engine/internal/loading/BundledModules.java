@@ -2,6 +2,13 @@ package dev.lockstep.tlc.engine.internal.loading;
 
 import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.operators.ExtensionOperators;
+import dev.lockstep.tlc.engine.internal.operators.FileOperators;
+import dev.lockstep.tlc.engine.internal.operators.GraphOperators;
+import dev.lockstep.tlc.engine.internal.operators.JsonOperators;
+import dev.lockstep.tlc.engine.internal.operators.NumberOperators;
+import dev.lockstep.tlc.engine.internal.operators.PictureOperators;
+import dev.lockstep.tlc.engine.internal.operators.ProgramOperators;
 import dev.lockstep.tlc.engine.internal.operators.SequenceOperators;
 import dev.lockstep.tlc.engine.internal.operators.SetOperators;
 import dev.lockstep.tlc.internal.explanation.GuardReason;
@@ -38,7 +45,31 @@ public final class BundledModules {
 
   /** The modules that are named after the CommunityModules. */
   public static final Set<String> COMMUNITY_MODULES =
-      Set.of("BagsExt", "FiniteSetsExt", "Folds", "Functions", "SequencesExt");
+      Set.of(
+          "BagsExt",
+          "Bitwise",
+          "CSV",
+          "Combinatorics",
+          "DyadicRationals",
+          "FiniteSetsExt",
+          "Folds",
+          "Functions",
+          "GraphViz",
+          "Graphs",
+          "IOUtils",
+          "Json",
+          "Quorum",
+          "Relation",
+          "SVG",
+          "SequencesExt",
+          "ShiViz",
+          "Statistics",
+          "TLCExt",
+          "UndirectedGraphs",
+          "VectorClocks");
+
+  /** The {@link #COMMUNITY_MODULES} that are now part of TLC 1.8. */
+  public static final Set<String> TLC_MODULES = Set.of("Json", "TLCExt");
 
   /**
    * The modules on which the {@link #COMMUNITY_MODULES} modules are built, with the Java classes
@@ -46,15 +77,40 @@ public final class BundledModules {
    */
   public static final Map<String, Class<?>> JAVA_OPERATOR_CLASSES =
       Map.of(
-          SetOperators.MODULE, SetOperators.class,
-          SequenceOperators.MODULE, SequenceOperators.class);
+          SetOperators.MODULE,
+          SetOperators.class,
+          SequenceOperators.MODULE,
+          SequenceOperators.class,
+          ExtensionOperators.MODULE,
+          ExtensionOperators.class,
+          FileOperators.MODULE,
+          FileOperators.class,
+          GraphOperators.MODULE,
+          GraphOperators.class,
+          JsonOperators.MODULE,
+          JsonOperators.class,
+          NumberOperators.MODULE,
+          NumberOperators.class,
+          PictureOperators.MODULE,
+          PictureOperators.class,
+          ProgramOperators.MODULE,
+          ProgramOperators.class);
+
+  private static final String APALACHE = "Apalache";
+
+  /** The prefix of the names that {@link #privateName} returns. */
+  private static final String PRIVATE = "LockstepOwn";
+
+  private static final Pattern LINE_WITH_MODULES =
+      Pattern.compile("(?m)^(?:-+ MODULE|EXTENDS|LOCAL INSTANCE) .*");
 
   private static final String FOLDER = "dev/lockstep/tlc/modules/";
 
   /**
    * Matches the first line of a definition, including a removed definition that is commented out.
    */
-  private static final Pattern DEFINITION = Pattern.compile("(?m)^(\\\\\\* )?((\\w+)\\(.*\\) ==)");
+  private static final Pattern DEFINITION =
+      Pattern.compile("(?m)^(\\\\\\* )?((\\w+)(?:\\(.*\\))? ==)");
 
   private static final Pattern EXTENDS = Pattern.compile("(?m)^EXTENDS (.*)");
 
@@ -77,21 +133,55 @@ public final class BundledModules {
    * such module is bundled.
    */
   Optional<String> use(String module) {
-    try {
-      PackedFile.read(BundledModules.class.getClassLoader(), FOLDER + module + ".tla")
-          .ifPresent(bytes -> originals.put(module, new String(bytes, StandardCharsets.UTF_8)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    (module.startsWith(PRIVATE)
+            ? original(module.substring(PRIVATE.length())).map(BundledModules::privateText)
+            : original(module))
+        .ifPresent(text -> originals.put(module, text));
     if (!originals.containsKey(module)) {
       return Optional.empty();
     }
-    // The conditions that are passed to the module Reasons are guards of the spec, so the tools
-    // must look inside its operators.
-    if (hasOperators(module) && !module.equals(GuardReason.MODULE)) {
+    // The arguments of some operators in these two modules are guards and assignments of the spec,
+    // so the tools must look inside these operators.
+    if (hasOperators(module) && !module.equals(GuardReason.MODULE) && !module.equals(APALACHE)) {
       declareStandard(module);
     }
     return Optional.of(text(module));
+  }
+
+  /**
+   * Returns the text of a bundled module as it was written, or empty if there is no such module.
+   */
+  static Optional<String> original(String module) {
+    try {
+      return PackedFile.read(BundledModules.class.getClassLoader(), FOLDER + module + ".tla")
+          .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Returns a second name for one of the {@link #COMMUNITY_MODULES}. Under that name, the module is
+   * available beside the user's copy of it, imports none of the user's copies, and exports all its
+   * definitions.
+   */
+  static String privateName(String module) {
+    return PRIVATE + module;
+  }
+
+  private static String privateText(String text) {
+    String names = "\\b(?:" + String.join("|", COMMUNITY_MODULES) + ")\\b";
+    return LINE_WITH_MODULES
+        .matcher(text)
+        .replaceAll(line -> line.group().replaceAll(names, PRIVATE + "$0"))
+        .replaceAll("(?m)^LOCAL (?!INSTANCE)", "");
+  }
+
+  /** Returns whether the definitions of a module are only placeholders for its Java code. */
+  public static boolean hasPlaceholders(String module) {
+    return JAVA_OPERATOR_CLASSES.containsKey(module)
+        && !module.equals(SetOperators.MODULE)
+        && !module.equals(SequenceOperators.MODULE);
   }
 
   /**
@@ -109,6 +199,8 @@ public final class BundledModules {
   private static boolean hasOperators(String module) {
     return COMMUNITY_MODULES.contains(module)
         || JAVA_OPERATOR_CLASSES.containsKey(module)
+        || module.startsWith(PRIVATE)
+        || module.equals(APALACHE)
         || module.equals(GuardReason.MODULE);
   }
 
@@ -156,7 +248,7 @@ public final class BundledModules {
         passedOn.add(module);
       }
     }
-    return "EXTENDS " + String.join(", ", passedOn) + local;
+    return (passedOn.isEmpty() ? "" : "EXTENDS " + String.join(", ", passedOn)) + local;
   }
 
   /**

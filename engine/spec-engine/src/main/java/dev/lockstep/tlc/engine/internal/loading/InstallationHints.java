@@ -21,46 +21,16 @@ public final class InstallationHints {
   private static final Map<String, Set<String>> MODULES =
       Map.of(
           COMMUNITY,
-          Set.of(
-              "Bitwise",
-              "CSV",
-              "Combinatorics",
-              "DifferentialEquations",
-              "DyadicRationals",
-              "FiniteSetsExtTheorems",
-              "FoldsTheorems",
-              "GraphTheorems",
-              "GraphViz",
-              "Graphs",
-              "HTML",
-              "IOUtils",
-              "Json",
-              "Quorum",
-              "QuorumTheorems",
-              "Relation",
-              "SVG",
-              "SequencesExtTheorems",
-              "ShiViz",
-              "Statistics",
-              "UndirectedGraphs",
-              "VectorClocks",
-              "XMLUtils"),
+          Set.of("DifferentialEquations", "HTML", "XMLUtils"),
           PROOFS,
-          Set.of("BagsTheorems", "FunctionTheorems", "JectionThm"),
+          Set.of("BagsTheorems", "JectionThm"),
           APALACHE,
-          Set.of("Apalache", "Option", "Variants", "typedefs"));
+          Set.of("Option", "Variants", "typedefs"));
 
   private InstallationHints() {}
 
   /** Returns the advice for a missing {@code module}, worded as the end of a sentence. */
   static String advice(String module) {
-    if (module.equals("TLCExt")) {
-      return "only TLC 1.8 brings it, and this is 1.7: " + NEWER_TLC;
-    }
-    if (MODULES.getOrDefault(COMMUNITY, Set.of()).contains(module)) {
-      return "it comes with %s, most of which need TLC 1.8: name both with --tlc tla2tools.jar:CommunityModules-deps.jar, or the directory or the jar that has it with --path"
-          .formatted(COMMUNITY);
-    }
     String origin =
         MODULES.entrySet().stream()
             .filter(library -> library.getValue().contains(module))

@@ -59,6 +59,8 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
 
   private final Set<String> resolved = ConcurrentHashMap.newKeySet();
   private final BundledModules bundled = new BundledModules();
+  private final ModuleOverrides overrides;
+  private final Map<String, Path> redirected = new ConcurrentHashMap<>();
   private final Map<String, Path> bundledCopies = new ConcurrentHashMap<>();
   private final Set<String> notInJava = new ConcurrentSkipListSet<>();
   private final Set<String> warnings = new ConcurrentSkipListSet<>();
@@ -70,6 +72,7 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
     this.isForSearch = isForSearch;
     this.path = source.directories();
     this.rootFile = source.module() + MODULE_SUFFIX;
+    this.overrides = new ModuleOverrides(path);
     this.temporary = TemporaryDirectory.create("lockstep-spec-");
     this.scratch = temporary.path();
     this.config = scratch.resolve(configFile(source));
@@ -173,12 +176,14 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
     return bundled.stubModules();
   }
 
+  /** Returns the names of the modules that TLC has asked for, in alphabetical order. */
+  public List<String> moduleNames() {
+    return resolved.stream().map(ModuleResolver::moduleName).distinct().sorted().toList();
+  }
+
   /** Returns the Java classes that implement the operators of the bundled modules in use. */
   public List<Class<?>> bundledClasses() {
-    return resolved.stream()
-        .map(name -> name.replace(MODULE_SUFFIX, ""))
-        .distinct()
-        .sorted()
+    return moduleNames().stream()
         .filter(BundledModules.JAVA_OPERATOR_CLASSES::containsKey)
         .<Class<?>>map(BundledModules.JAVA_OPERATOR_CLASSES::get)
         .toList();
@@ -268,13 +273,13 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
       Path file = location.resolve(fileName);
       if (Files.isRegularFile(file)) {
         originalFiles.put(fileName, file);
-        return new TLAFile(
-            read.computeIfAbsent(fileName, unread -> readableFile(file)).toString(), false, this);
+        Path readable = read.computeIfAbsent(fileName, unread -> readableFile(file));
+        return new TLAFile(withOverrides(fileName, readable).toString(), false, this);
       }
       if (SpecSource.isJar(location)) {
         Path unpacked = unpack(fileName, location);
         if (unpacked != null) {
-          return new TLAFile(unpacked.toString(), true, this);
+          return new TLAFile(withOverrides(fileName, unpacked).toString(), true, this);
         }
       }
     }
@@ -316,6 +321,33 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + root.get() + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Returns the file to parse for a module of the user (see {@link ModuleOverrides}). */
+  private Path withOverrides(String fileName, Path file) {
+    return redirected.computeIfAbsent(
+        fileName,
+        unread -> {
+          try {
+            Optional<String> text = overrides.redirect(moduleName(fileName), file);
+            return text.isEmpty()
+                ? file
+                : copy(
+                    new ByteArrayInputStream(text.get().getBytes(StandardCharsets.UTF_8)),
+                    scratch.resolve("redirected").resolve(fileName));
+          } catch (IOException e) {
+            throw new UncheckedIOException("cannot copy " + file + ": " + e.getMessage(), e);
+          }
+        });
+  }
+
+  private static String moduleName(String fileName) {
+    return fileName.replace(MODULE_SUFFIX, "");
+  }
+
+  /** Returns the replacements for the Java code of the user's copies of well-known modules. */
+  public ModuleOverrides overrides() {
+    return overrides;
   }
 
   /**
@@ -394,8 +426,12 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
     }
     String name = fileName.substring(0, fileName.length() - MODULE_SUFFIX.length());
     try {
+      // Another jar on the class path may have a module of TLC 1.8, whose Java code is unusable.
+      boolean isOurs =
+          BundledModules.TLC_MODULES.contains(name) && !TlcCompatibility.hasExtensionModules();
       Optional<byte[]> module =
           PackedFile.read(ModuleResolver.class.getClassLoader(), STANDARD_MODULES + fileName)
+              .filter(found -> !isOurs)
               .or(() -> bundled.use(name).map(text -> text.getBytes(StandardCharsets.UTF_8)));
       if (module.isPresent()) {
         copy(new ByteArrayInputStream(module.get()), file);

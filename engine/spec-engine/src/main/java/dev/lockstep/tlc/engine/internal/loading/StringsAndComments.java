@@ -10,6 +10,7 @@ final class StringsAndComments {
 
   private final String text;
   private final BitSet inString = new BitSet();
+  private final BitSet inComment = new BitSet();
   private int unclosed = -1;
 
   StringsAndComments(String text) {
@@ -19,15 +20,24 @@ final class StringsAndComments {
       if (text.charAt(at) == '"') {
         at = skipString(at);
       } else if (text.startsWith("(*", at)) {
+        int start = at;
         at = skipComment(at);
+        inComment.set(start, at);
       } else if (text.startsWith("\\*", at)) {
         while (!endsLine(at)) {
-          at++;
+          inComment.set(at++);
         }
       } else {
         at++;
       }
     }
+  }
+
+  /** Returns the text with spaces instead of comments. Everything else keeps its position. */
+  String withBlankComments() {
+    char[] blanked = text.toCharArray();
+    inComment.stream().filter(at -> !endsLine(at)).forEach(at -> blanked[at] = ' ');
+    return new String(blanked);
   }
 
   /** Returns the offset of the unclosed comment, or -1 if there is none. */

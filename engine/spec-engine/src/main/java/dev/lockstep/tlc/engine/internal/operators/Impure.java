@@ -11,4 +11,11 @@ import java.lang.annotation.Target;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-public @interface Impure {}
+public @interface Impure {
+
+  /**
+   * Returns whether the result is always {@code TRUE}. The search then need not record the results
+   * for a replay.
+   */
+  boolean isAlwaysTrue() default false;
+}

@@ -1,10 +1,14 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
+import java.util.IllegalFormatException;
+import java.util.Locale;
+import java.util.stream.IntStream;
 import tlc2.output.EC;
 import tlc2.tool.EvalException;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.FcnRcdValue;
 import tlc2.value.impl.IntValue;
+import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.StringValue;
 import tlc2.value.impl.TupleValue;
@@ -57,6 +61,41 @@ final class OperandValues {
     }
     function.normalize();
     return function;
+  }
+
+  /** Returns a function on strings as a record. An empty function counts as a record. */
+  static RecordValue record(Value value) {
+    if (value.toRcd() instanceof RecordValue record) {
+      return record;
+    }
+    if (value.toFcnRcd() instanceof FcnRcdValue function && function.values.length == 0) {
+      return RecordValue.EmptyRcd;
+    }
+    throw expected("a record", value);
+  }
+
+  static Value field(Value record, String name) {
+    Value field = record(record).select(new StringValue(name));
+    if (field == null) {
+      throw expected("a record with the field " + name, record);
+    }
+    return field;
+  }
+
+  /** Returns whether the keys of a function are 1, 2, 3 and so on, in this order. */
+  static boolean areIndices(Value[] keys) {
+    return IntStream.range(0, keys.length)
+        .allMatch(i -> keys[i] instanceof IntValue key && key.val == i + 1);
+  }
+
+  /** Fills a template, which is a format of Java, with strings. */
+  @SuppressWarnings("AnnotateFormatMethod") // The template comes from the spec.
+  static String format(Value template, Object[] texts) {
+    try {
+      return String.format(Locale.ROOT, string(template), texts);
+    } catch (IllegalFormatException e) {
+      throw expected("a format for %d strings".formatted(texts.length), template);
+    }
   }
 
   static String string(Value value) {

@@ -1,6 +1,6 @@
 /**
- * Java implementations of the operators of the modules {@code LockstepSets} and {@code
- * LockstepSequences}. They give the same results as the definitions in TLA+.
+ * Java implementations of the operators in Lockstep's modules, and of the operators through which a
+ * spec talks to the model checker. They work on TLC's values, and both engines call them.
  */
 @NullMarked
 package dev.lockstep.tlc.engine.internal.operators;

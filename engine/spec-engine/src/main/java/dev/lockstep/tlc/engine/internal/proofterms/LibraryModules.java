@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.proofterms;
 
+import dev.lockstep.tlc.engine.internal.loading.BundledModules;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import dev.lockstep.tlc.internal.term.Operator;
 import java.io.IOException;
@@ -28,7 +29,9 @@ final class LibraryModules {
         new URLClassLoader(resolver.classPath(), LibraryModules.class.getClassLoader())) {
       for (ModuleNode module : modules.getModuleNodes()) {
         String name = SanyNodes.name(module);
-        if (resolver.isPacked(name)) {
+        if (BundledModules.hasPlaceholders(name)) {
+          inJava.add(module);
+        } else if (resolver.isPacked(name)) {
           packed.add(module);
         } else if (Stream.of("", "tlc2/module/", "tlc2/overrides/")
             .anyMatch(folder -> classes.getResource(folder + name + ".class") != null)) {

@@ -1,0 +1,73 @@
+package dev.lockstep.tlc.engine.internal.operators;
+
+import dev.lockstep.tlc.internal.SourceEncoding;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import tlc2.tool.EvalException;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Value;
+
+/** Reads and writes the files that a spec names, and turns failures into evaluation errors. */
+final class DataFiles {
+
+  private DataFiles() {}
+
+  static Path path(Value file) {
+    try {
+      return Path.of(OperandValues.string(file));
+    } catch (InvalidPathException e) {
+      throw OperandValues.expected("the name of a file", file);
+    }
+  }
+
+  static byte[] read(Path file) {
+    try {
+      return Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw failure("read", file, e);
+    }
+  }
+
+  /** Returns the text of a file in any of the usual encodings, without a byte-order mark. */
+  static String readText(Path file) {
+    String text = SourceEncoding.decode(read(file));
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  }
+
+  /** Writes a file. Workers take turns, so that their lines are not mixed. */
+  static synchronized void write(Path file, byte[] content, OpenOption... options)
+      throws IOException {
+    try {
+      Files.write(file, content, options);
+    } finally {
+      JsonFileCache.clear();
+    }
+  }
+
+  /** Writes a file like {@link #write}, and returns {@code TRUE}. */
+  static Value writeOrFail(Path file, byte[] content, OpenOption... options) {
+    try {
+      write(file, content, options);
+    } catch (IOException e) {
+      throw failure("write", file, e);
+    }
+    return BoolValue.ValTrue;
+  }
+
+  static EvalException failure(String verb, Path file, IOException cause) {
+    String reason =
+        switch (cause) {
+          case NoSuchFileException missing -> "there is no such file or directory";
+          case AccessDeniedException denied -> "permission is denied";
+          case FileSystemException other when other.getReason() != null -> other.getReason();
+          default -> String.valueOf(cause.getMessage());
+        };
+    return OperandValues.error("cannot %s %s: %s".formatted(verb, file.toAbsolutePath(), reason));
+  }
+}

@@ -1,0 +1,189 @@
+package dev.lockstep.tlc.engine.internal.operators;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
+import util.UniqueString;
+
+/**
+ * Converts a JSON file to a TLC value. Keys and strings are interned in the order in which they
+ * occur in the file, as in TLC 1.8, because that order decides what {@code CHOOSE} takes.
+ */
+final class JsonValueReader {
+
+  /** The number of distinct strings that share one value object for all their occurrences. */
+  private static final int MAX_SHARED_STRINGS = 100_000;
+
+  private final JsonParser parser;
+  private final Map<String, StringValue> strings = new HashMap<>();
+
+  private JsonValueReader(JsonParser parser) {
+    this.parser = parser;
+  }
+
+  /** Reads a file that holds either one JSON value or one on each line that is not blank. */
+  static Value read(Path file, boolean hasLines) {
+    // Each part of a log that was joined from several files may begin with a byte-order mark.
+    String text = DataFiles.readText(file).replace("\n\uFEFF", "\n");
+    try (JsonParser parser = lenientFactory().createParser(text)) {
+      JsonValueReader reader = new JsonValueReader(parser);
+      try {
+        return hasLines ? reader.lines() : reader.document();
+      } catch (JsonProcessingException e) {
+        JsonLocation at = Objects.requireNonNullElse(e.getLocation(), parser.currentLocation());
+        String reason =
+            e instanceof JsonEOFException || e.getOriginalMessage().contains("end-of-input")
+                ? "the file ends inside a value"
+                : e.getOriginalMessage().replaceFirst(" \\([^(]*\\[Source: .*", "");
+        throw OperandValues.error(
+            "%s:%d:%d: cannot read JSON: %s"
+                .formatted(file, at.getLineNr(), at.getColumnNr(), reason));
+      }
+    } catch (IOException e) {
+      throw DataFiles.failure("read", file, e);
+    }
+  }
+
+  /** Returns a factory whose parsers accept the common extensions of JSON that TLC accepts. */
+  private static JsonFactory lenientFactory() {
+    return new JsonFactoryBuilder()
+        .enable(
+            JsonReadFeature.ALLOW_JAVA_COMMENTS,
+            JsonReadFeature.ALLOW_YAML_COMMENTS,
+            JsonReadFeature.ALLOW_SINGLE_QUOTES,
+            JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES,
+            JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS,
+            JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+        .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+        .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+        .streamReadConstraints(
+            StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
+        .build();
+  }
+
+  private Value document() throws IOException {
+    if (parser.nextToken() == null) {
+      throw new JsonParseException(parser, "the file is empty");
+    }
+    Value value = value();
+    if (parser.nextToken() != null) {
+      throw invalid("a second value follows: use ndJsonDeserialize for one value on each line");
+    }
+    return value;
+  }
+
+  private Value lines() throws IOException {
+    List<Value> values = new ArrayList<>();
+    int previousLine = 0;
+    while (parser.nextToken() != null) {
+      JsonLocation start = parser.currentTokenLocation();
+      if (start.getLineNr() == previousLine) {
+        throw invalid("the line has a second value");
+      }
+      previousLine = start.getLineNr();
+      try {
+        values.add(value());
+      } catch (JsonProcessingException e) {
+        // If a line was cut off, the parser notices that only on a later line.
+        if (parser.currentLocation().getLineNr() == previousLine) {
+          throw e;
+        }
+        throw unfinishedLine(start);
+      }
+      if (parser.currentTokenLocation().getLineNr() != previousLine) {
+        throw unfinishedLine(start);
+      }
+    }
+    return new TupleValue(values.toArray(Value[]::new));
+  }
+
+  private Value value() throws IOException {
+    return switch (parser.currentToken()) {
+      case START_OBJECT -> record();
+      case START_ARRAY -> sequence();
+      case VALUE_STRING -> string(parser.getText());
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number();
+      case VALUE_TRUE -> BoolValue.ValTrue;
+      case VALUE_FALSE -> BoolValue.ValFalse;
+      default -> throw invalid("TLA+ has no value for null: leave it out, or write another value");
+    };
+  }
+
+  private Value record() throws IOException {
+    Map<UniqueString, Value> fields = new LinkedHashMap<>();
+    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+      UniqueString name = string(parser.currentName()).val;
+      parser.nextToken();
+      fields.put(name, value());
+    }
+    return new RecordValue(
+        fields.keySet().toArray(UniqueString[]::new),
+        fields.values().toArray(Value[]::new),
+        /* isNorm= */ false);
+  }
+
+  private Value sequence() throws IOException {
+    List<Value> elements = new ArrayList<>();
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      elements.add(value());
+    }
+    return new TupleValue(elements.toArray(Value[]::new));
+  }
+
+  /** Converts a number as TLC does: it drops the fraction and keeps the lowest 32 bits. */
+  private Value number() throws IOException {
+    if (parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
+      return IntValue.gen(parser.getNumberValue().intValue());
+    }
+    String text = parser.getText();
+    if (!Character.isDigit(text.charAt(text.length() - 1))) {
+      // TLC reads NaN and Infinity as strings.
+      return string(text);
+    }
+    BigDecimal number = parser.getDecimalValue();
+    // A multiple of 10^32 has only zeros in its lowest bits, and may be too large to compute.
+    boolean isZero = number.scale() <= -Integer.SIZE || number.scale() >= number.precision();
+    return IntValue.gen(isZero ? 0 : number.intValue());
+  }
+
+  private StringValue string(String text) {
+    StringValue value = strings.get(text);
+    if (value == null) {
+      value = new StringValue(text);
+      if (strings.size() < MAX_SHARED_STRINGS) {
+        strings.put(text, value);
+      }
+    }
+    return value;
+  }
+
+  private JsonParseException invalid(String reason) {
+    return new JsonParseException(parser, reason, parser.currentTokenLocation());
+  }
+
+  private JsonParseException unfinishedLine(JsonLocation start) {
+    return new JsonParseException(parser, "the value does not end on its line", start);
+  }
+}

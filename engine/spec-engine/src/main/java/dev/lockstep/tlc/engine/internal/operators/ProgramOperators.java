@@ -1,0 +1,127 @@
+package dev.lockstep.tlc.engine.internal.operators;
+
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import tla2sany.semantic.LevelConstants;
+import tlc2.overrides.TLAPlusOperator;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.Value;
+import util.UniqueString;
+
+/** Java implementations of the operators of the module {@code LockstepPrograms}. */
+public final class ProgramOperators {
+
+  /** The name of the module. */
+  public static final String MODULE = "LockstepPrograms";
+
+  private ProgramOperators() {}
+
+  @TLAPlusOperator(identifier = "javaEnvironment", module = MODULE, warn = false)
+  public static Value environment() {
+    List<UniqueString> names = new ArrayList<>();
+    List<Value> values = new ArrayList<>();
+    System.getenv()
+        .forEach(
+            (name, value) -> {
+              names.add(UniqueString.uniqueStringOf(name));
+              values.add(new StringValue(value));
+            });
+    return new RecordValue(names.toArray(UniqueString[]::new), values.toArray(Value[]::new), false)
+        .normalize();
+  }
+
+  /** Runs a program. Its level keeps TLC from doing that while it loads a constant definition. */
+  @Impure
+  @TLAPlusOperator(
+      identifier = "javaRun",
+      module = MODULE,
+      minLevel = LevelConstants.VariableLevel,
+      warn = false)
+  public static Value run(Value variables, Value command) {
+    return execute(
+        variables,
+        Arrays.stream(OperandValues.sequence(command)).map(OperandValues::string).toList());
+  }
+
+  @Impure
+  @TLAPlusOperator(
+      identifier = "javaRunTemplate",
+      module = MODULE,
+      minLevel = LevelConstants.VariableLevel,
+      warn = false)
+  public static Value runTemplate(Value variables, Value template, Value parameters) {
+    Object[] texts =
+        Arrays.stream(OperandValues.sequence(parameters)).map(OperandValues::string).toArray();
+    return execute(
+        variables,
+        Arrays.stream(OperandValues.sequence(template))
+            .map(word -> OperandValues.format(word, texts))
+            .toList());
+  }
+
+  private static Value execute(Value variables, List<String> command) {
+    if (command.isEmpty()) {
+      throw OperandValues.error("expected a command, not an empty sequence");
+    }
+    if (!CheckSettings.current().has(CheckSettings.Flag.RUN_PROGRAMS)) {
+      throw OperandValues.error(
+          "the spec runs the program %s, which only check --allow-programs permits"
+              .formatted(command.getFirst()));
+    }
+    ProcessBuilder builder = new ProcessBuilder(command);
+    RecordValue added = OperandValues.record(variables);
+    try {
+      for (int i = 0; i < added.names.length; i++) {
+        builder.environment().put(added.names[i].toString(), added.values[i].toUnquotedString());
+      }
+      return await(builder.start());
+    } catch (IOException | ExecutionException | IllegalArgumentException e) {
+      throw OperandValues.error("cannot run %s: %s".formatted(command.getFirst(), e.getMessage()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw OperandValues.error("the program %s was interrupted".formatted(command.getFirst()));
+    } finally {
+      JsonFileCache.clear();
+    }
+  }
+
+  private static Value await(Process process)
+      throws IOException, InterruptedException, ExecutionException {
+    try {
+      process.getOutputStream().close();
+      FutureTask<String> output = drain(process.getInputStream());
+      FutureTask<String> errors = drain(process.getErrorStream());
+      return result(process.waitFor(), output.get(), errors.get());
+    } finally {
+      process.destroy();
+    }
+  }
+
+  /** Reads a stream in its own thread, so that a full pipe cannot block the program. */
+  private static FutureTask<String> drain(InputStream stream) {
+    FutureTask<String> text =
+        new FutureTask<>(() -> new String(stream.readAllBytes(), Charset.defaultCharset()));
+    Thread.ofPlatform().daemon().name("program-output").start(text);
+    return text;
+  }
+
+  /** Returns the record with which {@code IOUtils} reports the outcome of an operation. */
+  static Value result(int exitValue, String output, String errors) {
+    return new RecordValue(
+        Stream.of("exitValue", "stdout", "stderr")
+            .map(UniqueString::uniqueStringOf)
+            .toArray(UniqueString[]::new),
+        new Value[] {IntValue.gen(exitValue), new StringValue(output), new StringValue(errors)},
+        /* isNorm= */ false);
+  }
+}
