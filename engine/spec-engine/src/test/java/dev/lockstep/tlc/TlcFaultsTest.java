@@ -936,8 +936,10 @@ class TlcFaultsTest extends SmallModelTestBase {
         ASSUME TLCGet("config").mode = "bfs" /\\ TLCSet("s:limit", 2)
         Init == x = 0
         Next == x' = (x + 1) % TLCGet("s:limit")
+        Spec == Init /\\ [][Next]_x /\\ WF_x(Next)
+        Grows == <>(TLCGet("distinct") = 2)
         """,
-        STEPS);
+        "SPECIFICATION Spec PROPERTY Grows");
   }
 
   @Test
