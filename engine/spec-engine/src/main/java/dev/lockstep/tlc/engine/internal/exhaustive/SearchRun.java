@@ -195,6 +195,10 @@ public final class SearchRun extends RunningCheck implements SearchControl {
    * counterexample to a file.
    */
   Result conclude(Result found) throws SpecException {
+    if (found.verdict() == Verdict.HOLDS && initialStates < 0) {
+      // TLC starts no workers for a model without a next-state relation.
+      initialStatesComputed();
+    }
     if (found.verdict() != Verdict.INCONCLUSIVE) {
       settings.listener().searchEnded(counts.get(), found.verdict() == Verdict.VIOLATED);
     }
