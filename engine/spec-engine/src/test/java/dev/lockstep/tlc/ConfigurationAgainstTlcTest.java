@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tlc2.tool.impl.ModelConfig;
 import tlc2.util.Vect;
@@ -52,7 +53,7 @@ class ConfigurationAgainstTlcTest {
 
   /**
    * Tokens for random configurations: valid ones, almost valid ones, and common mistakes. Unpatched
-   * TLC does not support ALIAS, so {@link AliasTest} covers that keyword.
+   * TLC supports neither ALIAS nor POSTCONDITION, so these keywords have tests of their own.
    */
   private static final List<String> TOKENS =
       List.of(
@@ -75,7 +76,6 @@ class ConfigurationAgainstTlcTest {
           "FALSE",
           "TYPE",
           "TYPE_CONSTRAINT",
-          "POSTCONDITION",
           "a",
           "b1",
           "N_N",
@@ -277,12 +277,28 @@ class ConfigurationAgainstTlcTest {
         "INVARIANT (* A (* B *) C *) D PROPERTIES E F INVARIANTS G",
         "CHECK_DEADLOCK MAYBE",
         "CHECK_DEADLOCK TRUE CHECK_DEADLOCK FALSE",
-        "INVARIANT A POSTCONDITION B",
-        "SPECIFICATION A POSTCONDITION B",
         "\tINIT\tI\r\nNEXT\r\n\tN\r\n",
       })
   void a_handwritten_configuration_is_read_as_tlc_reads_it(String text) throws Exception {
     assertReadAlike(text, "by hand");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          INVARIANT A POSTCONDITION B                   | INVARIANT=A, POSTCONDITION=B
+          SPECIFICATION A POSTCONDITION B               | POSTCONDITION=B, SPECIFICATION=A
+          POSTCONDITIONS A B INIT I POSTCONDITION C     | INIT=I, POSTCONDITION=A B C
+          INVARIANT A POSTCONDITION INVARIANT B         | INVARIANT=A B
+          INIT I _RL_REWARD R                           | INIT=I, _RL_REWARD=R
+          CONSTANT POSTCONDITION <- D                   | POSTCONDITION <-=D
+          """)
+  void the_keywords_of_tlc_1_8_are_read(String text, String meaning) throws Exception {
+    Configuration config = Configuration.of(new SpecSource("M", List.of(), "M.cfg", text));
+
+    assertThat(describe(config)).isEqualTo("{CHECK_DEADLOCK=true, " + meaning + "}");
   }
 
   @Test

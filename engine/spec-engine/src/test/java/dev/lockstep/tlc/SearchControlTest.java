@@ -113,6 +113,17 @@ final class SearchControlTest extends SmallModelTestBase {
   }
 
   @Test
+  void a_spec_with_a_postcondition_answers_queries() throws Exception {
+    try (Spec spec =
+        Spec.load(
+            source(
+                "VARIABLE x\nInit == x = 0\nNext == x' = 1 - x\nNever == x = 2",
+                STEPS + "POSTCONDITION Never"))) {
+      assertThat(spec.initialStates()).hasSize(1);
+    }
+  }
+
+  @Test
   void pause_is_rejected_by_name() {
     assertThatThrownBy(() -> run(Engine.AUTO, STEPS + "INVARIANT Pauses"))
         .isInstanceOf(SpecException.class)

@@ -1,16 +1,16 @@
 package dev.lockstep.tlc.engine.patch;
 
-import tlc2.util.Context;
-import tlc2.tool.liveness.Liveness;
-import tlc2.tool.liveness.LiveExprNode;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.operators.CheckerOperators;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.LevelConstants;
 import tlc2.tool.ITool;
 import tlc2.tool.impl.Tool;
-import tla2sany.semantic.LevelConstants;
-import tla2sany.semantic.ExprNode;
-import dev.lockstep.tlc.engine.internal.TlcInternals;
-import java.lang.reflect.Method;
-import dev.lockstep.tlc.engine.internal.operators.CheckerOperators;
-import org.jspecify.annotations.Nullable;
+import tlc2.tool.liveness.LiveExprNode;
+import tlc2.tool.liveness.Liveness;
+import tlc2.util.Context;
 import tlc2.value.impl.Value;
 
 /**
@@ -40,7 +40,8 @@ final class CheckerQueries {
   static @Nullable LiveExprNode predicate(
       ITool tool, ExprNode formula, Context context, int level) {
     if (level != LevelConstants.ConstantLevel
-        || ((Tool) tool).getLevelBound(formula, context, tool.getId()) != LevelConstants.VariableLevel) {
+        || ((Tool) tool).getLevelBound(formula, context, tool.getId())
+            != LevelConstants.VariableLevel) {
       return null;
     }
     Method translate =

@@ -8,7 +8,6 @@ import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.behaviours.BehaviourGraph.Behaviour;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
@@ -334,8 +333,7 @@ public final class CounterexampleReview {
                   + " that the bound forbids. To see the run, leave the conjunct out");
     }
     spec.diagnostics().warn("the specification is not machine closed: " + ruledOut);
-    TlcCompatibility.configuredNames(
-            tool.getModelConfig(), "getPostCondition", "getPostConditions", "getPossible")
+    spec.postconditionNames()
         .forEach(
             name ->
                 spec.diagnostics()

@@ -2,7 +2,6 @@ package dev.lockstep.tlc.engine.internal.checking;
 
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.internal.sessions.Requirements;
@@ -209,8 +208,7 @@ public final class SafetyParts {
     new SafetyConjuncts(spec)
         .nonFairnessConjuncts()
         .forEach(text -> unchecked.add("the conjunct " + text + " of the specification"));
-    TlcCompatibility.configuredNames(tool.getModelConfig(), "getPostCondition", "getPostConditions")
-        .forEach(name -> unchecked.add("the postcondition " + name));
+    spec.postconditionNames().forEach(name -> unchecked.add("the postcondition " + name));
     return new Requirements(
         parts().stream()
             .map(

@@ -293,6 +293,7 @@ final class CompiledCheck implements ModelChecker.Run {
     if (failure.successor() != null) {
       run.add(counterexamples.displayable(failure.successor()).orElseThrow(found::cause));
     }
+    searchRun.keep(run, OptionalInt.empty());
     return counterexamples.assertionViolationOrThrow(
         errors, counterexamples.failure(errors, run, "", failure.cause()), run, counts);
   }

@@ -433,6 +433,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     if (EvaluationFailure.isOutOfMemory(errors)) {
       return resultWithoutViolation().inconclusive("memory ran out");
     }
+    searchRun.keep(recorder.states(), OptionalInt.empty());
     return counterexamples.assertionViolationOrThrow(
         errors, failure(errors, cause), recorder.states(), progress());
   }

@@ -207,8 +207,9 @@ public final class SearchRun extends RunningCheck implements SearchControl {
   }
 
   private Result withPostconditions(Result found) throws SpecException {
+    // If a search has stopped at a run that the specification rules out, its counts are incomplete.
     boolean isDue =
-        found.verdict() == Verdict.HOLDS
+        (found.verdict() == Verdict.HOLDS && violatingRun == null)
             || found
                 .violation()
                 .filter(each -> each.kind() != Kind.ASSUMPTION && each.kind() != Kind.ASSERTION)
