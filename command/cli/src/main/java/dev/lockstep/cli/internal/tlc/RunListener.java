@@ -39,6 +39,7 @@ final class RunListener implements CheckListener {
   private Optional<ErrorDescription> error = Optional.empty();
   private Optional<Result> firstViolation = Optional.empty();
   private long violations;
+  private boolean isTemporalSafetyViolated;
   private boolean isParsing = true;
   private boolean hasInitialStates;
   private long temporalCheckStart;
@@ -132,6 +133,11 @@ final class RunListener implements CheckListener {
   }
 
   @Override
+  public synchronized void temporalSafetyViolated() {
+    isTemporalSafetyViolated = true;
+  }
+
+  @Override
   public synchronized void violated(Result violation) {
     printViolation(violation);
     if (violations++ == 0) {
@@ -191,7 +197,7 @@ final class RunListener implements CheckListener {
 
   /** Prints the violation of a result, and returns the exit code. */
   synchronized int printViolation(Result result) {
-    return new ViolationPrinter(messages, traces, model)
+    return new ViolationPrinter(messages, traces, model, isTemporalSafetyViolated)
         .print(result, description(result.trace()), error);
   }
 

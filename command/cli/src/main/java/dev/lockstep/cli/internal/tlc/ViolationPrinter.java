@@ -9,6 +9,7 @@ import dev.lockstep.tlc.internal.settings.ModelDescription.PropertyPart;
 import dev.lockstep.tlc.internal.settings.TraceDescription;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Prints a violation with its counterexample, and determines TLC's exit code for it. */
 final class ViolationPrinter {
@@ -17,7 +18,12 @@ final class ViolationPrinter {
   private final TracePrinter traces;
   private final ModelDescription model;
 
-  ViolationPrinter(Messages messages, TracePrinter traces, ModelDescription model) {
+  /** Whether a finite run violates the temporal property, which TLC counts as a safety failure. */
+  private final boolean isTemporalSafety;
+
+  ViolationPrinter(
+      Messages messages, TracePrinter traces, ModelDescription model, boolean isTemporalSafety) {
+    this.isTemporalSafety = isTemporalSafety;
     this.messages = messages;
     this.traces = traces;
     this.model = model;
@@ -106,8 +112,10 @@ final class ViolationPrinter {
     if (!trace.states().isEmpty()) {
       messages.error(
           Code.COUNTEREXAMPLE, "The following behavior constitutes a counter-example:\n");
-      traces.print(trace, result.loopsBackTo());
+      boolean stutters = result.loopsBackTo().equals(OptionalInt.of(trace.states().size() - 1));
+      traces.print(
+          trace, isTemporalSafety && stutters ? OptionalInt.empty() : result.loopsBackTo());
     }
-    return status;
+    return isTemporalSafety ? ExitStatus.SAFETY : status;
   }
 }

@@ -2,7 +2,6 @@ package dev.lockstep.evaluator.internal.liveness;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,16 +43,7 @@ public final class LabeledGraph {
    * identifies the state. The caller must also add every target state.
    */
   public void add(List<Edge> edges) {
-    int words = graph.labelWords();
-    long[] batch = new long[1 + edges.size() * (1 + words)];
-    batch[0] = edges.size();
-    int at = 1;
-    for (Edge edge : edges) {
-      batch[at] = edge.target();
-      System.arraycopy(Arrays.copyOf(edge.label().toLongArray(), words), 0, batch, at + 1, words);
-      at += 1 + words;
-    }
-    graph.add(batch, batch.length);
+    graph.add(edges);
   }
 
   /** Returns a run that satisfies a formula, if there is one. */

@@ -2,8 +2,6 @@ package dev.lockstep.evaluator.internal.liveness;
 
 import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.liveness.LivenessCheck.Run;
-import dev.lockstep.evaluator.internal.search.ReplayPosition;
-import dev.lockstep.evaluator.internal.search.ReplayPosition.Phase;
 import dev.lockstep.evaluator.internal.search.SearchModel;
 import dev.lockstep.evaluator.internal.search.StateExplorer;
 import dev.lockstep.evaluator.internal.search.Successor;
@@ -27,36 +25,46 @@ final class LassoReplay {
   private final StateGraph graph;
   private final StateExplorer explorer;
   private final StepLabeler labeler;
+  private final BitSet impure;
   private final boolean hasSymmetry;
   private final List<Value[]> states = new ArrayList<>();
+  private final List<BitSet> labels = new ArrayList<>();
+
+  /** The number of the last state of the run in the graph. */
+  private int last;
 
   LassoReplay(SearchModel model, Propositions propositions, StateGraph graph) {
     this.model = model;
     this.graph = graph;
     this.explorer = new StateExplorer(model);
-    this.labeler = new StepLabeler(propositions, new Evaluator(model.terms(), MEMO_BYTES));
+    this.labeler =
+        new StepLabeler(
+            propositions, new Evaluator(model.terms(), MEMO_BYTES), /* isReplay= */ true);
+    this.impure = propositions.impure;
     this.hasSymmetry = !model.permutations().isEmpty();
   }
 
   /** Implements {@link LivenessCheck.Finding#replay}. */
-  Optional<Run> of(Lasso lasso) {
+  Optional<Run> of(LabeledLasso lasso) {
+    last = lasso.first();
     states.addAll(explorer.run(new long[] {fingerprint(lasso.first())}));
     if (!follow(lasso.prefix())) {
       return Optional.empty();
     }
     if (lasso.loop().isEmpty()) {
-      int last = lasso.prefix().isEmpty() ? lasso.first() : lasso.prefix().getLast().target();
-      if (!hasSymmetry && !hasLabel(states.getLast(), stutteringLabel(last))) {
+      labeler.setState(states.getLast(), 0);
+      if (!hasSymmetry && !hasLabel(states.getLast(), lasso.stuttering())) {
         throw missing(model, "the last state of the run");
       }
       states.add(states.getLast());
-      return Optional.of(new Run(states, lasso.prefix().size()));
+      labels.add(lasso.stuttering());
+      return Optional.of(new Run(states, labels, lasso.prefix().size()));
     }
     // Under a symmetry, one pass through the loop can end in a permutation of its first state.
     for (int pass = 0; pass < MAX_PASSES && follow(lasso.loop()); pass++) {
       for (int at = lasso.prefix().size(); at < states.size() - 1; at += lasso.loop().size()) {
         if (!hasSymmetry || isSame(states.get(at), states.getLast())) {
-          return Optional.of(new Run(states, at));
+          return Optional.of(new Run(states, labels, at));
         }
       }
     }
@@ -64,23 +72,30 @@ final class LassoReplay {
   }
 
   /** Appends the targets of the steps to the run, and returns whether all of them were found. */
-  private boolean follow(List<Lasso.Step> steps) {
-    for (Lasso.Step step : steps) {
+  private boolean follow(List<LabeledLasso.Step> steps) {
+    for (LabeledLasso.Step step : steps) {
       Optional<Value[]> next = successor(states.getLast(), step);
       if (next.isEmpty()) {
         return false;
       }
       states.add(next.get());
+      labels.add(step.label());
+      last = step.target();
     }
     return true;
   }
 
-  private Optional<Value[]> successor(Value[] state, Lasso.Step step) {
+  private Optional<Value[]> successor(Value[] state, LabeledLasso.Step step) {
     long fingerprint = fingerprint(step.target());
     Optional<Value[]> withOtherLabel = Optional.empty();
+    labeler.setState(state, 0);
+    if (step.target() == last && !impure.isEmpty() && hasLabel(state, step.label())) {
+      // This is a stuttering step that changes the value of an observed predicate.
+      return Optional.of(state);
+    }
     for (Successor successor : explorer.successors(state, states.size())) {
       if (successor.isInModel() && successor.fingerprint() == fingerprint) {
-        if (hasLabel(successor.state(), graph.label(step.label()))) {
+        if (hasLabel(successor.state(), step.label())) {
           return Optional.of(successor.state());
         }
         withOtherLabel = Optional.of(successor.state());
@@ -92,34 +107,21 @@ final class LassoReplay {
     return withOtherLabel;
   }
 
-  /**
-   * Returns whether the step from the last state of the run to {@code next} has a label. This is
-   * assumed if the label cannot be computed again.
-   */
-  private boolean hasLabel(Value[] next, BitSet label) {
-    return new ReplayPosition(model.terms().journal(), states.getLast(), states.size(), Phase.STEP)
-        .attempt(
-            () -> {
-              labeler.setState(states.getLast(), 0);
-              return labeler.label(next).equals(label);
-            })
-        .orElse(true);
-  }
-
-  private static boolean isSame(Value[] first, Value[] second) {
+  static boolean isSame(Value[] first, Value[] second) {
     return IntStream.range(0, first.length).allMatch(i -> first[i].is(second[i]));
   }
 
   private long fingerprint(int state) {
     return StateGraphRecorder.hasKeysWithPredicates(model)
-        ? graph.key(state) ^ labeler.visibleHash(stutteringLabel(state))
+        ? graph.key(state) ^ labeler.visibleHash(graph.stutteringLabel(state))
         : graph.key(state);
   }
 
-  private BitSet stutteringLabel(int state) {
-    StateGraph.Edges edges = graph.new Edges();
-    edges.open(state);
-    return graph.label(edges.label(StateGraph.STUTTERING));
+  /** Returns whether a step from the labeller's state has a label, apart from its impure part. */
+  private boolean hasLabel(Value[] next, BitSet label) {
+    BitSet pure = (BitSet) label.clone();
+    pure.andNot(impure);
+    return labeler.label(next).equals(pure);
   }
 
   /** Returns the exception for a part of the graph that cannot be found. */

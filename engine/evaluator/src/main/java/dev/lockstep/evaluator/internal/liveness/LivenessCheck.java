@@ -7,6 +7,7 @@ import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,10 +21,30 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
    * An infinite run, given as a prefix and a loop.
    *
    * @param states the states from an initial state to the end of the first pass through the loop.
-   *     The last state equals the state at index {@code loopsBackTo}, or has the same view. Only
-   *     the last step can be a stuttering step.
+   *     The last state equals the state at index {@code loopsBackTo}, or has the same view
+   * @param labels the propositions that the search found to be true of each step
    */
-  public record Run(List<Value[]> states, int loopsBackTo) {}
+  public record Run(List<Value[]> states, List<BitSet> labels, int loopsBackTo) {
+
+    /**
+     * Returns this run without stuttering steps, except that a run that ends by stuttering keeps
+     * one such step as its loop.
+     */
+    public Run withoutStuttering() {
+      List<Value[]> keptStates = new ArrayList<>(states.subList(0, 1));
+      List<BitSet> keptLabels = new ArrayList<>();
+      int loop = 0;
+      for (int i = 0; i < labels.size(); i++) {
+        loop = i == loopsBackTo ? keptLabels.size() : loop;
+        boolean isOnlyStepOfLoop = i == labels.size() - 1 && loop == keptLabels.size();
+        if (isOnlyStepOfLoop || !LassoReplay.isSame(states.get(i), states.get(i + 1))) {
+          keptStates.add(states.get(i + 1));
+          keptLabels.add(labels.get(i));
+        }
+      }
+      return new Run(keptStates, keptLabels, loop);
+    }
+  }
 
   /** A run of the graph that satisfies the formula. */
   public interface Finding {
@@ -69,7 +90,7 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
 
   @Override
   public SearchObserver create(Evaluator evaluator) {
-    StepLabeler labeler = new StepLabeler(propositions, evaluator);
+    StepLabeler labeler = new StepLabeler(propositions, evaluator, /* isReplay= */ false);
     StateGraphRecorder recorder = new StateGraphRecorder(graph, labeler, model);
     synchronized (recorders) {
       recorders.add(recorder);
@@ -101,8 +122,18 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
     int states = flush();
     long affordable = memoryBytes / (SEARCH_BYTES_PER_STATE * (states + 1));
     int threads = Math.clamp(Math.min(affordable, states / STATES_PER_THREAD), 1, workers);
-    return LassoSearch.find(graph, formula, threads)
+    return findLasso(formula, threads)
         .map(lasso -> () -> new LassoReplay(model, propositions, graph).of(lasso));
+  }
+
+  private Optional<LabeledLasso> findLasso(LtlFormula formula, int threads) {
+    if (!propositions.hasObservedPredicates()) {
+      return LassoSearch.find(graph, formula, threads)
+          .map(lasso -> LabeledLasso.of(lasso, graph, state -> state));
+    }
+    try (ObservedGraph observed = new ObservedGraph(graph, propositions)) {
+      return observed.find(formula, threads);
+    }
   }
 
   /**

@@ -133,6 +133,11 @@ public final class LtlFormula {
     return false;
   }
 
+  /** Returns whether every run that satisfies this formula has a finite prefix that shows it. */
+  public boolean hasFiniteWitnesses() {
+    return kind != Kind.ALWAYS && Arrays.stream(parts).allMatch(LtlFormula::hasFiniteWitnesses);
+  }
+
   void addPropositionsTo(BitSet propositions) {
     if (proposition >= 0) {
       propositions.set(proposition);

@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A registry of the state predicates and step predicates that occur in a temporal formula. Each
@@ -16,6 +17,9 @@ public final class Propositions {
 
   /** A number that means "no proposition". */
   public static final int NONE = -1;
+
+  /** The part of a key that distinguishes an observed predicate from others with its term. */
+  private static final String OBSERVED = "observed";
 
   record StatePredicate(int number, Term term) {}
 
@@ -30,13 +34,31 @@ public final class Propositions {
    */
   final BitSet visible = new BitSet();
 
+  /**
+   * The propositions whose value can depend on the moment of their evaluation. Only the search
+   * evaluates them.
+   */
+  final BitSet impure = new BitSet();
+
+  /**
+   * The observed predicates. The label of an edge has their values for its target instead of its
+   * source (see {@link ObservedGraph}).
+   */
+  final BitSet observed = new BitSet();
+
   private final Map<List<?>, Integer> numbers = new HashMap<>();
 
-  /** Adds a state predicate, which is visible if it is pure, and returns its number. */
+  /** Adds a state predicate, which is visible unless it is impure, and returns its number. */
   public int addStatePredicate(Term predicate) {
     int number = addEnabledPredicate(predicate);
-    // An impure predicate can have different values even in one state.
     visible.set(number, !predicate.isImpure());
+    return number;
+  }
+
+  /** Adds an impure state predicate that is evaluated for the target of each step. */
+  public int addObservedPredicate(Term predicate) {
+    int number = add(List.of(predicate, OBSERVED), predicate);
+    observed.set(number);
     return number;
   }
 
@@ -45,12 +67,17 @@ public final class Propositions {
    * number. As in TLC, a view may hide the variables that this predicate reads.
    */
   public int addEnabledPredicate(Term predicate) {
+    return add(List.of(predicate), predicate);
+  }
+
+  private int add(List<?> key, Term predicate) {
     int next = numbers.size();
-    Integer known = numbers.putIfAbsent(List.of(predicate), next);
+    Integer known = numbers.putIfAbsent(key, next);
     if (known != null) {
       return known;
     }
     statePredicates.add(new StatePredicate(next, predicate));
+    impure.set(next, predicate.isImpure());
     return next;
   }
 
@@ -68,11 +95,38 @@ public final class Propositions {
       return known;
     }
     stepPredicates.add(new StepPredicate(next, condition, unchanged, action));
+    impure.set(
+        next,
+        unchanged.isImpure() || action.isImpure() || (condition != NONE && isImpure(condition)));
     return next;
+  }
+
+  /** Returns the number of a state predicate, or null if it has not been added. */
+  public @Nullable Integer findStatePredicate(Term predicate) {
+    return numbers.getOrDefault(List.of(predicate, OBSERVED), numbers.get(List.of(predicate)));
+  }
+
+  /** Returns whether the value of a proposition can depend on the moment of its evaluation. */
+  public boolean isImpure(int number) {
+    return impure.get(number);
+  }
+
+  public boolean isObserved(int number) {
+    return observed.get(number);
+  }
+
+  /** Returns whether {@link #addObservedPredicate} has been called. */
+  public boolean hasObservedPredicates() {
+    return !observed.isEmpty();
+  }
+
+  /** Returns a number that no predicate has. Labels have room for it if predicates are observed. */
+  int spare() {
+    return numbers.size();
   }
 
   /** Returns the number of longs in a label, which has one bit for each proposition. */
   int words() {
-    return Math.max(1, Math.ceilDiv(numbers.size(), Long.SIZE));
+    return Math.max(1, Math.ceilDiv(numbers.size() + (observed.isEmpty() ? 0 : 1), Long.SIZE));
   }
 }

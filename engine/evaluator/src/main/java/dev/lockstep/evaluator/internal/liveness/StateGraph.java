@@ -5,6 +5,7 @@ import java.nio.IntBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 
 /**
  * The graph of the reachable states, which are numbered, and the steps between them. The label of
@@ -32,6 +33,9 @@ final class StateGraph implements AutoCloseable {
   private final KeyNumbering states = new KeyNumbering(1);
   private final KeyNumbering labels;
   private final IntList initial = new IntList();
+  private final IntList initialLabels = new IntList();
+  private final Path folder;
+  private final long edgeBytes;
 
   /**
    * One row for each state: the number of its edges, followed by the target and the label of each
@@ -52,6 +56,8 @@ final class StateGraph implements AutoCloseable {
    *     JVM did
    */
   StateGraph(int labelWords, Path folder, long edgeBytes, long tableBytes) {
+    this.folder = folder;
+    this.edgeBytes = edgeBytes;
     this.tableBytes = tableBytes;
     this.labelWords = labelWords;
     this.labels = new KeyNumbering(labelWords);
@@ -63,6 +69,36 @@ final class StateGraph implements AutoCloseable {
 
   synchronized void addInitial(long key) {
     initial.add(states.number(new long[] {key}, 0));
+  }
+
+  /** Adds an initial state with a label. Either all initial states have a label, or none has. */
+  synchronized void addInitial(long key, long[] label) {
+    addInitial(key);
+    initialLabels.add(labels.number(label, 0));
+  }
+
+  /** Returns the label of the initial state that has the given index in {@link #initial}. */
+  BitSet initialLabel(int index) {
+    return label(initialLabels.get(index));
+  }
+
+  /** Returns a new, empty graph with the same budgets as this one. */
+  StateGraph emptyCopy() {
+    return new StateGraph(labelWords, folder, edgeBytes, tableBytes);
+  }
+
+  /** Adds one state with its edges, of which the first is the stuttering step. */
+  void add(List<LabeledGraph.Edge> edges) {
+    long[] batch = new long[1 + edges.size() * (1 + labelWords)];
+    batch[0] = edges.size();
+    int at = 1;
+    for (LabeledGraph.Edge edge : edges) {
+      batch[at] = edge.target();
+      long[] label = edge.label().toLongArray();
+      System.arraycopy(label, 0, batch, at + 1, Math.min(label.length, labelWords));
+      at += 1 + labelWords;
+    }
+    add(batch, batch.length);
   }
 
   /**
@@ -136,6 +172,12 @@ final class StateGraph implements AutoCloseable {
 
   BitSet label(int number) {
     return BitSet.valueOf(labels.key(number));
+  }
+
+  BitSet stutteringLabel(int state) {
+    Edges edges = new Edges();
+    edges.open(state);
+    return label(edges.label(STUTTERING));
   }
 
   @Override

@@ -2,12 +2,14 @@ package dev.lockstep.evaluator.internal.liveness;
 
 import dev.lockstep.evaluator.internal.search.SearchModel;
 import dev.lockstep.evaluator.internal.search.SearchObserver;
+import dev.lockstep.evaluator.internal.search.SearchPosition;
 import dev.lockstep.evaluator.internal.search.Successors;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Labels the steps that one worker finds, and adds them to the state graph.
@@ -40,7 +42,10 @@ final class StateGraphRecorder implements SearchObserver {
   private final StepLabeler labeler;
   private final int variables;
   private final boolean hasView;
-  private final boolean mergesStates;
+
+  /** Whether two steps to the same fingerprint can have different labels. */
+  private final boolean keepsDuplicates;
+
   private final int edgeWords;
   private final List<LabeledStep> sample = new ArrayList<>();
   private long[] batch = new long[BATCH_WORDS];
@@ -57,7 +62,8 @@ final class StateGraphRecorder implements SearchObserver {
     this.labeler = labeler;
     this.variables = model.variables();
     this.hasView = hasKeysWithPredicates(model);
-    this.mergesStates = model.view() != null || !model.permutations().isEmpty();
+    this.keepsDuplicates =
+        model.view() != null || !model.permutations().isEmpty() || labeler.hasObservedPredicates();
     this.edgeWords = 1 + graph.labelWords();
   }
 
@@ -71,7 +77,14 @@ final class StateGraphRecorder implements SearchObserver {
 
   @Override
   public void initial(Value[] values, int offset, long fingerprint) {
-    graph.addInitial(hasView ? fingerprint ^ labeler.visibleHash(values, offset) : fingerprint);
+    long key = hasView ? fingerprint ^ labeler.visibleHash(values, offset) : fingerprint;
+    if (labeler.hasObservedPredicates()) {
+      long[] observed = new long[graph.labelWords()];
+      labeler.observe(values, offset, observed, 0);
+      graph.addInitial(key, observed);
+    } else {
+      graph.addInitial(key);
+    }
   }
 
   @Override
@@ -82,8 +95,7 @@ final class StateGraphRecorder implements SearchObserver {
     addEdge(values, offset, fingerprint);
     int last = -1;
     for (int i = 0; i < successors.size(); i++) {
-      // With a view or a symmetry, two steps to the same fingerprint can have different labels.
-      if (mergesStates || !isDuplicate(start, successors.fingerprint(i))) {
+      if (keepsDuplicates || !isDuplicate(start, successors.fingerprint(i))) {
         addEdge(successors.values(), successors.offset(i), successors.fingerprint(i));
         last = i;
       }
@@ -97,11 +109,30 @@ final class StateGraphRecorder implements SearchObserver {
             labeler.visibleHash(successors.values(), successors.offset(i));
       }
     }
+    if (labeler.hasObservedPredicates()) {
+      observeTargets(values, offset, successors, start);
+    }
     completeLength = length;
     if (++expanded == nextSampled) {
       List<Value> state = copy(values, offset);
       sampleLastEdge(state, last < 0 ? state : copy(successors.values(), successors.offset(last)));
     }
+  }
+
+  /** Completes the labels of the edges that begin at {@code batch[start]}. */
+  private void observeTargets(Value[] values, int offset, Successors successors, int start) {
+    SearchPosition position = Objects.requireNonNull(SearchPosition.current());
+    int loop = SearchPosition.NO_SUCCESSOR;
+    for (int i = 0; i < successors.size(); i++) {
+      position.setSuccessor(i);
+      labeler.observe(
+          successors.values(), successors.offset(i), batch, start + (i + 1) * edgeWords + 1);
+      loop = batch[start + (i + 1) * edgeWords] == batch[start] ? i : loop;
+    }
+    // In TLC, a step that leads back to the state takes the place of the stuttering step.
+    position.setSuccessor(loop);
+    labeler.observe(values, offset, batch, start + 1);
+    position.setSuccessor(SearchPosition.NO_SUCCESSOR);
   }
 
   private void reserve(int words) {

@@ -6,9 +6,11 @@ import dev.lockstep.evaluator.internal.liveness.Propositions.StatePredicate;
 import dev.lockstep.evaluator.internal.liveness.Propositions.StepPredicate;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -25,6 +27,7 @@ final class StepLabeler {
   private final Evaluator evaluator;
   private final BitSet visible;
   private final CompiledStatePredicate[] statePredicates;
+  private final CompiledStatePredicate[] observedPredicates;
   private final CompiledStepPredicate[] stepPredicates;
   private final long[] stateLabel;
 
@@ -33,30 +36,57 @@ final class StepLabeler {
 
   private int possibleCount;
 
-  StepLabeler(Propositions propositions, Evaluator evaluator) {
+  /**
+   * Creates a labeller.
+   *
+   * @param isReplay whether to leave out the impure propositions, which only the search evaluates
+   */
+  StepLabeler(Propositions propositions, Evaluator evaluator, boolean isReplay) {
     this.evaluator = evaluator;
     this.visible = propositions.visible;
-    this.statePredicates = new CompiledStatePredicate[propositions.statePredicates.size()];
-    for (int i = 0; i < statePredicates.length; i++) {
-      StatePredicate predicate = propositions.statePredicates.get(i);
-      statePredicates[i] =
-          new CompiledStatePredicate(predicate.number(), evaluator.formula(predicate.term()));
-    }
-    this.stepPredicates = new CompiledStepPredicate[propositions.stepPredicates.size()];
-    Map<Term, CompiledFormula> subscripts = new HashMap<>();
-    for (int i = 0; i < stepPredicates.length; i++) {
-      StepPredicate step = propositions.stepPredicates.get(i);
-      CompiledFormula unchanged = subscripts.get(step.unchanged());
-      if (unchanged == null) {
-        unchanged = evaluator.formula(step.unchanged());
-        subscripts.put(step.unchanged(), unchanged);
+    List<CompiledStatePredicate> ofSource = new ArrayList<>();
+    List<CompiledStatePredicate> ofTarget = new ArrayList<>();
+    for (StatePredicate predicate : propositions.statePredicates) {
+      if (!isReplay || !propositions.isImpure(predicate.number())) {
+        (propositions.observed.get(predicate.number()) ? ofTarget : ofSource)
+            .add(
+                new CompiledStatePredicate(
+                    predicate.number(), evaluator.formula(predicate.term())));
       }
-      stepPredicates[i] =
-          new CompiledStepPredicate(
-              step.number(), step.condition(), unchanged, evaluator.formula(step.action()));
     }
+    this.statePredicates = ofSource.toArray(new CompiledStatePredicate[0]);
+    this.observedPredicates = ofTarget.toArray(new CompiledStatePredicate[0]);
+    List<CompiledStepPredicate> ofStep = new ArrayList<>();
+    Map<Term, CompiledFormula> subscripts = new HashMap<>();
+    for (StepPredicate step : propositions.stepPredicates) {
+      if (!isReplay || !propositions.isImpure(step.number())) {
+        CompiledFormula unchanged =
+            subscripts.computeIfAbsent(step.unchanged(), evaluator::formula);
+        ofStep.add(
+            new CompiledStepPredicate(
+                step.number(), step.condition(), unchanged, evaluator.formula(step.action())));
+      }
+    }
+    this.stepPredicates = ofStep.toArray(new CompiledStepPredicate[0]);
     this.possible = new CompiledStepPredicate[stepPredicates.length];
     this.stateLabel = new long[propositions.words()];
+  }
+
+  boolean hasObservedPredicates() {
+    return observedPredicates.length > 0;
+  }
+
+  /**
+   * Adds the observed predicates that hold in a state to the label that begins at {@code
+   * words[start]}. This overwrites the state that {@link #setState} has set.
+   */
+  void observe(Value[] values, int offset, long[] words, int start) {
+    evaluator.setState(values, offset);
+    for (CompiledStatePredicate predicate : observedPredicates) {
+      if (predicate.formula.holds()) {
+        words[start + predicate.number / Long.SIZE] |= 1L << predicate.number;
+      }
+    }
   }
 
   /** Sets the source state of the steps that are labelled next. */

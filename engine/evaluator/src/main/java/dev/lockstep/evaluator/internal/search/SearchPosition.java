@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class SearchPosition {
 
   /** The value of {@link #successor} while no successor is being checked. */
-  static final int NO_SUCCESSOR = -1;
+  public static final int NO_SUCCESSOR = -1;
 
   private static final ThreadLocal<@Nullable SearchPosition> CURRENT = new ThreadLocal<>();
 
@@ -41,6 +41,11 @@ public abstract class SearchPosition {
 
   /** Returns the states from an initial state up to the state that unprimed variables refer to. */
   public abstract List<Value[]> trace();
+
+  /** Declares the successor that unprimed variables refer to, or {@link #NO_SUCCESSOR}. */
+  public final void setSuccessor(int index) {
+    successor = index;
+  }
 
   /** Declares whether the operator that is about to be called stands under a prime. */
   public final void setPrimed(boolean primed) {

@@ -92,7 +92,8 @@ final class RecursiveFormula {
     return Objects.requireNonNull(call.expanded(tool)).normalForm(tool);
   }
 
-  private static @Nullable LiveExprNode predicate(
+  /** Returns the leaf of TLC's tree for a formula with the given level. */
+  static @Nullable LiveExprNode predicate(
       ITool tool, ExprNode formula, Context context, int level) {
     return (LiveExprNode)
         TlcInternals.call(

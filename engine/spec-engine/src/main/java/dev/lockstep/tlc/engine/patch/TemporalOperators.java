@@ -12,13 +12,15 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.ITool;
 import tlc2.tool.Specs;
+import tlc2.tool.impl.Tool;
 import tlc2.tool.liveness.LiveExprNode;
 import tlc2.util.Context;
 import tlc2.value.impl.LazyValue;
 
 /**
  * Allows labels in temporal formulas, and operators whose arguments are not constant, as in {@code
- * Fair(Send)}. TLC rejects both (tlaplus#647, tlaplus#1161).
+ * Fair(Send)}. TLC rejects both (tlaplus#647, tlaplus#1161). This patch also keeps TLC from
+ * treating a predicate such as {@code TLCGet("queue") = 0} as a constant.
  */
 @Only17
 final class TemporalOperators {
@@ -36,11 +38,25 @@ final class TemporalOperators {
     }
     return switch (tool.lookup(use.getOperator(), context, false)) {
       case LazyValue argument -> translated(tool, (ExprNode) argument.expr, argument.con);
-      case OpDefNode called when isUnfolded(called) && !areConstant(use.getArgs(), context) ->
+      case OpDefNode called when isUnfolded(called) && !areConstant(tool, use.getArgs(), context) ->
           translated(
               tool, called.getBody(), tool.getOpContext(called, use.getArgs(), context, false));
       default -> null;
     };
+  }
+
+  @Before("tlc2.tool.liveness.Liveness.astToLive(ITool, ExprNode, Context, int)")
+  static @Nullable LiveExprNode predicate(
+      ITool tool, ExprNode formula, Context context, int level) {
+    return level == LevelConstants.ConstantLevel && readsChecker(tool, formula, context)
+        ? RecursiveFormula.predicate(tool, formula, context, LevelConstants.VariableLevel)
+        : null;
+  }
+
+  /** Returns whether an expression that the parser takes for a constant uses {@code TLCGet}. */
+  private static boolean readsChecker(ITool any, ExprOrOpArgNode expression, Context context) {
+    return any instanceof Tool tool
+        && tool.getLevelBound(expression, context, tool.getId()) == LevelConstants.VariableLevel;
   }
 
   private static boolean isUnfolded(OpDefNode operator) {
@@ -50,12 +66,13 @@ final class TemporalOperators {
   /**
    * Returns whether all arguments are constant, in which case TLC handles the application itself.
    */
-  private static boolean areConstant(ExprOrOpArgNode[] arguments, Context context) {
+  private static boolean areConstant(ITool tool, ExprOrOpArgNode[] arguments, Context context) {
     return Arrays.stream(arguments)
         .allMatch(
             argument ->
                 argument instanceof ExprNode
-                    && level(argument, context) == LevelConstants.ConstantLevel);
+                    && level(argument, context) == LevelConstants.ConstantLevel
+                    && !readsChecker(tool, argument, context));
   }
 
   private static int level(LevelNode formula, Context context) {

@@ -82,4 +82,10 @@ public interface CheckListener {
 
   /** Called when that search has ended, whether or not it has found a violation. */
   default void temporalCheckEnded() {}
+
+  /**
+   * Called before the check ends with a violated temporal property that a finite run violates. TLC
+   * 1.8 treats that as a violation of safety.
+   */
+  default void temporalSafetyViolated() {}
 }

@@ -66,6 +66,22 @@ public final class LiveExpressions {
     }
   }
 
+  /**
+   * Returns whether a finite prefix shows the value of a formula on every run on which the formula
+   * has the given value.
+   */
+  static boolean isDecidedByPrefix(LiveExprNode formula, boolean value) {
+    Kind kind = kind(formula);
+    return switch (kind) {
+      case CONSTANT, STATE, ENABLED, ACTION -> true;
+      case NOT -> isDecidedByPrefix(body(formula), !value);
+      case ALWAYS -> !value && isDecidedByPrefix(body(formula), false);
+      case EVENTUALLY -> value && isDecidedByPrefix(body(formula), true);
+      case AND, OR ->
+          operands(formula, kind).stream().allMatch(part -> isDecidedByPrefix(part, value));
+    };
+  }
+
   /** Returns the operand of {@code ~}, {@code []} or {@code <>}. */
   public static LiveExprNode body(LiveExprNode formula) {
     return (LiveExprNode) call(TlcInternals.method(formula.getClass(), "getBody"), formula);

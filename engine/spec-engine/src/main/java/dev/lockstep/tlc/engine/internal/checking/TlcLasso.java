@@ -6,7 +6,7 @@ import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import tla2sany.semantic.LevelConstants;
+import java.util.Optional;
 import tlc2.tool.Action;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
@@ -20,10 +20,21 @@ import tlc2.tool.liveness.LiveExprNode;
  */
 public final class TlcLasso {
 
+  /** A source for the values of predicates that cannot be evaluated again after the search. */
+  public interface RecordedValues {
+
+    /** The source that leaves all predicates to TLC. */
+    RecordedValues NONE = (predicate, at) -> Optional.empty();
+
+    /** Returns the value of a predicate at an index of the run, or empty if TLC can evaluate it. */
+    Optional<Boolean> valueOf(LiveExprNode predicate, int at);
+  }
+
   private final ITool tool;
   private final List<TLCState> states;
   private final int loopsBackTo;
   private final TLCState afterLast;
+  private final RecordedValues recorded;
 
   /**
    * Caches two bit sets for each formula: the states at which it has been evaluated, and the states
@@ -40,6 +51,17 @@ public final class TlcLasso {
    * differ from the first state of the loop in the parts that the view omits.
    */
   public TlcLasso(ITool tool, List<TLCState> states, int loopsBackTo, TLCState afterLast) {
+    this(tool, states, loopsBackTo, afterLast, RecordedValues.NONE);
+  }
+
+  /** Creates a run on which some predicates have the values that the search has recorded. */
+  public TlcLasso(
+      ITool tool,
+      List<TLCState> states,
+      int loopsBackTo,
+      TLCState afterLast,
+      RecordedValues recorded) {
+    this.recorded = recorded;
     this.tool = tool;
     this.states = states;
     this.loopsBackTo = loopsBackTo;
@@ -84,10 +106,7 @@ public final class TlcLasso {
   }
 
   private boolean evaluate(LiveExprNode formula, int at) {
-    Kind kind =
-        formula.getLevel() < LevelConstants.TemporalLevel
-            ? Kind.ACTION
-            : LiveExpressions.kind(formula);
+    Kind kind = LiveExpressions.kind(formula);
     return switch (kind) {
       case ALWAYS -> !isEver(false, LiveExpressions.body(formula), at);
       case EVENTUALLY -> isEver(true, LiveExpressions.body(formula), at);
@@ -95,8 +114,14 @@ public final class TlcLasso {
       case AND -> !isAny(false, LiveExpressions.operands(formula, kind), at);
       case OR -> isAny(true, LiveExpressions.operands(formula, kind), at);
       case CONSTANT, STATE, ENABLED, ACTION ->
-          formula.eval(
-              tool, states.get(at), at + 1 < states.size() ? states.get(at + 1) : afterLast);
+          recorded
+              .valueOf(formula, at)
+              .orElseGet(
+                  () ->
+                      formula.eval(
+                          tool,
+                          states.get(at),
+                          at + 1 < states.size() ? states.get(at + 1) : afterLast));
     };
   }
 

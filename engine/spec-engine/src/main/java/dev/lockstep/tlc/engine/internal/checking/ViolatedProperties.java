@@ -6,6 +6,7 @@ import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.scoping.TlcContexts;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
+import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -225,6 +226,19 @@ public final class ViolatedProperties {
         .mapToObj(i -> temporal(i).property())
         .distinct()
         .toList();
+  }
+
+  /**
+   * Returns whether a finite run is enough to show each violation of a temporal property. That is
+   * so for a property such as {@code [](P => []Q)}, unless the run also has to be fair.
+   */
+  public boolean hasFiniteCounterexamples(String property) {
+    Action[] temporals = tool.getImpliedTemporals();
+    return tool.getTemporals().length == 0
+        && IntStream.range(0, temporals.length)
+            .filter(i -> property.isEmpty() || temporal(i).property().equals(property))
+            .mapToObj(i -> new ContextualFormula(temporals[i].pred, temporals[i].con))
+            .allMatch(part -> LiveExpressions.isDecidedByPrefix(part.normalForm(tool), false));
   }
 
   private Violation temporal(int violatedIndex) {

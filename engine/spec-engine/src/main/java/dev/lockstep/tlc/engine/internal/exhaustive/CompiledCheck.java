@@ -153,13 +153,25 @@ final class CompiledCheck implements ModelChecker.Run {
       TlcReplay replay = new TlcReplay(spec, translator.values(), model.terms().journal());
       searchRun.confirmWith(found -> confirmed(found, replay));
       SearchOutcome outcome = run(search, new StallWatchdog(search, replay));
-      if (outcome instanceof SearchOutcome.Cancelled || outcome instanceof SearchOutcome.Stopped) {
-        return incomplete(temporal, replay);
+      boolean isCancelled = outcome instanceof SearchOutcome.Cancelled;
+      if (isCancelled) {
+        // The caller interrupts this thread again if it cannot wait for the temporal check.
+        clearInterrupt();
+      } else {
+        if (search.hasInitialWarning()) {
+          replay.repeatInitialWarnings(search.progress().initialGenerated());
+        }
+        replay.repeatWarnings(search.warnedStates());
       }
-      if (search.hasInitialWarning()) {
-        replay.repeatInitialWarnings(search.progress().initialGenerated());
+      Optional<TemporalCheck.Counterexample> lasso =
+          temporal == null ? Optional.empty() : temporal.check(outcome);
+      if (lasso.isPresent()) {
+        return violated(lasso.get(), replay);
       }
-      replay.repeatWarnings(search.warnedStates());
+      if (isCancelled || outcome instanceof SearchOutcome.Stopped) {
+        stoppedWhenAsked = true;
+        throw EvaluationException.error("the search was ended early");
+      }
       if (outcome instanceof SearchOutcome.Violated violated) {
         return violated(violated, replay);
       }
@@ -168,13 +180,6 @@ final class CompiledCheck implements ModelChecker.Run {
       }
       if (outcome instanceof SearchOutcome.Exited) {
         searchRun.warnOfExit();
-      }
-      if (temporal != null) {
-        Optional<TemporalCheck.Counterexample> lasso =
-            temporal.check(outcome instanceof SearchOutcome.Complete);
-        if (lasso.isPresent()) {
-          return violated(lasso.get(), replay);
-        }
       }
       if (searchRun.firstPassed().isPresent()) {
         return StepChecker.noViolation(counts);
@@ -227,20 +232,6 @@ final class CompiledCheck implements ModelChecker.Run {
               : "the disk failed: " + exhausted.detail());
     }
     return outcome;
-  }
-
-  /** Returns the violation of a temporal property in a search that has ended early, or throws. */
-  private Result incomplete(@Nullable TemporalCheck temporal, TlcReplay replay) {
-    if (temporal != null) {
-      // The caller interrupts this thread again if it cannot wait for the result.
-      clearInterrupt();
-      Optional<TemporalCheck.Counterexample> lasso = temporal.checkIncomplete();
-      if (lasso.isPresent()) {
-        return violated(lasso.get(), replay);
-      }
-    }
-    stoppedWhenAsked = true;
-    throw EvaluationException.error("the search was ended early");
   }
 
   /** Clears the interrupt of {@link #cancel}, which the lock allows to finish first. */

@@ -20,6 +20,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.ActionCallFinder;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.StateAlias;
 import dev.lockstep.tlc.engine.internal.reduction.LoopUnderView;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +79,9 @@ final class CounterexampleReporter {
           LoopUnderView.reasonForDoubt(spec, violation.property(), states(run), loop.getAsInt());
       if (doubt.isPresent()) {
         return StepChecker.noViolation(counts).inconclusive(doubt.get());
+      }
+      if (new ViolatedProperties(spec.tool()).hasFiniteCounterexamples(violation.property())) {
+        CheckSettings.current().listener().temporalSafetyViolated();
       }
     }
     List<TraceStep> plain = plainTrace(run);

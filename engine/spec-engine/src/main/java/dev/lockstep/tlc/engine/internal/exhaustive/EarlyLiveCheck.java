@@ -22,7 +22,7 @@ final class EarlyLiveCheck implements InvocationHandler {
 
   private final ILiveCheck check;
   private final CancellableChecker checker;
-  private final EarlyCheckSchedule schedule = new EarlyCheckSchedule();
+  private final EarlyCheckSchedule schedule = new EarlyCheckSchedule(/* isRequired= */ false);
   private final CheckListener listener = CheckSettings.current().listener();
 
   /** Workers share this lock while they extend the graph. A search for a loop holds it alone. */

@@ -19,8 +19,17 @@ public final class EarlyCheckSchedule {
 
   private static final int GROWTH = 4;
 
-  private final boolean isEnabled = !CheckSettings.current().has(Flag.LIVENESS_AT_END);
+  private final boolean isEnabled;
   private long nextCheck = FIRST_CHECK;
+
+  /**
+   * Creates the schedule for one search.
+   *
+   * @param isRequired whether to check early even if the settings ask for a final check only
+   */
+  public EarlyCheckSchedule(boolean isRequired) {
+    this.isEnabled = isRequired || !CheckSettings.current().has(Flag.LIVENESS_AT_END);
+  }
 
   /** Returns whether the settings allow a check before the search is complete. */
   public boolean isEnabled() {

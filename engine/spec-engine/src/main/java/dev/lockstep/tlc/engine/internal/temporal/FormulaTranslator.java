@@ -6,6 +6,7 @@ import static dev.lockstep.tlc.engine.internal.checking.LiveExpressions.operands
 
 import dev.lockstep.evaluator.internal.liveness.LtlFormula;
 import dev.lockstep.evaluator.internal.liveness.Propositions;
+import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
@@ -13,7 +14,9 @@ import dev.lockstep.tlc.engine.internal.checking.LiveExpressions.Kind;
 import dev.lockstep.tlc.engine.internal.compiler.NameScope;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
 import tlc2.tool.ITool;
@@ -33,10 +36,25 @@ final class FormulaTranslator {
    */
   record Origin(LiveExprNode predicate, int condition) {}
 
+  /**
+   * The place of a subformula, which decides when TLC evaluates its state predicates. In a
+   * recurrence, TLC evaluates them for the source of a step, and elsewhere for its target.
+   */
+  private enum Place {
+    /** Outside all temporal operators. */
+    TOP,
+    /** Inside an outermost {@code []<>P} or {@code <>[]P} in which {@code P} is not temporal. */
+    RECURRENCE,
+    /** Inside any other temporal formula. */
+    TABLEAU
+  }
+
   private final ITool tool;
   private final TermCompiler translator;
   private final Propositions propositions = new Propositions();
   private final List<Origin> origins = new ArrayList<>();
+  private final IdentityHashMap<LiveExprNode, Integer> numbers = new IdentityHashMap<>();
+  private Place place = Place.TOP;
 
   FormulaTranslator(ITool tool, TermCompiler translator) {
     this.tool = tool;
@@ -52,6 +70,20 @@ final class FormulaTranslator {
     return origins;
   }
 
+  /**
+   * Returns the number of the proposition for a leaf, if it is impure. A state predicate may come
+   * from another tree than the one that was translated.
+   */
+  OptionalInt impureProposition(LiveExprNode leaf) {
+    Integer number = numbers.get(leaf);
+    if (number == null && kind(leaf) == Kind.STATE && translator.terms().purity() != Purity.PURE) {
+      number = propositions.findStatePredicate(stateTerm(leaf));
+    }
+    return number != null && propositions.isImpure(number)
+        ? OptionalInt.of(number)
+        : OptionalInt.empty();
+  }
+
   LtlFormula translate(LiveExprNode formula) {
     return switch (kind(formula)) {
       case CONSTANT ->
@@ -62,9 +94,20 @@ final class FormulaTranslator {
       case NOT -> translate(body(formula)).not();
       case AND -> LtlFormula.and(translate(operands(formula, Kind.AND)));
       case OR -> disjunction(operands(formula, Kind.OR));
-      case ALWAYS -> translate(body(formula)).always();
-      case EVENTUALLY -> translate(body(formula)).eventually();
+      case ALWAYS -> operand(formula).always();
+      case EVENTUALLY -> operand(formula).eventually();
     };
+  }
+
+  /** Translates the operand of {@code []} or {@code <>}. */
+  private LtlFormula operand(LiveExprNode formula) {
+    Place outer = place;
+    if (outer == Place.TOP) {
+      place = TlcLivenessFormula.needsNoTableau(formula) ? Place.RECURRENCE : Place.TABLEAU;
+    }
+    LtlFormula operand = translate(body(formula));
+    place = outer;
+    return operand;
   }
 
   private List<LtlFormula> translate(List<LiveExprNode> formulas) {
@@ -94,8 +137,16 @@ final class FormulaTranslator {
   }
 
   private int state(LiveExprNode leaf) {
-    Term predicate = translator.expression(expression(leaf, "body"), scope(leaf));
-    return recordOrigin(propositions.addStatePredicate(predicate), leaf, Propositions.NONE);
+    Term predicate = stateTerm(leaf);
+    int number =
+        predicate.isImpure() && place != Place.RECURRENCE
+            ? propositions.addObservedPredicate(predicate)
+            : propositions.addStatePredicate(predicate);
+    return recordOrigin(number, leaf, Propositions.NONE);
+  }
+
+  private Term stateTerm(LiveExprNode leaf) {
+    return translator.expression(expression(leaf, "body"), scope(leaf));
   }
 
   private int enabled(LiveExprNode leaf) {
@@ -120,6 +171,7 @@ final class FormulaTranslator {
   }
 
   private int recordOrigin(int proposition, LiveExprNode leaf, int condition) {
+    numbers.put(leaf, proposition);
     if (proposition == origins.size()) {
       origins.add(new Origin(leaf, condition));
     }

@@ -11,7 +11,9 @@ import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.TlcLasso;
+import dev.lockstep.tlc.engine.internal.checking.TlcLasso.RecordedValues;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
+import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.compiler.ValueConverter;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.temporal.FormulaTranslator.Origin;
@@ -25,7 +27,8 @@ import tlc2.tool.liveness.LiveExprNode;
 
 /**
  * Uses TLC's evaluator to confirm the results of Lockstep's engine for a temporal formula. What
- * cannot be evaluated again at a {@link ReplayPosition} is not confirmed.
+ * cannot be evaluated again at a {@link ReplayPosition} is not confirmed. In a counterexample, an
+ * impure predicate keeps the value that the search has recorded.
  */
 final class LivenessCrossCheck {
 
@@ -34,20 +37,19 @@ final class LivenessCrossCheck {
   private final ValueConverter values;
   private final ReadJournal journal;
   private final LiveExprNode formula;
-  private final List<Origin> origins;
+  private final FormulaTranslator translation;
 
   LivenessCrossCheck(
       LoadedSpec spec,
-      ValueConverter values,
-      ReadJournal journal,
+      TermCompiler translator,
       LiveExprNode formula,
-      List<Origin> origins) {
+      FormulaTranslator translation) {
     this.spec = spec;
     this.tool = spec.tool();
-    this.values = values;
-    this.journal = journal;
+    this.values = translator.values();
+    this.journal = translator.terms().journal();
     this.formula = formula;
-    this.origins = origins;
+    this.translation = translation;
   }
 
   /**
@@ -57,7 +59,11 @@ final class LivenessCrossCheck {
     Value[] source = step.state().toArray(new Value[0]);
     TLCState state = values.toTlc(source);
     TLCState next = values.toTlc(step.next().toArray(new Value[0]));
+    List<Origin> origins = translation.origins();
     for (int i = 0; i < origins.size(); i++) {
+      if (translation.propositions().isObserved(i)) {
+        continue;
+      }
       EvaluationException.throwIfInterrupted();
       Origin origin = origins.get(i);
       boolean holds =
@@ -83,7 +89,14 @@ final class LivenessCrossCheck {
         || !isStep(run.states().get(states.size() - 2), run.states().getLast())) {
       throw disagreement("for TLC, the loop of a counterexample does not close");
     }
-    TlcLasso lasso = lasso(run, states);
+    TlcLasso lasso =
+        lasso(
+            run,
+            states,
+            (predicate, at) ->
+                translation.impureProposition(predicate).stream()
+                    .mapToObj(number -> run.labels().get(at).get(number))
+                    .findFirst());
     if (!onRun(() -> lasso.holds(formula)).orElse(true)) {
       throw disagreement("for TLC, a counterexample is not fair, or breaks no temporal property");
     }
@@ -91,9 +104,12 @@ final class LivenessCrossCheck {
     return onRun(() -> properties.ofRun(lasso)).orElseGet(properties::anyTemporal);
   }
 
-  /** Returns whether a run is fair and violates a property. */
+  /**
+   * Returns whether a run is fair and violates a property. It ignores the recorded labels, which
+   * under a symmetry may belong to a permutation of the run.
+   */
   boolean isCounterexample(Run run) {
-    return onRun(() -> lasso(run, states(run)).holds(formula)).orElse(false);
+    return onRun(() -> lasso(run, states(run), RecordedValues.NONE).holds(formula)).orElse(false);
   }
 
   private <T> Optional<T> attempt(Value[] state, Phase phase, Supplier<T> work) {
@@ -109,9 +125,9 @@ final class LivenessCrossCheck {
     return run.states().stream().map(values::toTlc).toList();
   }
 
-  private TlcLasso lasso(Run run, List<TLCState> states) {
+  private TlcLasso lasso(Run run, List<TLCState> states, RecordedValues recorded) {
     return new TlcLasso(
-        tool, states.subList(0, states.size() - 1), run.loopsBackTo(), states.getLast());
+        tool, states.subList(0, states.size() - 1), run.loopsBackTo(), states.getLast(), recorded);
   }
 
   private boolean isStep(Value[] source, Value[] to) {

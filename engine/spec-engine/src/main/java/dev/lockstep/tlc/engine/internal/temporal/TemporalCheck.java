@@ -7,6 +7,7 @@ import dev.lockstep.evaluator.internal.liveness.LivenessCheck.Run;
 import dev.lockstep.evaluator.internal.liveness.LtlFormula;
 import dev.lockstep.evaluator.internal.search.SearchModel;
 import dev.lockstep.evaluator.internal.search.SearchObserver;
+import dev.lockstep.evaluator.internal.search.SearchOutcome;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ModelChecker.Violation;
@@ -56,7 +57,8 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
   private final LivenessCrossCheck confirmation;
   private final boolean hasSymmetry;
   private final int workers;
-  private final EarlyCheckSchedule schedule = new EarlyCheckSchedule();
+  private final boolean precedesSafety;
+  private final EarlyCheckSchedule schedule;
   private final CheckListener listener = CheckSettings.current().listener();
   private Optional<Finding> finding = Optional.empty();
   private volatile boolean isRunning;
@@ -66,11 +68,14 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
       LivenessCheck liveness,
       LivenessCrossCheck confirmation,
       boolean hasSymmetry,
+      boolean precedesSafety,
       int workers) {
     this.formula = formula;
     this.liveness = liveness;
     this.confirmation = confirmation;
     this.hasSymmetry = hasSymmetry;
+    this.precedesSafety = precedesSafety;
+    this.schedule = new EarlyCheckSchedule(/* isRequired= */ precedesSafety);
     this.workers = workers;
   }
 
@@ -102,9 +107,9 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
     return new TemporalCheck(
         formula,
         new LivenessCheck(model, formulas.propositions(), directory, memoryBytes),
-        new LivenessCrossCheck(
-            spec, translator.values(), model.terms().journal(), tree, formulas.origins()),
+        new LivenessCrossCheck(spec, translator, tree, formulas),
         !model.permutations().isEmpty(),
+        formulas.propositions().hasObservedPredicates() && formula.hasFiniteWitnesses(),
         workers);
   }
 
@@ -127,27 +132,30 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
   }
 
   /**
-   * Returns a counterexample among the states of a search that has ended before it was complete.
-   * This method throws the same exceptions as {@link #check}.
-   */
-  public Optional<Counterexample> checkIncomplete() {
-    if (finding.isEmpty() && schedule.isEnabled()) {
-      search(/* isComplete= */ false);
-    }
-    return finding.map(this::confirm);
-  }
-
-  /**
-   * Searches for a counterexample after the search of the states has come to its end.
+   * Returns a counterexample among the states that a search with the given outcome has expanded.
    *
-   * @param isComplete false if the spec has ended the search before all states were explored
+   * <p>After a violation of safety or an error, there is usually no check. The exception is a
+   * property that reads the search's statistics and that a finite run can violate, as in a trace
+   * spec. TLC 1.8 stops as soon as such a property is violated, and so never meets the later
+   * finding.
+   *
    * @throws EvaluationException if the model has to be checked by TLC, or the thread is interrupted
    * @throws EngineErrors.Disagreement if TLC's evaluator contradicts the result
    * @throws SpuriousLoopException if the model has to be checked without its symmetry
    */
-  public Optional<Counterexample> check(boolean isComplete) {
-    search(isComplete);
-    if (finding.isEmpty()) {
+  public Optional<Counterexample> check(SearchOutcome outcome) {
+    boolean isComplete = outcome instanceof SearchOutcome.Complete;
+    boolean isDue =
+        switch (outcome) {
+          case SearchOutcome.Violated ignored -> precedesSafety;
+          case SearchOutcome.Failed failed -> precedesSafety && !failed.cause().isUnsupported();
+          case SearchOutcome.Cancelled ignored -> schedule.isEnabled();
+          default -> true;
+        };
+    if (finding.isEmpty() && isDue) {
+      search(isComplete);
+    }
+    if (finding.isEmpty() && isComplete) {
       withTlc(
           () -> {
             liveness.sample().forEach(confirmation::confirm);
@@ -179,10 +187,10 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
     if (hasSymmetry && !withTlc(() -> confirmation.isCounterexample(run))) {
       throw new SpuriousLoopException();
     }
+    Violation violation = withTlc(() -> confirmation.confirmViolation(run));
+    Run shown = run.withoutStuttering();
     return new Counterexample(
-        withTlc(() -> confirmation.confirmViolation(run)),
-        run.states().subList(0, run.states().size() - 1),
-        run.loopsBackTo());
+        violation, shown.states().subList(0, shown.states().size() - 1), shown.loopsBackTo());
   }
 
   private static <T> T withTlc(Supplier<T> evaluation) {

@@ -61,7 +61,7 @@ final class TlcLivenessFormula {
       cases *= disjuncts.size();
       for (LiveExprNode disjunct : disjuncts) {
         for (LiveExprNode part : operands(disjunct.flattenSingleJunctions(), Kind.AND)) {
-          if (part.containAction() && !mayHaveActions(part)) {
+          if (part.containAction() && !needsNoTableau(part)) {
             return false;
           }
         }
@@ -74,7 +74,7 @@ final class TlcLivenessFormula {
    * Returns whether a formula is of the form {@code []<>A} or {@code <>[]A}, the only forms in
    * which TLC accepts actions.
    */
-  private static boolean mayHaveActions(LiveExprNode part) {
+  static boolean needsNoTableau(LiveExprNode part) {
     LiveExprNode body = kind(part) == Kind.ALWAYS ? part.getAEBody() : part.getEABody();
     return body != null && body.getLevel() < LevelConstants.TemporalLevel;
   }
