@@ -234,7 +234,9 @@ class ArchitectureTest {
     "compiled,    loading interpreted checking compiler",
     "behaviours,  syntax scoping loading interpreted checking",
     "reduction,   syntax loading interpreted checking compiler symmetry behaviours",
-    "exhaustive,  operators loading interpreted checking compiler temporal behaviours reduction",
+    "recording,   interpreted checking compiler",
+    "exhaustive,  operators loading interpreted checking compiler temporal behaviours reduction"
+        + " recording",
     "simulation,  loading interpreted checking compiled behaviours",
     "distributed, loading interpreted checking behaviours reduction"
   })

@@ -578,9 +578,6 @@ public final class ModelChecker {
     if (search instanceof Search.Exhaustive plan && plan.checkpoints().isPresent()) {
       return Optional.of("only TLC makes checkpoints");
     }
-    if (search instanceof Search.Exhaustive plan && plan.coverage()) {
-      return Optional.of("only TLC counts the steps of each action");
-    }
     return Optional.empty();
   }
 

@@ -62,6 +62,7 @@ final class Patches {
           "PostconditionModules",
           "ProductLevel",
           "ProductSets",
+          "RecordedSteps",
           "RecursiveFormula",
           "ReplacedConstant",
           "SharedExcept",

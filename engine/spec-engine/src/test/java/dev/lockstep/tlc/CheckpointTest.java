@@ -10,6 +10,8 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SearchResult.ActionCount;
 import dev.lockstep.tlc.SearchResult.Kept;
 import dev.lockstep.tlc.internal.SourceDigest;
+import dev.lockstep.tlc.internal.settings.CheckListener;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -94,6 +96,12 @@ class CheckpointTest {
     createCheckpoint(source);
 
     assertRejected(source, false, "has a checkpoint already");
+    SearchSettings.with(CheckListener.NONE, CheckSettings.Flag.NO_DEADLOCK)
+        .during(
+            () -> {
+              assertRejected(source, true, "differs: the option --no-deadlock.");
+              return true;
+            });
     assertRejected(SearchFixture.grid(directory, 1, config), true, "differs: the configuration.");
     Files.writeString(directory.resolve("Grid.tla"), "more", StandardOpenOption.APPEND);
     assertRejected(source, true, "differs: Grid.tla.");

@@ -106,14 +106,14 @@ final class EngineChoiceTest extends SmallModelTestBase {
   }
 
   @Test
-  void coverage_is_counted_by_tlc() throws Exception {
+  void coverage_needs_no_fallback() throws Exception {
     SpecSource source = source(COUNTER, "INIT Init NEXT Up");
     Search counting = new Search.Exhaustive(true, Optional.empty());
 
-    assertThat(TestSpecs.search(source, counting, Engine.AUTO).fallback())
-        .contains("only TLC counts the steps of each action");
-    assertThatThrownBy(() -> TestSpecs.search(source, counting, Engine.LOCKSTEP))
-        .hasMessageContaining("only TLC counts");
+    EngineResult found = TestSpecs.search(source, counting, Engine.AUTO);
+
+    assertThat(found.engine()).isEqualTo(Engine.LOCKSTEP);
+    assertThat(found.search().actions()).hasSize(1);
   }
 
   @Test

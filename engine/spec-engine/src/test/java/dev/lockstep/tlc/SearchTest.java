@@ -110,12 +110,12 @@ class SearchTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Counts", "Draws"})
-  void coverage_is_rejected_for_actions_with_side_effects_or_randomness(String next)
+  void tlc_rejects_coverage_for_actions_with_side_effects_or_randomness(String next)
       throws Exception {
     SpecSource source = grid("INIT Init NEXT " + next);
 
     assertThatExceptionOfType(SpecException.class)
-        .isThrownBy(() -> ModelChecker.search(source, Options.deterministic(), WITH_COVERAGE))
+        .isThrownBy(() -> TestSpecs.search(source, WITH_COVERAGE, Engine.TLC))
         .withMessageMatching("the spec uses (TLCSet|RandomElement), .*")
         .satisfies(error -> assertThat(error.line()).isPositive());
   }

@@ -8,7 +8,9 @@ import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.internal.settings.CheckListener;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckSettings.GraphDump;
 import dev.lockstep.value.TlaValue;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -16,6 +18,9 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -1133,6 +1138,20 @@ class TlcFaultsTest extends SmallModelTestBase {
     try (Spec spec = Spec.load(source(model, STEPS))) {
       assertThat(spec.initialStates()).hasSize(1);
     }
+  }
+
+  @Test
+  @Patch("RecordedSteps")
+  @Tag("ci")
+  void a_dump_shows_a_step_that_violates_a_constraint() throws Exception {
+    String model = "VARIABLE x\nInit == x = 0\nNext == x' = x + 1\nSmall == x < 1";
+    GraphDump dump = new GraphDump(directory.resolve("Model.dot"), Set.of("dot", "constrained"));
+
+    new CheckSettings(
+            Set.of(), OptionalLong.empty(), List.of(), Optional.of(dump), CheckListener.NONE)
+        .<Long, Exception, Exception>during(() -> assertHolds(model, STEPS + " CONSTRAINT Small"));
+
+    assertThat(dump.file()).content().contains("x = 0", "x = 1", "lightyellow");
   }
 
   @Test

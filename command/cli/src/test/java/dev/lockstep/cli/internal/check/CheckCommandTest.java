@@ -47,23 +47,23 @@ class CheckCommandTest {
   void a_verdict_names_its_engine_and_the_reason_of_a_fallback() throws Exception {
     assertThat(checkProblemModel("--engine=auto").out()).contains("; engine lockstep\n");
     assertThat(checkProblemModel("--engine=tlc").out()).contains("; engine tlc\n");
-    assertThat(checkProblemModel("--engine=auto --coverage").out())
-        .contains("; engine tlc (only TLC counts");
+    assertThat(checkWithCheckpoints("--engine=auto").out())
+        .contains("; engine tlc (only TLC makes checkpoints");
     assertThat(checkProblemModel("--engine=auto --format=json").json().path("engine").asText())
         .isEqualTo("lockstep");
-    assertThat(
-            checkProblemModel("--engine=auto --coverage --format=json")
-                .json()
-                .path("fallback")
-                .asText())
-        .startsWith("only TLC counts");
+    assertThat(checkWithCheckpoints("--engine=auto --format=json").json().path("fallback").asText())
+        .startsWith("only TLC makes checkpoints");
   }
 
   @Test
   void the_lockstep_engine_rejects_an_option_that_needs_tlc() {
-    CommandRun run = checkProblemModel("--engine=lockstep --coverage");
+    CommandRun run = checkWithCheckpoints("--engine=lockstep");
 
-    run.assertBadInput().contains("only TLC counts", "auto or tlc");
+    run.assertBadInput().contains("only TLC makes checkpoints", "auto or tlc");
+  }
+
+  private CommandRun checkWithCheckpoints(String options) {
+    return checkProblemModel(options + " --checkpoint=" + directory.resolve("states"));
   }
 
   private static CommandRun checkProblemModel(String options) {

@@ -1,11 +1,15 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.RecursiveDefinition;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles an action into a chain of {@link ActionStep}s. Each step needs the step that follows it,
@@ -24,13 +28,24 @@ final class ActionCompiler {
    */
   private final boolean isUnderEnabled;
 
+  private final @Nullable CandidateCounter candidates;
+
   ActionCompiler(ExpressionCompiler compiler, boolean isUnderEnabled) {
+    this(compiler, isUnderEnabled, null);
+  }
+
+  ActionCompiler(
+      ExpressionCompiler compiler, boolean isUnderEnabled, @Nullable CandidateCounter candidates) {
+    this.candidates = candidates;
     this.compiler = compiler;
     this.isUnderEnabled = isUnderEnabled;
   }
 
-  ActionStep compile(Term action, ActionStep next) {
+  ActionStep compile(Term action, ActionStep rest) {
+    boolean isAssignment = action.op() == Op.ASSIGN || action.op() == Op.PICK;
+    ActionStep next = candidates != null && isAssignment ? candidates.before(rest) : rest;
     return switch (action.op()) {
+      case MARK -> conjunction(List.of(action), next);
       case ACTION_AND -> conjunction(Arrays.asList(action.operands()), next);
       case ACTION_OR -> disjunction(action, next);
       case ACTION_IF -> conditional(action, next);
@@ -52,10 +67,18 @@ final class ActionCompiler {
   }
 
   private ActionStep conjunction(List<Term> conjuncts, ActionStep next) {
+    for (int i = conjuncts.size() - 1; i >= 0; i--) {
+      if (conjuncts.get(i).op() == Op.MARK) {
+        List<Term> others = new ArrayList<>(conjuncts);
+        int action = Objects.requireNonNull(others.remove(i).body().constant()).asInteger();
+        return compiler.actions.mark(action, conjunction(others, next));
+      }
+    }
     ActionStep rest = next;
     for (int end = conjuncts.size(); end > 0; ) {
       int start = end;
       while (start > 0
+          && candidates == null
           && end - start < ConjunctionStep.MAX_LENGTH
           && ConjunctionStep.canInclude(conjuncts.get(start - 1))) {
         start--;

@@ -14,10 +14,15 @@ public final class CompiledRelation {
   private final ActionStep first;
   private @Nullable StateSink sink;
 
-  CompiledRelation(Evaluator evaluator, ExpressionCompiler compiler, Term action, int variables) {
+  CompiledRelation(
+      Evaluator evaluator,
+      ExpressionCompiler compiler,
+      Term action,
+      int variables,
+      @Nullable CandidateCounter candidates) {
     this.evaluator = evaluator;
     this.variables = variables;
-    this.first = new ActionCompiler(compiler, false).compile(action, new Emit());
+    this.first = new ActionCompiler(compiler, false, candidates).compile(action, new Emit());
   }
 
   /**

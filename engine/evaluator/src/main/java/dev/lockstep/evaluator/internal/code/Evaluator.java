@@ -96,7 +96,22 @@ public final class Evaluator {
 
   public CompiledRelation relation(Term action) {
     growFrame();
-    return new CompiledRelation(this, compiler, action, variables);
+    return new CompiledRelation(this, compiler, action, variables, null);
+  }
+
+  /**
+   * Compiles a relation that calls {@code onCandidate} whenever it has given all variables a value,
+   * even if a later conjunct rejects that state.
+   */
+  public CompiledRelation relation(Term action, Runnable onCandidate) {
+    growFrame();
+    return new CompiledRelation(
+        this, compiler, action, variables, new CandidateCounter(onCandidate));
+  }
+
+  /** Returns the tracker of the marked actions that this evaluator runs. */
+  public ActionTracker actions() {
+    return compiler.actions;
   }
 
   private void growFrame() {

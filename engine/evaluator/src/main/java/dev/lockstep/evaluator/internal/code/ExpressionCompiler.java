@@ -32,6 +32,7 @@ final class ExpressionCompiler {
   private static final int EXPENSIVE_COST = 20;
 
   final WarningTracker warnings = new WarningTracker();
+  final ActionTracker actions = new ActionTracker();
   final FreeSlots freeSlots = new FreeSlots();
   final SelectionFinder selections;
   private final MemoInputFinder inputs = new MemoInputFinder(this);
@@ -132,7 +133,7 @@ final class ExpressionCompiler {
     return switch (op) {
       case FAIL -> OperationNodes.fail((EvaluationException) term.detail());
       case INFINITE_SET -> OperationNodes.fail(StrictOperations.infiniteSet());
-      case GUARD -> compile(term.operand(0));
+      case GUARD, MARK -> compile(term.operand(0));
       case PICK -> compile(term.body());
       case ENABLED -> {
         ActionStep action = new ActionCompiler(this, true).compile(term.body(), ActionStep.STOP);

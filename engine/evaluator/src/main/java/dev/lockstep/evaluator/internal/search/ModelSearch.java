@@ -270,8 +270,12 @@ public final class ModelSearch {
 
   private void addInitialStates(SearchWorker worker) {
     Evaluator evaluator = new Evaluator(model.terms(), options.workerBytes() / 4);
+    StepObserver.Factory steps = model.steps();
     try {
-      worker.addInitialStates(evaluator.relation(model.init()));
+      worker.addInitialStates(
+          steps == null
+              ? evaluator.relation(model.init())
+              : evaluator.relation(model.init(), steps::initialCandidate));
     } finally {
       hasInitialWarning = worker.takeWarning() || evaluator.takeWarning();
     }

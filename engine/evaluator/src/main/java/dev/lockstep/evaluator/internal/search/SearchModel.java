@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param impliedActions the predicates on pairs of states that must hold for every step
  * @param view the state function whose value identifies a state, or null if there is no view
  * @param permutations all members of the symmetry group, as functions on model values
+ * @param steps the observers of a search of this model, or null if there are none. A model that is
+ *     derived from this one does not inherit them
  */
 public record SearchModel(
     TermFactory terms,
@@ -28,7 +30,8 @@ public record SearchModel(
     List<Term> actionConstraints,
     @Nullable Term view,
     List<Value> permutations,
-    boolean checksDeadlock) {
+    boolean checksDeadlock,
+    StepObserver.@Nullable Factory steps) {
 
   public SearchModel {
     invariants = List.copyOf(invariants);
@@ -37,6 +40,54 @@ public record SearchModel(
     stateConstraints = List.copyOf(stateConstraints);
     actionConstraints = List.copyOf(actionConstraints);
     permutations = List.copyOf(permutations);
+  }
+
+  /** Creates a model whose steps are not observed. */
+  public SearchModel(
+      TermFactory terms,
+      int variables,
+      Term init,
+      Term next,
+      List<Term> invariants,
+      List<Term> impliedInits,
+      List<Term> impliedActions,
+      List<Term> stateConstraints,
+      List<Term> actionConstraints,
+      @Nullable Term view,
+      List<Value> permutations,
+      boolean checksDeadlock) {
+    this(
+        terms,
+        variables,
+        init,
+        next,
+        invariants,
+        impliedInits,
+        impliedActions,
+        stateConstraints,
+        actionConstraints,
+        view,
+        permutations,
+        checksDeadlock,
+        null);
+  }
+
+  /** Returns this model with observers for its steps. */
+  public SearchModel observedBy(StepObserver.Factory observers) {
+    return new SearchModel(
+        terms,
+        variables,
+        init,
+        next,
+        invariants,
+        impliedInits,
+        impliedActions,
+        stateConstraints,
+        actionConstraints,
+        view,
+        permutations,
+        checksDeadlock,
+        observers);
   }
 
   /**

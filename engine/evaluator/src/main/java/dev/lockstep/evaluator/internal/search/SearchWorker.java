@@ -42,6 +42,7 @@ final class SearchWorker {
   private final WorkerCounters counts;
   private final StateSample sample;
   private final @Nullable SearchObserver observer;
+  private final @Nullable StepObserver steps;
   private final WorkerPosition position;
 
   /** Whether a replay of a state may need to know its level. */
@@ -98,6 +99,13 @@ final class SearchWorker {
     compiled.position = position;
     SearchPosition.setCurrent(position);
     this.observer = observers == null ? null : observers.create(evaluator);
+    StepObserver.Factory stepObservers = split.model().steps();
+    if (stepObservers == null) {
+      this.steps = null;
+    } else {
+      this.steps = stepObservers.create(compiled.generator, compiled::fingerprint);
+      batch.trackActions(compiled.generator.actions());
+    }
   }
 
   StateQueue.Handle queue() {
@@ -187,12 +195,18 @@ final class SearchWorker {
     position.begin(stateNumber, level);
     counts.increment(id, WorkerCounters.EXPANDED);
     try {
+      if (steps != null) {
+        steps.expanding(values, offset, fingerprint);
+      }
       generate(values, offset, fingerprint);
       if (!compiled.isSequential) {
         classify(values, offset, 0);
         admitSuccessors(values, offset);
       }
       throwDeferredFinding();
+      if (steps != null) {
+        steps.expanded();
+      }
       if (checksDeadlock && batch.size() == 0) {
         throw new SearchFinding(number, SearchOutcome.Kind.DEADLOCK, 0, null);
       }
@@ -360,8 +374,10 @@ final class SearchWorker {
     boolean isInModel = fingerprint != StateBatch.OUTSIDE_MODEL;
     if (isInModel
         && ((batch.changes(index) == 0 && !compiled.hasImpureView()) || !seen.add(fingerprint))) {
+      observe(index, StepObserver.Fate.SEEN);
       return false;
     }
+    observe(index, isInModel ? StepObserver.Fate.NEW : StepObserver.Fate.OUTSIDE);
     if (isInModel) {
       counts.increment(id, WorkerCounters.DISTINCT);
     }
@@ -393,6 +409,18 @@ final class SearchWorker {
           new SearchFinding(number, SearchOutcome.Kind.INVARIANT, violated, batch.copyOf(index)));
       from = violated + 1;
     } while (number == SearchFinding.NO_STATE);
+  }
+
+  private void observe(int index, StepObserver.Fate fate) {
+    if (steps == null) {
+      return;
+    }
+    long fingerprint = batch.fingerprint(index);
+    if (number == SearchFinding.NO_STATE) {
+      steps.initial(batch.values(), batch.offset(index), fingerprint, fate);
+    } else {
+      steps.generated(batch.action(index), batch.values(), batch.offset(index), fingerprint, fate);
+    }
   }
 
   private void require(CompiledPredicates predicates, SearchOutcome.Kind kind, int index) {

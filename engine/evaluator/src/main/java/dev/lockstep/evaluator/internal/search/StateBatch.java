@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.search;
 
+import dev.lockstep.evaluator.internal.code.ActionTracker;
 import dev.lockstep.evaluator.internal.code.StateSink;
 import dev.lockstep.evaluator.internal.store.PredecessorLog;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
@@ -35,6 +36,8 @@ final class StateBatch implements StateSink, Successors {
   private Value[] values;
   private long[] fingerprints = new long[INITIAL_CAPACITY];
   private long[] changes = new long[INITIAL_CAPACITY];
+  private int[] actions = new int[INITIAL_CAPACITY];
+  private @Nullable ActionTracker tracker;
   private int size;
   private int uses;
   private Value @Nullable [] base;
@@ -95,6 +98,9 @@ final class StateBatch implements StateSink, Successors {
         }
       }
     }
+    if (tracker != null) {
+      actions[size] = tracker.current();
+    }
     fingerprints[size] = fingerprintOf(hash);
     changes[size++] = changed;
   }
@@ -128,6 +134,7 @@ final class StateBatch implements StateSink, Successors {
     values = Sets.copy(values, 2 * values.length);
     fingerprints = Arrays.copyOf(fingerprints, 2 * size);
     changes = Arrays.copyOf(changes, 2 * size);
+    actions = Arrays.copyOf(actions, 2 * size);
   }
 
   @Override
@@ -165,6 +172,16 @@ final class StateBatch implements StateSink, Successors {
   /** Returns the bit mask of the variables in which a state differs from the base. */
   long changes(int index) {
     return changes[index];
+  }
+
+  /** Makes this batch record the action that generates each state. */
+  void trackActions(ActionTracker source) {
+    tracker = source;
+  }
+
+  /** Returns the action that generated a state. It is valid until {@link #retainInModel}. */
+  int action(int index) {
+    return actions[index];
   }
 
   Value[] copyOf(int index) {

@@ -50,6 +50,14 @@ public final class ActionTerms {
     return terms.make(Op.PICK, primed, sets.enumeration(set), sets.member(primed, set));
   }
 
+  /**
+   * Returns {@code action} with a number that labels its steps. The mark comes last, so that the
+   * leading guards can still be indexed.
+   */
+  public Term marked(Term action, int number) {
+    return and(List.of(action, terms.make(Op.MARK, terms.constant(true), terms.constant(number))));
+  }
+
   public Term guard(Term predicate, Term ways) {
     return ways == ways(predicate) ? predicate : terms.make(Op.GUARD, predicate, ways);
   }

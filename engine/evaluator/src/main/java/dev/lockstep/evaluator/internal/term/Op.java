@@ -159,6 +159,11 @@ public enum Op {
    * membership test that is used if the slot already has a value.
    */
   PICK(Form.OTHER, 1, true),
+  /**
+   * A true conjunct that labels the steps of its conjunction with the number of an action. The
+   * operands are {@code TRUE} and the number.
+   */
+  MARK(Form.OTHER, 0, true),
   ACTION_AND(Form.OTHER, 1, true),
   ACTION_OR(Form.OTHER, 1, true),
   ACTION_IF(Form.OTHER, 1, true),

@@ -20,7 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import tla2sany.st.Location;
 import tlc2.tool.StateVec;
@@ -42,9 +44,10 @@ public final class ActionCoverage {
 
   private record ActionKey(String action, Place place) {}
 
-  private record Counters(LongAdder tried, LongAdder steps, LongAdder outside, LongAdder nanos) {
-    Counters() {
-      this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
+  private record Counters(
+      int row, LongAdder tried, LongAdder steps, LongAdder outside, LongAdder nanos) {
+    Counters(int row) {
+      this(row, new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
     }
 
     List<LongAdder> all() {
@@ -52,6 +55,40 @@ public final class ActionCoverage {
     }
   }
 
+  /**
+   * The counts of one worker of Lockstep's engine. Only that worker writes them, without
+   * synchronization, so they are exact once the search has ended.
+   */
+  public static final class Tally {
+    private final long[] tried;
+    private final long[] steps;
+    private final long[] outside;
+    private final long[] nanos;
+
+    private Tally(int rows) {
+      tried = new long[rows];
+      steps = new long[rows];
+      outside = new long[rows];
+      nanos = new long[rows];
+    }
+
+    public void addAttempts(int row, long count) {
+      tried[row] += count;
+    }
+
+    public void addStep(int row, boolean isInModel) {
+      steps[row]++;
+      if (!isInModel) {
+        outside[row]++;
+      }
+    }
+
+    public void addNanos(int row, long duration) {
+      nanos[row] += duration;
+    }
+  }
+
+  private final List<Tally> tallies = new CopyOnWriteArrayList<>();
   private final Method setPredecessor = TlcInternals.setPredecessorMethod();
   private final FastTool tool;
   private final NextRelation next;
@@ -67,21 +104,39 @@ public final class ActionCoverage {
           Place place =
               new Place(spec.diagnostics().fileOf(at.source()), at.beginLine(), at.beginColumn());
           byLeaf.put(
-              leaf, byName.computeIfAbsent(new ActionKey(label, place), name -> new Counters()));
+              leaf,
+              byName.computeIfAbsent(
+                  new ActionKey(label, place), name -> new Counters(byName.size())));
         });
   }
 
   /**
-   * Creates the statistics for a search by TLC's own checker. Each step is then evaluated a second
-   * time in order to count it.
+   * Rejects a spec whose steps TLC's own checker cannot count. Each step is evaluated a second time
+   * in order to count it, which must not have side effects.
    */
-  public static ActionCoverage forTlcSearch(LoadedSpec spec) throws SpecException {
+  public static void checkRepeatable(LoadedSpec spec) throws SpecException {
     SideEffects uses = new SideEffects(spec);
     uses.rejectIfPresent(
-        uses.writes().or(uses::draws),
-        "so a step may change when it is evaluated a second time for counting: check without"
+        uses.writes().or(uses::draws).or(uses::output),
+        "so a step may change when TLC evaluates it a second time for counting: check without"
             + " coverage, or simulate");
-    return new ActionCoverage(spec);
+  }
+
+  /** Returns the index of a leaf's row in the {@link #counts}. */
+  public int rowOf(NextRelation.Leaf leaf) {
+    return Objects.requireNonNull(byLeaf.get(leaf)).row();
+  }
+
+  /** Returns a new tally, which is included in the {@link #counts}. */
+  public Tally newTally() {
+    Tally tally = new Tally(byName.size());
+    tallies.add(tally);
+    return tally;
+  }
+
+  /** Removes all tallies from the {@link #counts}, because their search was abandoned. */
+  public void discardTallies() {
+    tallies.clear();
   }
 
   /**
@@ -174,16 +229,21 @@ public final class ActionCoverage {
 
   /** Returns the current counts, in the order in which the actions appear in the spec. */
   public List<ActionCount> counts() {
-    return byName.entrySet().stream()
-        .map(
-            row ->
-                new ActionCount(
-                    row.getKey().action(),
-                    row.getKey().place(),
-                    row.getValue().tried().sum(),
-                    row.getValue().steps().sum(),
-                    row.getValue().outside().sum(),
-                    Duration.ofNanos(row.getValue().nanos().sum())))
-        .toList();
+    return byName.entrySet().stream().map(row -> count(row.getKey(), row.getValue())).toList();
+  }
+
+  private ActionCount count(ActionKey key, Counters counters) {
+    int row = counters.row();
+    return new ActionCount(
+        key.action(),
+        key.place(),
+        counters.tried().sum() + sumOfTallies(tally -> tally.tried[row]),
+        counters.steps().sum() + sumOfTallies(tally -> tally.steps[row]),
+        counters.outside().sum() + sumOfTallies(tally -> tally.outside[row]),
+        Duration.ofNanos(counters.nanos().sum() + sumOfTallies(tally -> tally.nanos[row])));
+  }
+
+  private long sumOfTallies(ToLongFunction<Tally> count) {
+    return tallies.stream().mapToLong(count).sum();
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.compiler;
 
+import dev.lockstep.evaluator.internal.code.ActionTracker;
 import dev.lockstep.evaluator.internal.term.ActionTerms;
 import dev.lockstep.evaluator.internal.term.LazySets;
 import dev.lockstep.evaluator.internal.term.Term;
@@ -53,6 +54,12 @@ public final class TermCompiler {
   private final BuiltInTranslator builtIns;
   private int nodes;
   private NameScope enabledScope = NameScope.EMPTY;
+
+  /** The marks to place, or null inside a marked action and outside the next-state relation. */
+  private @Nullable ActionMarks marks;
+
+  /** The name of the innermost operator that has been entered while {@link #marks} was set. */
+  private String markedOperator = "";
 
   public TermCompiler(FastTool tool) {
     this(tool, new ValueConverter());
@@ -133,6 +140,28 @@ public final class TermCompiler {
         : whole;
   }
 
+  /** Returns the next-state relation with a mark on each of the selected parts. */
+  public Term next(ActionMarks selected) {
+    marks = selected;
+    try {
+      return next();
+    } finally {
+      marks = null;
+    }
+  }
+
+  /**
+   * Returns the disjunction of TLC's actions, each marked with its index. TLC has an action for
+   * each value of a quantified name, so this term can be much larger than {@link #next()}.
+   */
+  public Term nextByAction() {
+    List<Term> all = new ArrayList<>();
+    for (Action action : tool.getActions()) {
+      all.add(actions.marked(action(action.pred, scope(action.con)), all.size()));
+    }
+    return actions.or(all);
+  }
+
   /**
    * Returns {@code ENABLED <<action>>_subscript}, or without a subscript {@code ENABLED action}.
    */
@@ -199,6 +228,27 @@ public final class TermCompiler {
   }
 
   Term translate(SemanticNode node, NameScope scope, PrimeMode mode, boolean isAction) {
+    ActionMarks selected = marks;
+    if (selected == null) {
+      return translateNode(node, scope, mode, isAction);
+    }
+    String outer = markedOperator;
+    if (node instanceof OpApplNode application && TlcNodes.opcode(application) == 0) {
+      markedOperator = application.getOperator().getName().toString();
+    }
+    boolean isStep = isAction && mode == PrimeMode.PLAIN;
+    int number = isStep ? selected.numberOf(node, markedOperator) : ActionTracker.NONE;
+    marks = isStep && number == ActionTracker.NONE ? selected : null;
+    try {
+      Term term = translateNode(node, scope, mode, isAction);
+      return number == ActionTracker.NONE ? term : actions.marked(term, number);
+    } finally {
+      marks = selected;
+      markedOperator = outer;
+    }
+  }
+
+  private Term translateNode(SemanticNode node, NameScope scope, PrimeMode mode, boolean isAction) {
     if (++nodes > MAX_NODES) {
       throw EvaluationException.unsupported("a formula that is too large to be inlined");
     }

@@ -19,6 +19,7 @@ import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
+import dev.lockstep.tlc.engine.internal.recording.SearchRecorder;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
@@ -55,6 +56,7 @@ final class CompiledCheck implements ModelChecker.Run {
   private final LoadedSpec spec;
   private final CounterexampleReporter counterexamples;
   private final SearchRun searchRun;
+  private final SearchRecorder recorder;
   private final Path directory;
   private final int workers;
   private final long memoryBytes;
@@ -76,12 +78,14 @@ final class CompiledCheck implements ModelChecker.Run {
       LoadedSpec spec,
       PrintBuffer printed,
       SearchRun searchRun,
+      SearchRecorder recorder,
       Path directory,
       int workers,
       long fingerprintBytes) {
     this.spec = spec;
     this.counterexamples = new CounterexampleReporter(spec, printed, () -> cancelled);
     this.searchRun = searchRun;
+    this.recorder = recorder;
     this.directory = directory;
     this.workers = workers;
     // A caller that runs several checks concurrently passes a fraction of the default size. Scale
@@ -100,6 +104,7 @@ final class CompiledCheck implements ModelChecker.Run {
   }
 
   private Result decide() throws SpecException {
+    recorder.begin();
     FastTool tool = spec.tool();
     if (spec.variables().isEmpty()
         || tool.getInitStateSpec().size() == 0
@@ -120,7 +125,9 @@ final class CompiledCheck implements ModelChecker.Run {
     try {
       TermCompiler translator = new TermCompiler(tool);
       try {
-        return check(translator, ModelTranslation.of(spec, translator));
+        return check(
+            translator,
+            recorder.observe(translator, next -> ModelTranslation.of(spec, translator, next)));
       } catch (TemporalCheck.SpuriousLoopException e) {
         if (cancelled) {
           throw EvaluationException.error("the search was ended early");
@@ -132,7 +139,7 @@ final class CompiledCheck implements ModelChecker.Run {
           throw EvaluationException.unsupported("a second search of a model with side effects");
         }
         return LivenessUnderReduction.withReducedCounts(
-            check(translator, ModelTranslation.of(spec, translator)), reduced);
+            check(translator, ModelTranslation.of(spec, translator, translator::next)), reduced);
       }
     } finally {
       unregisterThread();

@@ -25,6 +25,7 @@ import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
+import dev.lockstep.tlc.engine.internal.recording.SearchRecorder;
 import dev.lockstep.tlc.engine.internal.reduction.LoopUnderView;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
@@ -109,6 +110,10 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     return spec;
   }
 
+  SearchRecorder stepRecorder() {
+    return extensions.recorder();
+  }
+
   PrintBuffer printBuffer() {
     return printed;
   }
@@ -132,6 +137,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       if (extensions.checkpointer().isPresent()) {
         extensions.checkpointer().get().close(decided);
       }
+      extensions.recorder().finish();
     }
   }
 
@@ -149,6 +155,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       int code;
       Progress reduced = null;
       try {
+        extensions.prepareTlc();
         code = checkModel(metaDirectory);
         if (code == EC.TLC_LIVE_FORMULA_TAUTOLOGY) {
           // TLC stops with this code before it explores any state, so the other properties are
@@ -158,6 +165,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         }
         if (hasLoopUnderSymmetry() && !cancelled) {
           reduced = progress();
+          extensions.recorder().finish();
           recorder.clearViolation();
           // TLC reports only the first loop that it finds in a class loader.
           TlcInternals.set(LiveWorker.class, "errFoundByThread", null, -1);

@@ -6,6 +6,7 @@ import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
@@ -37,13 +38,27 @@ public final class FallbackCheck implements ModelChecker.Run {
       ExhaustiveCheck tlc, Engine engine, Path directory, int workers, long fingerprintBytes) {
     this.compiled =
         new CompiledCheck(
-            tlc.spec(), tlc.printBuffer(), tlc.run(), directory, workers, fingerprintBytes);
+            tlc.spec(),
+            tlc.printBuffer(),
+            tlc.run(),
+            tlc.stepRecorder(),
+            directory,
+            workers,
+            fingerprintBytes);
     this.tlc = tlc;
     this.mayFallBack = engine == Engine.AUTO;
   }
 
   @Override
   public Result check() throws SpecException {
+    try {
+      return checkWithEitherEngine();
+    } finally {
+      tlc.stepRecorder().finish();
+    }
+  }
+
+  private Result checkWithEitherEngine() throws SpecException {
     PrintBuffer printed = tlc.printBuffer();
     Printed whileLoading = printed.mark();
     EffectGate effects =
@@ -125,6 +140,11 @@ public final class FallbackCheck implements ModelChecker.Run {
   @Override
   public boolean cameToItsEnd() {
     return fallback == null && compiled.cameToItsEnd();
+  }
+
+  @Override
+  public SearchResult with(Result result) {
+    return tlc.with(result);
   }
 
   @Override

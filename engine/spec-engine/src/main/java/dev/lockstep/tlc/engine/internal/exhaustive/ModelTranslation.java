@@ -11,6 +11,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.ModelReductions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.Action;
@@ -26,14 +27,14 @@ final class ModelTranslation {
 
   private ModelTranslation() {}
 
-  static SearchModel of(LoadedSpec spec, TermCompiler translator) {
+  static SearchModel of(LoadedSpec spec, TermCompiler translator, Supplier<Term> next) {
     FastTool tool = spec.tool();
     SemanticNode view = tool.getViewSpec();
     return new SearchModel(
         translator.terms(),
         spec.variables().size(),
         translator.init(),
-        translator.next(),
+        next.get(),
         properties(tool.getInvariants(), translator),
         properties(tool.getImpliedInits(), translator),
         properties(tool.getImpliedActions(), translator),

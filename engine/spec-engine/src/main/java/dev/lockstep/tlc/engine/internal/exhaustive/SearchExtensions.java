@@ -8,6 +8,7 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.recording.SearchRecorder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -15,10 +16,12 @@ import java.util.Optional;
 import tlc2.tool.Worker;
 import tlc2.tool.liveness.ILiveCheck;
 
-/** The optional additions to TLC's search: statistics for each action, and checkpoints. */
+/** The optional additions to a search: statistics for each action, a dump, and checkpoints. */
 public final class SearchExtensions {
 
+  private final LoadedSpec spec;
   private final PrintBuffer printed;
+  private final SearchRecorder recorder;
   private final Optional<ActionCoverage> coverage;
   private final Optional<Checkpointer> checkpointer;
 
@@ -30,13 +33,27 @@ public final class SearchExtensions {
       PrintBuffer printed)
       throws SpecException {
     this.printed = printed;
-    this.coverage =
-        search.coverage() ? Optional.of(ActionCoverage.forTlcSearch(spec)) : Optional.empty();
+    this.spec = spec;
+    this.coverage = search.coverage() ? Optional.of(new ActionCoverage(spec)) : Optional.empty();
+    this.recorder = new SearchRecorder(spec, coverage);
     this.checkpointer =
         search.checkpoints().isPresent()
             ? Optional.of(
                 Checkpointer.open(spec, source, search.checkpoints().get(), workers, coverage))
             : Optional.empty();
+  }
+
+  SearchRecorder recorder() {
+    return recorder;
+  }
+
+  /** Prepares the additions before TLC computes its initial states. */
+  void prepareTlc() throws SpecException {
+    if (coverage.isPresent()) {
+      ActionCoverage.checkRepeatable(spec);
+    }
+    recorder.begin();
+    recorder.observeTlc();
   }
 
   Optional<Checkpointer> checkpointer() {
@@ -48,6 +65,7 @@ public final class SearchExtensions {
    * before it starts its workers.
    */
   void begin(CancellableChecker model, List<Worker> workers, ILiveCheck liveness) {
+    recorder.endInitialStatesOfTlc();
     coverage.ifPresent(
         counting ->
             workers.forEach(worker -> counting.instrument(worker, model.theStateQueue, printed)));

@@ -251,6 +251,11 @@ public final class LoadedSpec {
     return names;
   }
 
+  /** Returns the text of the configuration's {@code ALIAS} in a state, if it has a value there. */
+  public Optional<String> aliasText(TLCState state) {
+    return alias.flatMap(named -> named.text(state));
+  }
+
   void checkOpen() {
     lock.checkOpen();
   }

@@ -36,6 +36,7 @@ public final class SideEffects {
   private @Nullable Use readsOtherThanLevel;
   private @Nullable Use draws;
   private @Nullable Use files;
+  private @Nullable Use output;
 
   /** Scans all formulas that TLC evaluates for the model, except temporal ones. */
   public SideEffects(LoadedSpec spec) {
@@ -109,6 +110,11 @@ public final class SideEffects {
     return Optional.ofNullable(files);
   }
 
+  /** Returns a use of an operator that writes a file or starts a program. */
+  public Optional<Use> output() {
+    return Optional.ofNullable(output);
+  }
+
   /**
    * Rejects the model if {@code use} is present.
    *
@@ -140,6 +146,9 @@ public final class SideEffects {
       draws = draws == null ? use : draws;
     } else if (isExternal(name)) {
       files = files == null ? use : files;
+      if (output == null && name.matches("IO.*Exec.*|CSVWrite.*|.*Serialize")) {
+        output = use;
+      }
     } else if (meant instanceof OpDefNode definition) {
       walk.add(definition.getBody());
     }

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 import tla2sany.parser.Token;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.EvalControl;
 import tlc2.tool.TLCState;
 import tlc2.util.Context;
 import tlc2.util.IdThread;
+import tlc2.value.Values;
 import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.Value;
 
@@ -113,16 +115,38 @@ public final class StateAlias {
     return Optional.empty();
   }
 
+  /** Returns the alias in TLC's format of states, unless it has no value in a single state. */
+  Optional<String> text(TLCState state) {
+    try {
+      RecordValue record = record(state, TLCState.Empty);
+      if (record == null) {
+        return Optional.empty();
+      }
+      StringBuilder text = new StringBuilder();
+      for (int i = 0; i < record.names.length; i++) {
+        text.append(record.names.length == 1 ? "" : "/\\ ").append(record.names[i]);
+        text.append(" = ").append(Values.ppr(record.values[i])).append('\n');
+      }
+      return Optional.of(text.toString());
+    } catch (RuntimeException e) {
+      // For example, the alias reads a primed variable.
+      return Optional.empty();
+    }
+  }
+
   /** Returns the fields of the alias, or an empty map if its value is not a record. */
   private Map<String, TlaValue> evaluate(TLCState current, TLCState next) {
+    RecordValue record = record(current, next);
+    return record == null ? Map.of() : fields(record, spec.values());
+  }
+
+  private @Nullable RecordValue record(TLCState current, TLCState next) {
     Object meaning = spec.tool().lookup(definition, Context.Empty, false);
     if (meaning instanceof OpDefNode formula) {
       meaning =
           spec.tool().eval(formula.getBody(), Context.Empty, current, next, EvalControl.Clear);
     }
-    return ((Value) meaning).toRcd() instanceof RecordValue record
-        ? fields(record, spec.values())
-        : Map.of();
+    return ((Value) meaning).toRcd() instanceof RecordValue record ? record : null;
   }
 
   /** Returns the warning for an alias that cannot be used. */

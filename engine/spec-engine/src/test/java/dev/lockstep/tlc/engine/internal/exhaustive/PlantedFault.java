@@ -8,9 +8,11 @@ import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.compiler.NameScope;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.recording.SearchRecorder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import tla2sany.semantic.ExprNode;
 
 /**
@@ -43,7 +45,14 @@ public final class PlantedFault {
             List.of(),
             true);
     PrintBuffer printed = new PrintBuffer();
-    return new CompiledCheck(spec, printed, new SearchRun(spec, printed, 1), directory, 1, 1 << 20)
+    return new CompiledCheck(
+            spec,
+            printed,
+            new SearchRun(spec, printed, 1),
+            new SearchRecorder(spec, Optional.empty()),
+            directory,
+            1,
+            1 << 20)
         .check(translator, model);
   }
 
