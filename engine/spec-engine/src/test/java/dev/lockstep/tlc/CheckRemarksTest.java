@@ -290,7 +290,11 @@ class CheckRemarksTest {
 
   @Test
   void a_counterexample_that_cannot_be_reconstructed_gives_a_warning() throws Exception {
-    Result result = check("Shaft", SHAFT, "INIT Init NEXT Next INVARIANT Shallow");
+    // Unlike TLC, Lockstep's engine records what a step has read, and so never has this problem.
+    SpecSource source =
+        TestSpecs.sourceOf(directory, "Shaft", SHAFT, "INIT Init NEXT Next INVARIANT Shallow");
+
+    Result result = TestSpecs.search(source, Search.PLAIN, Engine.TLC).result();
 
     assertThat(result.property()).contains("Shallow");
     assertThat(result.warnings())

@@ -74,13 +74,18 @@ final class EngineChoiceTest extends SmallModelTestBase {
 
   @Test
   void an_unsupported_operator_falls_back_to_tlc_or_is_rejected() throws Exception {
+    String possible = "RECURSIVE Possible(_)\nPossible(n) == ENABLED (n > 0)\n";
     SpecSource source =
-        source(COUNTER + "ASSUME PrintT(7)\nNext == Up /\\ (x = 2 => PrintT(x))", STEPS);
+        source(
+            COUNTER
+                + possible
+                + "ASSUME PrintT(7)\nNext == Up /\\ (x = 2 => PrintT(x) /\\ Possible(x))",
+            STEPS);
 
     EngineResult found = search(source, Engine.AUTO);
 
     assertThat(found.engine()).isEqualTo(Engine.TLC);
-    assertThat(found.fallback().orElseThrow()).contains("PrintT");
+    assertThat(found.fallback().orElseThrow()).contains("the argument of a recursion");
     assertThat(found.result().distinct()).isEqualTo(5);
     assertThat(found.result().printed().texts()).containsExactly("7", "2");
     assertThatThrownBy(() -> search(source, Engine.LOCKSTEP))
@@ -89,7 +94,7 @@ final class EngineChoiceTest extends SmallModelTestBase {
   }
 
   @Test
-  void a_register_that_an_assumption_sets_reaches_tlc() throws Exception {
+  void a_register_that_an_assumption_sets_reaches_the_search() throws Exception {
     SpecSource source =
         source(COUNTER + "ASSUME TLCSet(1, 2)\nNext == x < TLCGet(1) /\\ Up", STEPS);
 

@@ -26,8 +26,6 @@ import tlc2.value.impl.TupleValue;
  */
 record ArgumentShape(@Nullable Op op, List<ArgumentShape> parts) {
 
-  static final ArgumentShape PLAIN = new ArgumentShape(null, List.of());
-
   /** Returns the shape of a term, and appends the terms of its plain parts to {@code leaves}. */
   static ArgumentShape of(Term term, List<Term> leaves, TermCompiler translator) {
     Term[] parts =
@@ -38,7 +36,7 @@ record ArgumentShape(@Nullable Op op, List<ArgumentShape> parts) {
         };
     if (parts.length == 0) {
       leaves.add(term);
-      return PLAIN;
+      return new ArgumentShape(null, List.of());
     }
     return new ArgumentShape(
         term.op(), Stream.of(parts).map(part -> of(part, leaves, translator)).toList());

@@ -82,7 +82,7 @@ public final class ReductionGuard {
 
   /**
    * Returns the result, with the sample evaluated by Lockstep's engine unless the model has
-   * temporal properties.
+   * temporal properties or reads the level.
    *
    * @param replay confirms the steps of a run with TLC
    */
@@ -91,7 +91,7 @@ public final class ReductionGuard {
       ValueConverter values,
       List<SampledState> sample,
       Function<List<Value[]>, List<TLCState>> replay) {
-    return tool.livenessIsTrue()
+    return tool.livenessIsTrue() && new SideEffects(spec).reads().isEmpty()
         ? result(readsLevel -> new CompiledStateSpace(tool, model, values, sample, replay))
         : result();
   }
