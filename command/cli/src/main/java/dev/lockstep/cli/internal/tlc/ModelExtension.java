@@ -18,7 +18,9 @@ final class ModelExtension {
   private static final String MODULE = "LockstepCommandLine";
   private static final String LEVEL = "Lockstep_TLC!TLCGet(\"level\")";
 
-  private final SpecSource source;
+  private static final String STATE = "Lockstep_State";
+
+ private final SpecSource source;
   private final StringBuilder definitions = new StringBuilder();
   private final StringBuilder config = new StringBuilder();
   private int invariants;
@@ -56,18 +58,27 @@ final class ModelExtension {
           .append(name)
           .append('\n');
     }
-    definitions.append("Lockstep_OnTrace ==\n  /\\ TRUE\n");
+    definitions.append(ValueText.DEFINITIONS);
+    List<String> anyState = new ArrayList<>();
+    StringBuilder steps = new StringBuilder();
     for (int i = 0; i < states.size(); i++) {
-      String equations =
-          states.get(i).entrySet().stream()
-              .filter(variable -> variables.contains(variable.getKey()))
-              .map(
-                  variable ->
-                      " /\\ " + variable.getKey() + " = " + ValueText.of(variable.getValue()))
-              .collect(Collectors.joining());
-      definitions.append("  /\\ " + LEVEL + " = " + (i + 1) + " => (TRUE" + equations + ")\n");
+      definitions.append(STATE).append(i).append(" == TRUE");
+      states.get(i).forEach((name, value) -> {
+        if (variables.contains(name)) {
+          definitions.append("\n  /\\ ").append(name).append(" = ").append(ValueText.of(value));
+        }
+      });
+      definitions.append('\n');
+      anyState.add(STATE + i);
+      steps.append("  \\/ ").append(STATE).append(i).append(i + 1 < states.size() ? " /\\ " + STATE + (i + 1) + "'\n" : "\n");
     }
-    config.append("CONSTRAINT Lockstep_OnTrace\n");
+    // The steps are restricted instead of the levels, because a trace may visit a state twice.
+    definitions
+        .append("Lockstep_FirstState == " + LEVEL + " = 1 => " + STATE + "0\n")
+        .append("Lockstep_Step ==\n")
+        .append(steps)
+        .append("  \\/ ~(" + String.join(" \\/ ", anyState) + ")\n");
+    config.append("CONSTRAINT Lockstep_FirstState\nACTION_CONSTRAINT Lockstep_Step\n");
   }
 
   /** Returns the extended model, or the original one if nothing was added. */

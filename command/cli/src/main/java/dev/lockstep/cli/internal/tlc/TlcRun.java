@@ -1,5 +1,12 @@
 package dev.lockstep.cli.internal.tlc;
 
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CancellationException;
+import java.util.Objects;
+import dev.lockstep.tlc.internal.settings.ErrorDescription;
+import dev.lockstep.tlc.internal.settings.CheckListener;
+import dev.lockstep.tlc.internal.settings.ModelDescription;
 import dev.lockstep.cli.internal.tlc.TlcOptions.TraceFile;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.Engine;
@@ -36,7 +43,9 @@ final class TlcRun {
   /** TLC's default interval between checkpoints, which applies to a recovered search. */
   private static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(30);
 
-  private final TlcOptions options;
+  private static final String LOW_SET_LIMIT = "only TLC applies a -maxSetSize below its default";
+
+ private final TlcOptions options;
   private final Messages messages;
   private final Path directory;
   private final Engine engine;
@@ -72,6 +81,9 @@ final class TlcRun {
 
   /** Checks the model, and returns the exit code. */
   int run(ModelFiles files) throws IOException, InterruptedException {
+    if (engine == Engine.LOCKSTEP && hasLowSetLimit()) {
+      return messages.error(Code.GENERAL, LOW_SET_LIMIT + ", but the engine lockstep was chosen");
+    }
     printMode();
     ModelFiles.Config config = files.config();
     if (messages.isForTool()) {
@@ -127,22 +139,69 @@ final class TlcRun {
   }
 
   /** Adds what the command line says about the model itself. */
-  private SpecSource extend(SpecSource source, ModelFiles files) throws IOException {
-    ModelExtension extension = new ModelExtension(source);
+  private SpecSource extend(SpecSource source, ModelFiles files) throws IOException, SpecException, InterruptedException {
+ ModelExtension extension = new ModelExtension(source);
     options.invariants.forEach(extension::addInvariant);
     options.levelBounds.forEach(extension::addLevelBound);
+    if (options.loadTrace.isPresent()) {
+      ModelDescription model = describe(source);
+      extension.follow(
+          TraceReader.read(options.loadTrace.get(), model.modelValues()), model.variables(), model.modelValues());
+    }
     return extension.build(files);
+  }
+
+  /** Loads a model without checking it. */
+  private ModelDescription describe(SpecSource source) throws SpecException, InterruptedException {
+    AtomicReference<@Nullable ModelDescription> found = new AtomicReference<>();
+    CheckListener listener =
+        new CheckListener() {
+          @Override
+          public void loaded(ModelDescription model) {
+            found.set(model);
+            throw new CancellationException();
+          }
+
+          @Override
+          public void parsingFailed(String output) {
+            events.parsingFailed(output);
+          }
+
+          @Override
+          public void failed(ErrorDescription error) {
+            events.failed(error);
+          }
+        };
+    try {
+      settings(listener)
+          .<Result, SpecException, InterruptedException>during(() -> ModelChecker.check(source, Options.deterministic()));
+    } catch (CancellationException expected) {
+      // The listener has ended the check before its search began.
+    }
+    return Objects.requireNonNull(found.get());
+  }
+
+  private CheckSettings settings(CheckListener listener) {
+    return new CheckSettings(
+        options.flags, OptionalLong.of(seed), options.postconditions, options.dump, listener, options.maxSetSize);
+  }
+
+  /** Returns whether {@code -maxSetSize} is below the limit that Lockstep's engine applies. */
+  private boolean hasLowSetLimit() {
+    return options.maxSetSize.orElse(Integer.MAX_VALUE) < TlcOptions.DEFAULT_MAX_SET_SIZE;
   }
 
   private EngineResult search(SpecSource source) throws SpecException, InterruptedException {
     Options unlimited =
         Options.deterministic().withWorkers(options.workers).withProgress(statistics::update);
     Options limits = options.stopAfter.map(unlimited::withBudget).orElse(unlimited);
-    CheckSettings settings =
-        new CheckSettings(
-            options.flags, OptionalLong.of(seed), options.postconditions, options.dump, events);
-    return settings.<EngineResult, SpecException, InterruptedException>during(
-        () -> ModelChecker.search(source, limits, plan(), engine));
+    boolean needsTlc = engine == Engine.AUTO && hasLowSetLimit();
+    EngineResult found =
+        settings(events).<EngineResult, SpecException, InterruptedException>during(
+        () -> ModelChecker.search(source, limits, plan(), needsTlc ? Engine.TLC : engine));
+    return needsTlc
+        ? new EngineResult(found.search(), Engine.TLC, Optional.of(LOW_SET_LIMIT))
+        : found;
   }
 
   private Search plan() {

@@ -7,6 +7,14 @@ import java.util.stream.Collectors;
 /** Writes values as expressions for the module of a {@link ModelExtension}. */
 final class ValueText {
 
+  /** The definitions that the expressions need. */
+  static final String DEFINITIONS =
+      """
+      Lockstep_Function(Lockstep_keys, Lockstep_values) ==
+        [Lockstep_key \\in {Lockstep_keys[Lockstep_i] : Lockstep_i \\in DOMAIN Lockstep_keys} |->
+          Lockstep_values[CHOOSE Lockstep_i \\in DOMAIN Lockstep_keys : Lockstep_keys[Lockstep_i] = Lockstep_key]]
+      """;
+
   private ValueText() {}
 
   /** Returns the name of the constant that stands for a model value. */

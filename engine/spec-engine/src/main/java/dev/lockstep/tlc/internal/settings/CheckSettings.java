@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.internal.settings;
 
+import java.util.OptionalInt;
 import dev.lockstep.tlc.internal.TimeLimit;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -18,13 +19,15 @@ import java.util.Set;
  * @param postconditions further postconditions, each written as {@code Module!Operator}
  * @param dump where to write the state graph, if at all
  * @param listener receives the events of the check while it runs
+ * @param maxSetSize the size of the largest set that TLC enumerates, if it is not TLC's default
  */
 public record CheckSettings(
     Set<Flag> flags,
     OptionalLong seed,
     List<String> postconditions,
     Optional<GraphDump> dump,
-    CheckListener listener) {
+    CheckListener listener,
+ OptionalInt maxSetSize) {
 
   /** The settings of a check that was started through the Java API. */
   public static final CheckSettings DEFAULT =
@@ -85,6 +88,11 @@ public record CheckSettings(
     postconditions = List.copyOf(postconditions);
   }
 
+  /** Creates settings with TLC's default limit on the size of sets. */
+  public CheckSettings(Set<Flag> flags, OptionalLong seed, List<String> postconditions, Optional<GraphDump> dump, CheckListener listener) {
+    this(flags, seed, postconditions, dump, listener, OptionalInt.empty());
+  }
+
   /** Returns the settings of the check that this thread works for. */
   public static CheckSettings current() {
     CheckSettings settings = CURRENT.get();
@@ -100,8 +108,8 @@ public record CheckSettings(
   public CheckSettings with(Flag flag) {
     Set<Flag> more = EnumSet.of(flag);
     more.addAll(flags);
-    return new CheckSettings(more, seed, postconditions, dump, listener);
-  }
+    return new CheckSettings(more, seed, postconditions, dump, listener, maxSetSize);
+ }
 
   /**
    * Returns whether the search is depth first, because of {@link Flag#DEPTH_FIRST} or of the system

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
+import tlc2.TLCGlobals;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -148,6 +149,7 @@ public final class LoadedSpec {
     // Clear the thread-local state that this thread may have left while evaluating another spec.
     TlcCompatibility.resetRandom();
     IdThread.resetCurrentState();
+ CheckSettings.current().maxSetSize().ifPresent(size -> TLCGlobals.setBound = size);
 
     Set<String> warnings = new LinkedHashSet<>();
     PrintStream capturing = new TlcWarnings(warnings::add);
