@@ -289,7 +289,7 @@ public final class Main {
         .parameterListHeading("%nArguments:%n")
         .optionListHeading("%nOptions:%n")
         .exitCodeListHeading("%nExit codes:%n")
-        .exitCodeList(ExitCode.meanings())
+        .exitCodeList(help.exitCodeList().isEmpty() ? ExitCode.meanings() : help.exitCodeList())
         .footerHeading("%nExamples:%n");
     command
         .getHelpSectionMap()

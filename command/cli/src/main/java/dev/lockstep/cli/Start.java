@@ -21,9 +21,7 @@ public final class Start {
   /** Runs one command and exits the JVM with its exit code. */
   public static void main(String[] arguments) {
     try {
-      if (arguments.length > 0
-          && arguments[0].equals("tlc")
-          && !List.of(arguments).contains("--help")) {
+      if (isForTlc(arguments)) {
         TlcMain.runVerb(List.of(arguments).subList(1, arguments.length));
       } else {
         Main.main(arguments);
@@ -51,5 +49,18 @@ public final class Start {
       failure.printStackTrace();
       Runtime.getRuntime().halt(INTERNAL_ERROR);
     }
+  }
+
+  /** Returns whether a command line is the verb {@code tlc} without an option of {@link Main}. */
+  private static boolean isForTlc(String[] arguments) {
+    if (arguments.length == 0 || !arguments[0].equals("tlc")) {
+      return false;
+    }
+    for (String word : arguments) {
+      if (word.equals("--help") || word.startsWith("--tlc")) {
+        return false;
+      }
+    }
+    return true;
   }
 }

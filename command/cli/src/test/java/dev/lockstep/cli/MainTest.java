@@ -25,6 +25,24 @@ class MainTest {
     return Main.verbs(TerminalInfo.NONE).getSubcommands().keySet().stream();
   }
 
+  /** Returns all verbs but {@code tlc}, which has the options and the exit codes of TLC. */
+  static Stream<String> verbsWithSharedOptions() {
+    return verbs().filter(verb -> !verb.equals("tlc"));
+  }
+
+  @Test
+  void the_verb_tlc_has_the_exit_codes_of_tlc_and_gets_its_arguments_unparsed() {
+    CommandRun.of("tlc", "--help")
+        .assertSucceeded()
+        .contains("Usage: lockstep tlc", "An invariant is violated", "Examples:")
+        .doesNotContain("Inconclusive");
+
+    CommandRun run = CommandRun.of("tlc", "-workers", "1", "-debugger", "@M");
+
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.out()).contains("does not implement the option -debugger");
+  }
+
   @Test
   void a_missing_verb_prints_an_overview_and_is_a_usage_error() {
     CommandRun run = CommandRun.of();
@@ -112,7 +130,7 @@ class MainTest {
   }
 
   @ParameterizedTest
-  @MethodSource("verbs")
+  @MethodSource("verbsWithSharedOptions")
   void a_usage_error_is_reported_as_json_if_json_was_requested(String verb) throws Exception {
     for (String format : List.of("--format=json", "--format json")) {
       CommandRun run = CommandRun.of((verb + " " + format + " --no-such-option").split(" "));
@@ -126,7 +144,7 @@ class MainTest {
   }
 
   @ParameterizedTest
-  @MethodSource("verbs")
+  @MethodSource("verbsWithSharedOptions")
   void the_help_of_every_verb_has_usage_exit_codes_and_examples(String verb) {
     CommandRun run = CommandRun.of(verb, "--help");
 

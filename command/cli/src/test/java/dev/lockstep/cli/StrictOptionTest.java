@@ -18,6 +18,9 @@ class StrictOptionTest {
   private static final Set<String> WITHOUT_VERDICT =
       Set.of("list", "new", "site", "warm", "worker");
 
+  /** The verb that has the options and the exit codes of TLC instead of the shared ones. */
+  private static final String TLC = "tlc";
+
   /**
    * The one exception. Its {@code --strict} predates the shared rule, and makes a surviving mutant
    * a violation.
@@ -31,6 +34,7 @@ class StrictOptionTest {
     assertThat(verbs).containsKeys("check", MUTANTS);
     assertThat(verbs.values())
         .filteredOn(verb -> !WITHOUT_VERDICT.contains(verb.getCommandName()))
+        .filteredOn(verb -> !verb.getCommandName().equals(TLC))
         .allSatisfy(
             command -> {
               CommandSpec verb = command.getCommandSpec();

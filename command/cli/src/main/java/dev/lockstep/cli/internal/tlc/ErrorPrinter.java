@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Prints the errors of a spec or a configuration, and determines TLC's exit code for them. */
 final class ErrorPrinter {
@@ -24,6 +26,15 @@ final class ErrorPrinter {
           "TLC cannot handle the temporal formula", Code.UNSUPPORTED_TEMPORAL_FORMULA,
           "This was a Java StackOverflowError", Code.STACK_OVERFLOW);
 
+  private static final Pattern ABORT =
+      Pattern.compile(
+          "(?s)(Fatal errors while parsing TLA\\+ spec in file"
+              + " (\\S+)\\s+)\\S+AbortException\\s+\\*{3} Abort messages: \\d+(.*)");
+  private static final Pattern IMPORTER = Pattern.compile("imported in module (\\w+)");
+
+  /** The first line of TLC's message about an error that has no code. Editors look for it. */
+  private static final String UNEXPECTED = "TLC threw an unexpected exception.";
+
   private final Messages messages;
   private final TracePrinter traces;
 
@@ -33,11 +44,12 @@ final class ErrorPrinter {
   }
 
   /** Prints an error that occurred while the model was loaded, and returns the exit code. */
-  int printLoadingError(SpecException failure, RunListener events, String configName) {
+  int printLoadingError(SpecException failure, RunListener events) {
     Optional<String> parserOutput = events.parserOutput();
     Optional<ErrorDescription> error = events.error();
-    if (parserOutput.isPresent() || (error.isEmpty() && isInModule(failure, configName))) {
-      messages.line(parserOutput.orElseGet(() -> asParserOutput(failure)));
+    if (parserOutput.isPresent() || (error.isEmpty() && isInModule(failure))) {
+      messages.line(
+          parserOutput.map(ErrorPrinter::withoutAborts).orElseGet(() -> asParserOutput(failure)));
       events.endParsing();
       // Lockstep's own message may say what to do, as for a missing module.
       return messages.error(
@@ -53,9 +65,25 @@ final class ErrorPrinter {
     return messages.error(lacksNext ? Code.NO_NEXT_ACTION : Code.GENERAL, text(failure));
   }
 
-  private static boolean isInModule(SpecException failure, String configName) {
+  /** Rewrites the fatal errors of the bundled parser in the form that TLC 1.8 gives them. */
+  private static String withoutAborts(String output) {
+    Matcher abort = ABORT.matcher(output);
+    if (!abort.find()) {
+      return output;
+    }
+    Matcher importer = IMPORTER.matcher(output);
+    String module = importer.find() ? importer.group(1) : abort.group(2);
+    String error = abort.group(3).strip().replace("Unknown location", "In module " + module);
+    return output.substring(0, abort.start())
+        + abort.group(1)
+        + error
+        + "\n*** Errors: 1\n\n"
+        + error
+        + "\n\n";
+  }
+
+  private static boolean isInModule(SpecException failure) {
     return failure.file().endsWith(".tla")
-        && !failure.file().equals(configName)
         && !String.valueOf(failure.getMessage()).startsWith("cannot ");
   }
 
@@ -93,7 +121,7 @@ final class ErrorPrinter {
             .map(Map.Entry::getValue)
             .findFirst()
             .orElse(error.code());
-    int status = messages.error(code, text);
+    int status = messages.error(code, wording(code, text, trace));
     if (code == Code.ASSUMPTION_FAILED || code == Code.POSTCONDITION_FAILED) {
       return status;
     }
@@ -112,6 +140,18 @@ final class ErrorPrinter {
     return error.isInOperator() && !trace.states().isEmpty() ? ExitStatus.of(error.code()) : nested;
   }
 
+  /** Returns the text of an error, which is then the same for both engines. */
+  private static String wording(int code, String text, TraceDescription trace) {
+    if (code == Code.STACK_OVERFLOW) {
+      return "This was a Java StackOverflowError. A definition recurses without end, or needs a"
+          + " larger stack, as with Java's option -Xss64m.";
+    }
+    if (code == Code.GENERAL && !trace.states().isEmpty() && !text.startsWith(UNEXPECTED)) {
+      return UNEXPECTED + "\nThe exception was a java.lang.RuntimeException\n: " + text;
+    }
+    return text.replace(" not assigned: ", " not defined: ");
+  }
+
   /** Returns the message that contains the others, because TLC repeats an error with context. */
   private static Optional<String> mainMessage(List<String> texts) {
     return texts.stream()
@@ -124,7 +164,11 @@ final class ErrorPrinter {
   static String text(SpecException failure) {
     String position =
         failure.line() > 0
-            ? failure.file() + ":" + failure.line() + ":" + failure.column() + ": "
+            ? failure.file()
+                + ":"
+                + failure.line()
+                + (failure.column() > 0 ? ":" + failure.column() : "")
+                + ": "
             : "";
     return position + failure.getMessage();
   }

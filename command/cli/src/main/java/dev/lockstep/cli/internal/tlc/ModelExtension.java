@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * Adds the formulas of {@code -inv}, {@code -invlevel} and {@code -loadTrace} to a model. They are
@@ -20,7 +19,7 @@ final class ModelExtension {
 
   private static final String STATE = "Lockstep_State";
 
- private final SpecSource source;
+  private final SpecSource source;
   private final StringBuilder definitions = new StringBuilder();
   private final StringBuilder config = new StringBuilder();
   private int invariants;
@@ -63,14 +62,25 @@ final class ModelExtension {
     StringBuilder steps = new StringBuilder();
     for (int i = 0; i < states.size(); i++) {
       definitions.append(STATE).append(i).append(" == TRUE");
-      states.get(i).forEach((name, value) -> {
-        if (variables.contains(name)) {
-          definitions.append("\n  /\\ ").append(name).append(" = ").append(ValueText.of(value));
-        }
-      });
+      states
+          .get(i)
+          .forEach(
+              (name, value) -> {
+                if (variables.contains(name)) {
+                  definitions
+                      .append("\n  /\\ ")
+                      .append(name)
+                      .append(" = ")
+                      .append(ValueText.of(value));
+                }
+              });
       definitions.append('\n');
       anyState.add(STATE + i);
-      steps.append("  \\/ ").append(STATE).append(i).append(i + 1 < states.size() ? " /\\ " + STATE + (i + 1) + "'\n" : "\n");
+      steps
+          .append("  \\/ ")
+          .append(STATE)
+          .append(i)
+          .append(i + 1 < states.size() ? " /\\ " + STATE + (i + 1) + "'\n" : "\n");
     }
     // The steps are restricted instead of the levels, because a trace may visit a state twice.
     definitions

@@ -18,21 +18,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the modules and the configuration of a model by TLC's rules. Modules that have no file of
- * their own are written to a temporary directory, which {@link #close} deletes.
+ * Finds the modules and the configuration of a model by TLC's rules. Generated modules are written
+ * to a temporary directory, which {@link #close} deletes.
  */
 final class ModelFiles implements AutoCloseable {
 
   private static final String TLA = ".tla";
   private static final String CFG = ".cfg";
-
-  /** Matches the first line of a module or of an embedded configuration, or a last line. */
-  private static final Pattern DELIMITER =
-      Pattern.compile(
-          "(?m)^[ \\t]*(?:-{4,}[ \\t]*(MODULE|CONFIG)[ \\t]+(\\S+?)[ \\t]*-{4,}|={4,}).*");
-
-  /** A module or a configuration within a file. The text of a configuration has no delimiters. */
-  private record Section(boolean isModule, String name, String text) {}
 
   private final TlcOptions options;
   private final Path directory;
@@ -103,13 +95,20 @@ final class ModelFiles implements AutoCloseable {
       return new Config(file.get().toString(), text);
     }
     String wanted = moduleName(file.get());
-    for (Section section : sections(text)) {
-      if (!section.isModule() && section.name().equals(wanted)) {
-        return new Config(name, section.text());
-      }
+    Matcher section =
+        Pattern.compile(
+                "(?ms)^-{4,}\\h*CONFIG\\h+"
+                    + Pattern.quote(wanted)
+                    + "\\h*-{4,}\\h*$(.*?)(?:^====|\\z)")
+            .matcher(text);
+    if (!section.find()) {
+      throw new IOException(
+          name + " has no section that begins with ---- CONFIG " + wanted + " ----");
     }
-    throw new IOException(
-        name + " has no section that begins with ---- CONFIG " + wanted + " ----");
+    // Empty lines replace the text before the section, so that messages have the file's line
+    // numbers.
+    String before = text.substring(0, section.start(1)).replaceAll("[^\\n]", "");
+    return new Config(name + " (CONFIG)", before + section.group(1));
   }
 
   /** The text of a configuration, and its name in messages. */
@@ -120,7 +119,7 @@ final class ModelFiles implements AutoCloseable {
    *
    * @throws SpecException if the spec's file is missing or contains another module
    */
-  SpecSource source(Config config) throws SpecException, IOException {
+  SpecSource source(Config config) throws SpecException {
     Path root = spec;
     if (!Files.exists(root)) {
       // Like any other module, the root module may be in a library.
@@ -136,14 +135,6 @@ final class ModelFiles implements AutoCloseable {
     if (!path.contains(root.getParent())) {
       path.addFirst(root.getParent());
     }
-    for (Section section : sections(SpecSource.text(root))) {
-      if (section.isModule() && !section.name().equals(module) && section.name().matches("\\w+")) {
-        Path folder = write(section.name(), section.text());
-        if (!path.contains(folder)) {
-          path.add(folder);
-        }
-      }
-    }
     return new SpecSource(module, path, config.name(), config.text());
   }
 
@@ -154,32 +145,6 @@ final class ModelFiles implements AutoCloseable {
     }
     Files.writeString(generated.path().resolve(module + TLA), text);
     return generated.path();
-  }
-
-  /** Returns the top-level modules and the configurations of a file. */
-  private static List<Section> sections(String text) {
-    List<Section> sections = new ArrayList<>();
-    Matcher line = DELIMITER.matcher(text);
-    int depth = 0;
-    int start = 0;
-    boolean isModule = false;
-    String name = "";
-    while (line.find()) {
-      if (line.group(1) != null) {
-        if (depth++ == 0) {
-          isModule = line.group(1).equals("MODULE");
-          name = line.group(2);
-          start = isModule ? line.start() : line.end();
-        }
-      } else if (depth > 0 && --depth == 0) {
-        String content = text.substring(start, isModule ? line.end() : line.start());
-        sections.add(new Section(isModule, name, content.strip() + "\n"));
-      }
-    }
-    if (depth > 0 && !isModule) {
-      sections.add(new Section(false, name, text.substring(start).strip() + "\n"));
-    }
-    return sections;
   }
 
   /** Returns the name of a module's file without the extension. */

@@ -18,9 +18,18 @@ import picocli.CommandLine.Spec;
     customSynopsis = "lockstep tlc [TLC'S OPTIONS] SPEC",
     description = {
       "",
-      "This verb is the same program as tla2tools.jar. `lockstep tlc -help` lists its options. Its"
-          + " exit codes are TLC's, not those below. See docs/reference/commands/tlc.md.",
+      "This verb is the same program as tla2tools.jar. `lockstep tlc -help` lists its options.",
       ""
+    },
+    exitCodeList = {
+      "0:No error was found.",
+      "1:The command line is wrong.",
+      "10:An assumption or a postcondition is false.",
+      "11:There is a deadlock.",
+      "12:An invariant is violated.",
+      "13:A property is violated.",
+      "14:An Assert is false.",
+      "75-255:An error. docs/reference/commands/tlc.md has the list."
     },
     footer = {"  lockstep tlc -workers auto -config Small.cfg MC.tla"})
 public final class TlcCommand implements Callable<Integer> {

@@ -1,6 +1,7 @@
 package dev.lockstep.cli.internal.tlc;
 
 import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.tlc.internal.ThreadStacks;
 import java.io.File;
 import java.io.FileDescriptor;
@@ -179,6 +180,8 @@ public final class TlcMain {
       return messages.error(Code.GENERAL, "The check was interrupted.");
     } catch (OutOfMemoryError e) {
       return messages.error(Code.OUT_OF_MEMORY, TlcRun.OUT_OF_MEMORY);
+    } catch (EngineErrors.Disagreement e) {
+      return messages.error(Code.GENERAL, String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) {
       if (options.debug) {
         e.printStackTrace(out);

@@ -1,12 +1,5 @@
 package dev.lockstep.cli.internal.tlc;
 
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.CancellationException;
-import java.util.Objects;
-import dev.lockstep.tlc.internal.settings.ErrorDescription;
-import dev.lockstep.tlc.internal.settings.CheckListener;
-import dev.lockstep.tlc.internal.settings.ModelDescription;
 import dev.lockstep.cli.internal.tlc.TlcOptions.TraceFile;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.Engine;
@@ -20,18 +13,25 @@ import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.settings.CheckListener;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.ErrorDescription;
+import dev.lockstep.tlc.internal.settings.ModelDescription;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** One check for TLC's command line: it runs the model checker and reports the outcome. */
 final class TlcRun {
@@ -45,7 +45,7 @@ final class TlcRun {
 
   private static final String LOW_SET_LIMIT = "only TLC applies a -maxSetSize below its default";
 
- private final TlcOptions options;
+  private final TlcOptions options;
   private final Messages messages;
   private final Path directory;
   private final Engine engine;
@@ -92,7 +92,7 @@ final class TlcRun {
     try {
       return report(search(extend(files.source(config), files)));
     } catch (SpecException e) {
-      return events.isLoaded() ? report(e) : errors.printLoadingError(e, events, config.name());
+      return events.isLoaded() ? report(e) : errors.printLoadingError(e, events);
     } finally {
       events.endParsing();
     }
@@ -139,14 +139,17 @@ final class TlcRun {
   }
 
   /** Adds what the command line says about the model itself. */
-  private SpecSource extend(SpecSource source, ModelFiles files) throws IOException, SpecException, InterruptedException {
- ModelExtension extension = new ModelExtension(source);
+  private SpecSource extend(SpecSource source, ModelFiles files)
+      throws IOException, SpecException, InterruptedException {
+    ModelExtension extension = new ModelExtension(source);
     options.invariants.forEach(extension::addInvariant);
     options.levelBounds.forEach(extension::addLevelBound);
     if (options.loadTrace.isPresent()) {
       ModelDescription model = describe(source);
       extension.follow(
-          TraceReader.read(options.loadTrace.get(), model.modelValues()), model.variables(), model.modelValues());
+          TraceReader.read(options.loadTrace.get(), model.modelValues()),
+          model.variables(),
+          model.modelValues());
     }
     return extension.build(files);
   }
@@ -174,7 +177,8 @@ final class TlcRun {
         };
     try {
       settings(listener)
-          .<Result, SpecException, InterruptedException>during(() -> ModelChecker.check(source, Options.deterministic()));
+          .<Result, SpecException, InterruptedException>during(
+              () -> ModelChecker.check(source, Options.deterministic()));
     } catch (CancellationException expected) {
       // The listener has ended the check before its search began.
     }
@@ -183,7 +187,12 @@ final class TlcRun {
 
   private CheckSettings settings(CheckListener listener) {
     return new CheckSettings(
-        options.flags, OptionalLong.of(seed), options.postconditions, options.dump, listener, options.maxSetSize);
+        options.flags,
+        OptionalLong.of(seed),
+        options.postconditions,
+        options.dump,
+        listener,
+        options.maxSetSize);
   }
 
   /** Returns whether {@code -maxSetSize} is below the limit that Lockstep's engine applies. */
@@ -197,8 +206,9 @@ final class TlcRun {
     Options limits = options.stopAfter.map(unlimited::withBudget).orElse(unlimited);
     boolean needsTlc = engine == Engine.AUTO && hasLowSetLimit();
     EngineResult found =
-        settings(events).<EngineResult, SpecException, InterruptedException>during(
-        () -> ModelChecker.search(source, limits, plan(), needsTlc ? Engine.TLC : engine));
+        settings(events)
+            .<EngineResult, SpecException, InterruptedException>during(
+                () -> ModelChecker.search(source, limits, plan(), needsTlc ? Engine.TLC : engine));
     return needsTlc
         ? new EngineResult(found.search(), Engine.TLC, Optional.of(LOW_SET_LIMIT))
         : found;
@@ -269,7 +279,12 @@ final class TlcRun {
       status = ExitStatus.SUCCESS;
     }
     dumpTrace(result.trace(), result.loopsBackTo());
-    statistics.printCounts(seed, status == ExitStatus.SUCCESS);
+    // TLC prints no counts if an initial state is violated.
+    if (result.trace().size() != 1
+        || (status != ExitStatus.SAFETY && status != ExitStatus.LIVENESS)
+        || result.loopsBackTo().isPresent()) {
+      statistics.printCounts(seed, status == ExitStatus.SUCCESS);
+    }
     messages.information(
         Code.VERSION,
         "Engine: " + found.engine() + found.fallback().map(why -> " (" + why + ")").orElse(""));
@@ -328,10 +343,10 @@ final class TlcRun {
     if (events.violations() > 0) {
       messages.warning(
           Code.OTHER_WARNING,
-          "The model is violated ("
+          "Violations found: "
               + events.violations()
-              + " times). With -continue, the next message and the exit code do not count these"
-              + " violations.");
+              + ". With -continue, as in TLC, the next message and the exit code do not count"
+              + " them.");
     }
     statistics.printSuccess();
   }

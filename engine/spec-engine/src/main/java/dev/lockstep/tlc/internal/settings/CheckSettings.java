@@ -1,11 +1,11 @@
 package dev.lockstep.tlc.internal.settings;
 
-import java.util.OptionalInt;
 import dev.lockstep.tlc.internal.TimeLimit;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -27,7 +27,7 @@ public record CheckSettings(
     List<String> postconditions,
     Optional<GraphDump> dump,
     CheckListener listener,
- OptionalInt maxSetSize) {
+    OptionalInt maxSetSize) {
 
   /** The settings of a check that was started through the Java API. */
   public static final CheckSettings DEFAULT =
@@ -89,7 +89,12 @@ public record CheckSettings(
   }
 
   /** Creates settings with TLC's default limit on the size of sets. */
-  public CheckSettings(Set<Flag> flags, OptionalLong seed, List<String> postconditions, Optional<GraphDump> dump, CheckListener listener) {
+  public CheckSettings(
+      Set<Flag> flags,
+      OptionalLong seed,
+      List<String> postconditions,
+      Optional<GraphDump> dump,
+      CheckListener listener) {
     this(flags, seed, postconditions, dump, listener, OptionalInt.empty());
   }
 
@@ -109,7 +114,7 @@ public record CheckSettings(
     Set<Flag> more = EnumSet.of(flag);
     more.addAll(flags);
     return new CheckSettings(more, seed, postconditions, dump, listener, maxSetSize);
- }
+  }
 
   /**
    * Returns whether the search is depth first, because of {@link Flag#DEPTH_FIRST} or of the system

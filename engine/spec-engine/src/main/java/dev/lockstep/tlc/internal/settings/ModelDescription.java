@@ -13,7 +13,10 @@ import java.util.Map;
  *     initial properties or action properties
  */
 public record ModelDescription(
-    Map<String, String> files, List<String> variables, List<String> modelValues, List<PropertyPart> conjuncts) {
+    Map<String, String> files,
+    List<String> variables,
+    List<String> modelValues,
+    List<PropertyPart> conjuncts) {
 
   /**
    * A conjunct of a property.

@@ -78,7 +78,9 @@ public final class TlcDescriptions {
     addParts(parts, Kind.ACTION_PROPERTY, tool.getImpliedActions(), tool.getImpliedActNames());
     settings
         .listener()
-        .loaded(new ModelDescription(files, spec.variables(), List.copyOf(spec.modelValues().keySet()), parts));
+        .loaded(
+            new ModelDescription(
+                files, spec.variables(), List.copyOf(spec.modelValues().keySet()), parts));
   }
 
   private static void addParts(

@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
-import tlc2.TLCGlobals;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -39,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
+import tlc2.TLCGlobals;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
@@ -149,7 +149,7 @@ public final class LoadedSpec {
     // Clear the thread-local state that this thread may have left while evaluating another spec.
     TlcCompatibility.resetRandom();
     IdThread.resetCurrentState();
- CheckSettings.current().maxSetSize().ifPresent(size -> TLCGlobals.setBound = size);
+    CheckSettings.current().maxSetSize().ifPresent(size -> TLCGlobals.setBound = size);
 
     Set<String> warnings = new LinkedHashSet<>();
     PrintStream capturing = new TlcWarnings(warnings::add);

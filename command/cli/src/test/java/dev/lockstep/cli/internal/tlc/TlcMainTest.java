@@ -1,0 +1,290 @@
+package dev.lockstep.cli.internal.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests TLC's command line. The expected lines and exit codes are those of TLC 1.8. */
+@Tag("ci")
+class TlcMainTest {
+
+  private static final String SPEC =
+      """
+      ---- MODULE M ----
+      EXTENDS Integers, Sequences, TLC
+      CONSTANT P
+      VARIABLES x, who
+      Init == x = 0 /\\ who = [p \\in P |-> {-1}]
+      Inc(p, n) == x < 3 /\\ x' = x + n /\\ who' = [who EXCEPT ![p] = {x}]
+      Reset == x = 3 /\\ x' = 0 /\\ who' = [p \\in P |-> {-1}]
+      Up == \\E p \\in P : Inc(p, 1)
+      Next == Up \\/ Reset
+      Unfair == Init /\\ [][Next]_<<x, who>>
+      Spec == Unfair /\\ WF_x(Next)
+      Small == x < 2
+      Positive == x > 0
+      Grows == [][x' > x]_x
+      Settles == <>[](x = 3)
+      Asserts == Up /\\ Assert(x < 1, "too large")
+      Fails == Up /\\ (x < 1 \\/ who[x] = {})
+      Divides == Up /\\ 1 \\div (1 - x) > 0
+      Forgets == x' = 1
+      Prints == x < 1 /\\ Inc(CHOOSE p \\in P : TRUE, 1) /\\ PrintT(<<"x", x>>)
+      Primed == x' = x
+      Lists == \\E s \\in {{i : i \\in 1..(50 + x)}} : s # {}
+      Few == TLCGet("stats").distinct < 2
+      Shown == [twice |-> 2 * x]
+      ====
+      """;
+
+  @TempDir Path folder;
+
+  private final Properties properties = new Properties();
+  private List<Path> classPath = List.of();
+  private String output = "";
+
+  @BeforeEach
+  void writeSpec() throws IOException {
+    write("M.tla", SPEC);
+    configure("SPECIFICATION Spec");
+  }
+
+  private void write(String name, String text) throws IOException {
+    Path file = folder.resolve(name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, text);
+  }
+
+  private void configure(String text) throws IOException {
+    write("M.cfg", "CONSTANT P = {p1, p2}\n" + text + "\n");
+  }
+
+  private int run(String line) {
+    StringWriter text = new StringWriter();
+    int status =
+        new TlcMain(new PrintWriter(text), properties, folder, classPath)
+            .run(List.of(line.split(" ")));
+    output = text.toString().replace(System.lineSeparator(), "\n");
+    return status;
+  }
+
+  private void assertExits(int status, String line) {
+    assertThat(run(line)).as("the exit code after%n%s", output).isEqualTo(status);
+  }
+
+  @Test
+  void a_model_that_holds_gets_the_counts_and_names_lockstep_and_the_engine() {
+    assertExits(0, "-workers auto M.tla -fp 7 -cleanup -note");
+
+    assertThat(output.lines().findFirst().orElseThrow())
+        .startsWith("TLC2 Version")
+        .contains("Lockstep");
+    assertThat(output)
+        .contains(
+            "Finished computing initial states: 1 distinct state generated at",
+            "Model checking completed. No error has been found.\n",
+            "\n21 states generated, 13 distinct states found, 0 states left on queue.\n",
+            "\nThe depth of the complete state graph search is 4.\n",
+            "\nEngine: lockstep\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          SPECIFICATION Spec INVARIANT Small     |  12 | 2110 | Invariant Small is violated.
+          SPECIFICATION Spec INVARIANT Positive  |  12 | 2107 | Invariant Positive is violated by the initial state:
+          SPECIFICATION Spec PROPERTY Grows      |  13 | 2112 | Action property Grows is violated.
+          SPECIFICATION Spec PROPERTY Settles    |  13 | 2116 | Temporal property Settles was violated.
+          SPECIFICATION Spec POSTCONDITION Few   |  10 | 2404 | Postcondition Few at line 23, col 8
+          SPECIFICATION Spec INVARIANT Primed    |  76 | 2146 | The invariant Primed is not a state predicate
+          SPECIFICATION Missing                  | 151 | 2229 | The name Missing specified
+          INIT Init NEXT Up                      |  11 | 2114 | Deadlock reached.
+          INIT Init NEXT Asserts                 |  14 | 2132 | The first argument of Assert evaluated to FALSE
+          INIT Init NEXT Fails                   |  75 | 2103 | The error occurred when TLC was evaluating
+          INIT Init NEXT Divides                 | 255 | 2179 | The second argument of
+          INIT Init NEXT Forgets                 |  75 | 2109 | Successor state is not completely specified
+          """)
+  void each_outcome_has_the_message_and_the_exit_code_of_tlc(
+      String config, int status, int code, String text) throws IOException {
+    configure(config);
+
+    assertExits(status, "M -tool");
+
+    assertThat(output)
+        .contains("@!@!@STARTMSG " + code + ":1 @!@!@\n" + text)
+        .doesNotContain("No error has been found");
+  }
+
+  @Test
+  void a_trace_names_each_action_with_its_arguments_and_location() throws IOException {
+    configure("SPECIFICATION Spec INVARIANT Small ALIAS Shown");
+
+    assertExits(12, "M");
+
+    assertThat(output)
+        .contains(
+            """
+            Error: The behavior up to this point is:
+            State 1: <Initial predicate>
+            twice = 0
+
+            State 2: <Inc(p1,1) line 6, col 14 to line 6, col 66 of module M>
+            twice = 2
+
+            """);
+  }
+
+  @Test
+  void an_infinite_trace_ends_with_a_step_back_or_with_stuttering() throws IOException {
+    configure("SPECIFICATION Spec PROPERTY Settles");
+    assertExits(13, "M");
+    assertThat(output)
+        .contains("\nBack to state 1: <Reset line 7, col 10 to line 7, col 53 of module M>\n");
+
+    configure("SPECIFICATION Unfair PROPERTY Settles");
+    assertExits(13, "M");
+    assertThat(output).containsPattern("\nState \\d+: Stuttering\n");
+  }
+
+  @Test
+  void a_parse_error_is_inside_the_messages_of_the_parser() throws IOException {
+    write("M.tla", "---- MODULE M ----\nInit == nothing\n====\n");
+
+    assertExits(150, "-tool M");
+
+    assertThat(output)
+        .containsSubsequence(
+            "STARTMSG 2220:0",
+            "Parsing file " + folder.resolve("M.tla"),
+            "line 2, col 9 to line 2, col 15 of module M",
+            "STARTMSG 2219:0",
+            "STARTMSG 3002:1");
+  }
+
+  @Test
+  void print_goes_to_standard_output_or_to_the_user_file() throws IOException {
+    configure("INIT Init NEXT Prints");
+
+    assertExits(0, "-deadlock M");
+    assertThat(output).containsOnlyOnce("\n<<\"x\", 0>>\n");
+
+    assertExits(0, "-deadlock M -userFile user.txt");
+    assertThat(output).doesNotContain("<<\"x\"");
+    assertThat(folder.resolve("user.txt")).hasContent("<<\"x\", 0>>");
+  }
+
+  @Test
+  void options_add_invariants_and_limit_the_size_of_sets() throws IOException {
+    assertExits(12, "M -inv x#3 -difftrace");
+    assertThat(output).contains("State 4:");
+
+    assertExits(12, "M -invlevel 2");
+    assertThat(output).contains("State 2:").doesNotContain("State 3:");
+
+    configure("SPECIFICATION Spec INVARIANT Lists");
+    assertExits(75, "M -maxSetSize 20");
+  }
+
+  @Test
+  void continue_prints_every_violation_and_says_that_the_exit_code_ignores_them() {
+    assertExits(0, "M -inv x#1 -continue");
+
+    assertThat(output.lines().filter(line -> line.endsWith(" is violated."))).hasSize(2);
+    assertThat(output).contains("Warning: Violations found: 2.");
+  }
+
+  @Test
+  void a_simulation_exits_with_zero_unless_it_finds_a_violation() throws IOException {
+    assertExits(0, "-simulate num=3 -depth 5 -seed 1 M");
+    assertThat(output)
+        .contains("Simulation using seed 1")
+        .doesNotContain("No error has been found");
+
+    configure("SPECIFICATION Spec INVARIANT Small");
+    assertExits(12, "-simulate -seed 1 M");
+  }
+
+  @Test
+  void a_dumped_trace_can_be_loaded_again() throws IOException {
+    assertExits(
+        12,
+        "M -inv x#2 -dumptrace tlc out/t.tlc -dumpTrace json t.json -dumpTrace tlcaction A.tla");
+    assertThat(output).contains("\"CounterExample written: out/t.tlc\"");
+    assertThat(folder.resolve("t.json"))
+        .content()
+        .contains(
+            "\"state\":[[1,{\"who\":{\"p1\":[-1],\"p2\":[-1]},\"x\":0}]",
+            "\"context\":{\"n\":1,\"p\":\"p1\"}");
+    assertThat(folder.resolve("A.tla")).content().contains("\\/ 2 = _idx /\\ Inc(p1, 1)\n");
+
+    // The three states of the trace, and the two successors of its last state.
+    assertExits(0, "M -loadTrace tlc out/t.tlc");
+    assertThat(output).contains(" 5 distinct states found");
+
+    assertExits(255, "M -loadTrace tlc t.json");
+    assertThat(output).contains("cannot read the trace t.json");
+  }
+
+  @Test
+  void modules_are_found_in_the_current_folder_the_library_and_the_class_path() throws IOException {
+    write(
+        "models/Root.tla",
+        """
+        ---- MODULE Root ----
+        EXTENDS Here, Library, OnPath
+        ASSUME a + b = c
+        ====
+        ---- CONFIG Root ----
+        CONSTANT c = 4
+        ====
+        """);
+    write("Here.tla", "---- MODULE Here ----\nEXTENDS Naturals\nCONSTANT c\n====\n");
+    write("lib/Library.tla", "---- MODULE Library ----\na == 1\n====\n");
+    write("path/OnPath.tla", "---- MODULE OnPath ----\nb == 2\n====\n");
+    write("models/Root.cfg", "CONSTANT c = 3\n");
+    properties.setProperty("TLA-Library", "missing" + File.pathSeparator + "lib");
+    classPath = List.of(folder.resolve("path"));
+
+    assertExits(0, "models/Root");
+    assertExits(10, "models/Root -config Root.tla");
+    assertThat(output)
+        .contains("Error: Assumption line 3, col 8 to line 3, col 16 of module Root is false.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          M -debugger             |   1 | does not implement the option -debugger
+          M -dfid 3               |   1 | does not implement the option -dfid
+          M -Deadlock             |   1 | unrecognized option: -Deadlock
+          M -workers 0            |   1 | -workers needs an integer from 1
+          M -config               |   1 | -config needs a file name
+          M -dumpTrace xml f      |   1 | Unknown format xml
+          M N                     |   1 | more than one input files
+          -deadlock               |   1 | Missing input TLA+ module
+          M -config Other         | 255 | there is no configuration file Other.cfg
+          Other -config M         | 150 | there is no file
+          """)
+  void a_bad_command_line_is_refused_by_name(String line, int status, String text) {
+    assertExits(status, line);
+
+    assertThat(output).startsWith("TLC2 Version").contains(text).doesNotContain("\tat ");
+  }
+}
