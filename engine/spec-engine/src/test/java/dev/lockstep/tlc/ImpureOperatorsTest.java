@@ -6,6 +6,8 @@ import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.internal.settings.CheckListener;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -200,6 +202,31 @@ final class ImpureOperatorsTest extends SmallModelTestBase {
     assertThat(found.engine()).isEqualTo(Engine.TLC);
     assertThat(printed).containsExactly("9", "0", "1", "2", "3");
     assertThat(found.result().printed().texts()).isEqualTo(printed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TRUE, INVARIANT Small, LOCKSTEP", "Possible(x), '', TLC"})
+  void neither_a_replay_nor_a_fallback_writes_a_file_twice(
+      String guard, String config, Engine expected) throws Exception {
+    Path file = directory.resolve("steps.csv");
+    String model =
+        START
+            + """
+            C == INSTANCE CSV
+            File == "%s"
+            RECURSIVE Possible(_)
+            Possible(n) == ENABLED (n > 0)
+            Next == /\\ x < 4 /\\ C!CSVWrite("%%1$s", <<x>>, File)
+                    /\\ x' = x + 1 /\\ y' = y /\\ (x = 2 => %s)
+            Small == x < 4
+            """
+                .formatted(file.toString().replace('\\', '/'), guard);
+
+    EngineResult found = listen(model, STEPS + config, Engine.AUTO);
+
+    assertThat(found.engine()).isEqualTo(expected);
+    assertThat(found.result().distinct()).isEqualTo(5);
+    assertThat(Files.readAllLines(file)).containsExactly("0", "1", "2", "3");
   }
 
   private EngineResult listen(String model, String config) throws Exception {

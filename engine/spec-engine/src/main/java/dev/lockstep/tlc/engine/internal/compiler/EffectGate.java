@@ -4,6 +4,9 @@ import dev.lockstep.evaluator.internal.search.ReplayPosition;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
 import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.operators.FileOperators;
+import dev.lockstep.tlc.engine.internal.operators.JsonOperators;
+import dev.lockstep.tlc.engine.internal.operators.ProgramOperators;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -17,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpDefNode;
@@ -59,11 +61,9 @@ public final class EffectGate {
   /**
    * Creates the gate of a loaded spec.
    *
-   * @param isExternal tests whether the operator with a name accesses files or programs
    * @param isExplaining tests whether the calling thread evaluates only to explain a result
    */
-  public static EffectGate install(
-      FastTool tool, Predicate<String> isExternal, BooleanSupplier isExplaining) {
+  public static EffectGate install(FastTool tool, BooleanSupplier isExplaining) {
     EffectGate gate = new EffectGate(isExplaining);
     Set<MethodValue> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (ModuleNode module : tool.getSpecProcessor().getModuleTbl().getModuleNodes()) {
@@ -71,7 +71,7 @@ public final class EffectGate {
         if (definition.getBody() != null
             && definition.getBody().getToolObject(tool.getId()) instanceof MethodValue operator
             && seen.add(operator)) {
-          gate.intercept(operator, isExternal.test(definition.getSource().getName().toString()));
+          gate.intercept(operator);
         }
       }
     }
@@ -96,7 +96,7 @@ public final class EffectGate {
         : new ValueConverter().toTlc(replay.recorded());
   }
 
-  private void intercept(MethodValue operator, boolean isExternal) {
+  private void intercept(MethodValue operator) {
     Method method = TlcInternals.javaMethod(operator);
     if (method == null || JavaOperator.purityOf(method) == Purity.PURE) {
       return;
@@ -106,7 +106,7 @@ public final class EffectGate {
       MethodHandle gated =
           MethodHandles.lookup()
               .bind(
-                  new Interceptor(method, isExternal),
+                  new Interceptor(method),
                   "call",
                   MethodType.methodType(Value.class, Value[].class));
       if (method.getParameterCount() == 0) {
@@ -122,12 +122,18 @@ public final class EffectGate {
 
     private final Method method;
     private final Purity purity;
+
+    /** Whether the operator accesses files or programs. */
     private final boolean isExternal;
 
-    Interceptor(Method method, boolean isExternal) {
+    Interceptor(Method method) {
+      Class<?> owner = method.getDeclaringClass();
       this.method = method;
       this.purity = JavaOperator.purityOf(method);
-      this.isExternal = isExternal;
+      this.isExternal =
+          owner == FileOperators.class
+              || owner == JsonOperators.class
+              || owner == ProgramOperators.class;
     }
 
     @SuppressWarnings({"unused", "EffectivelyPrivate"}) // TLC calls it through a method handle.

@@ -11,7 +11,6 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.compiler.EffectGate;
-import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.internal.EngineErrors;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,9 +60,7 @@ public final class FallbackCheck implements ModelChecker.Run {
   private Result checkWithEitherEngine() throws SpecException {
     PrintBuffer printed = tlc.printBuffer();
     Printed whileLoading = printed.mark();
-    EffectGate effects =
-        EffectGate.install(
-            tlc.spec().tool(), SideEffects::isExternal, () -> !printed.isRecording());
+    EffectGate effects = EffectGate.install(tlc.spec().tool(), () -> !printed.isRecording());
     String reason;
     try {
       return compiled.check();

@@ -144,7 +144,7 @@ public final class SideEffects {
       }
     } else if (name.startsWith("Random")) {
       draws = draws == null ? use : draws;
-    } else if (isExternal(name)) {
+    } else if (name.matches("IO.*|CSV.*|.*(?i:serialize)")) {
       files = files == null ? use : files;
       if (output == null && name.matches("IO.*Exec.*|CSVWrite.*|.*Serialize")) {
         output = use;
@@ -152,11 +152,6 @@ public final class SideEffects {
     } else if (meant instanceof OpDefNode definition) {
       walk.add(definition.getBody());
     }
-  }
-
-  /** Returns whether a bundled operator accesses a file, the environment or another program. */
-  public static boolean isExternal(String operator) {
-    return operator.matches("IO.*|CSV.*|.*(?i:serialize)");
   }
 
   private static boolean hasFirstArgument(SemanticNode node, String text) {
