@@ -28,6 +28,7 @@ final class Patches {
   /** The simple names of the patch classes. A test checks that the list is complete. */
   static final List<String> NAMES =
       List.of(
+          "ActionComposition",
           "AppliedFunction",
           "ArgumentCache",
           "ArgumentCount",
@@ -71,6 +72,7 @@ final class Patches {
           "StateStack",
           "StringAsSequence",
           "StrongFairness",
+          "SubsetAssignment",
           "SubsetsOfOneSize",
           "SubstitutionArity",
           "TemporalConnectives",

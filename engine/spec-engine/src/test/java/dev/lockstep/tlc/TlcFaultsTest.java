@@ -50,6 +50,24 @@ class TlcFaultsTest extends SmallModelTestBase {
   }
 
   @Test
+  @Patch("ActionComposition")
+  @Tag("ci")
+  void a_composition_takes_two_steps_at_once() throws Exception {
+    String body = "VARIABLE x\nInit == x = 0\nUp == x' = (x + 1) % 6\nNext == Up \\cdot Up";
+
+    assertThat(assertHolds(body, STEPS)).isEqualTo(3);
+  }
+
+  @Test
+  @Patch("SubsetAssignment")
+  @Tag("ci")
+  void an_inclusion_assigns_a_variable() throws Exception {
+    String body = "VARIABLE s\nInit == s \\subseteq {1}\nNext == s' \\subseteq {1, 2}";
+
+    assertThat(assertHolds(body, STEPS)).isEqualTo(4);
+  }
+
+  @Test
   @Patch("FunctionAsSequence")
   void a_function_keeps_its_except_when_it_is_used_as_a_sequence() throws Exception {
     assertAllTrue(

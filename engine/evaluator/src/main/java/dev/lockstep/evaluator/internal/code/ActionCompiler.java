@@ -23,22 +23,25 @@ final class ActionCompiler {
   private int unfoldings;
 
   /**
-   * Whether the action is the operand of {@code ENABLED}. Only the existence of a successor matters
-   * then, so a guard that is true in several ways continues only once.
+   * The step that receives the successors, or null if the action is the operand of {@code ENABLED}.
+   * Only the existence of a successor matters then, so a guard that is true in several ways
+   * continues only once.
    */
-  private final boolean isUnderEnabled;
+  private final @Nullable FinalStep last;
 
   private final @Nullable CandidateCounter candidates;
 
-  ActionCompiler(ExpressionCompiler compiler, boolean isUnderEnabled) {
-    this(compiler, isUnderEnabled, null);
+  ActionCompiler(ExpressionCompiler compiler, @Nullable FinalStep last) {
+    this(compiler, last, null);
   }
 
   ActionCompiler(
-      ExpressionCompiler compiler, boolean isUnderEnabled, @Nullable CandidateCounter candidates) {
+      ExpressionCompiler compiler,
+      @Nullable FinalStep last,
+      @Nullable CandidateCounter candidates) {
     this.candidates = candidates;
     this.compiler = compiler;
-    this.isUnderEnabled = isUnderEnabled;
+    this.last = last;
   }
 
   ActionStep compile(Term action, ActionStep rest) {
@@ -53,6 +56,7 @@ final class ActionCompiler {
       case ACTION_FOR_ALL -> new UniversalStep(action, next, compiler, this);
       case PICK -> new ChoiceStep(action, next, next, compiler);
       case ACTION_CALL -> new RecursiveStep(action, next, compiler, this);
+      case ACTION_COMPOSED -> new CompositionStep(action, next, last, compiler, this);
       case GUARD -> guard(action, next);
       default -> new ConjunctionStep(List.of(action), next, compiler);
     };
@@ -114,15 +118,20 @@ final class ActionCompiler {
 
   private ActionStep guard(Term guard, ActionStep rest) {
     ExpressionNode ways = compiler.compile(guard.operand(1));
-    int maxWays = isUnderEnabled ? 1 : Integer.MAX_VALUE;
+    // Under ENABLED, TLC stops at the first way with which the rest of the action succeeds.
+    boolean triesFirstWay = last == null && !guard.hasEffects() && ItemSource.occursIn(guard);
+    int maxWays = last == null ? 1 : Integer.MAX_VALUE;
     return new ActionStep.Branching(compiler.compileLazily(guard), rest) {
       @Override
       boolean run(Value[] frame, int unassigned) {
         if (unassigned == 0) {
           return runAsPredicate(frame, unassigned);
         }
+        if (triesFirstWay && runAsPredicate(frame, unassigned)) {
+          return true;
+        }
         for (int left = Math.min(ways.value(frame).asInteger(), maxWays); left > 0; left--) {
-          if (next.run(frame, unassigned)) {
+          if (!triesFirstWay && next.run(frame, unassigned)) {
             return true;
           }
           EvaluationException.throwIfInterrupted();

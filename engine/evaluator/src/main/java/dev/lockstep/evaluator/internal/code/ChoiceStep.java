@@ -3,7 +3,7 @@ package dev.lockstep.evaluator.internal.code;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.evaluator.internal.value.Sets;
+import dev.lockstep.evaluator.internal.value.LazyItems.Cursor;
 import dev.lockstep.evaluator.internal.value.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -13,17 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChoiceStep extends ActionStep.Branching {
 
-  /**
-   * The maximum size of a set of functions or records that is built in memory. The elements of a
-   * larger set are generated one at a time.
-   */
-  private static final int MAX_LISTED = 1 << 14;
-
   private final int slot;
   private final boolean isAssignment;
   private final ExpressionNode collection;
   private final boolean isSet;
-  private final @Nullable ExpressionNode factors;
+  private final @Nullable ItemSource generator;
   private final ActionStep body;
 
   /**
@@ -37,7 +31,7 @@ final class ChoiceStep extends ActionStep.Branching {
     Term items = term.operand(isAssignment ? 1 : 0);
     this.isSet = items.op() == Op.AS_SET;
     this.collection = isAssignment ? compiler.compile(items) : compiler.selections.items(term);
-    this.factors = items.op() == Op.COMBINATIONS ? compiler.compile(items.operand(0)) : null;
+    this.generator = compiler.generator(items);
     this.body = body;
   }
 
@@ -50,8 +44,8 @@ final class ChoiceStep extends ActionStep.Branching {
     EvaluationException.throwIfInterrupted();
     int left = isAssignment ? unassigned - 1 : unassigned;
     boolean stops =
-        (factors != null && Sets.productSize(factors.value(frame)) > MAX_LISTED)
-            ? runUnlisted(factors.value(frame), frame, left)
+        generator != null
+            ? runGenerated(generator.cursor(frame), frame, left)
             : runListed(frame, left);
     frame[slot] = outer;
     return stops;
@@ -68,13 +62,14 @@ final class ChoiceStep extends ActionStep.Branching {
     return false;
   }
 
-  private boolean runUnlisted(Value product, Value[] frame, int unassigned) {
-    for (long i = 0, size = Sets.productSize(product); i < size; i++) {
-      EvaluationException.throwIfInterrupted();
-      frame[slot] = Sets.productAt(product, i);
+  private boolean runGenerated(Cursor items, Value[] frame, int unassigned) {
+    Value outer = frame[slot];
+    for (Value item = items.next(); item != null; item = items.next()) {
+      frame[slot] = item;
       if (body.run(frame, unassigned)) {
         return true;
       }
+      frame[slot] = outer;
     }
     return false;
   }

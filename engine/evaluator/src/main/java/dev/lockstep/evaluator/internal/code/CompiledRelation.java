@@ -1,18 +1,14 @@
 package dev.lockstep.evaluator.internal.code;
 
 import dev.lockstep.evaluator.internal.term.Term;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.evaluator.internal.value.Value;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An action or an initial predicate that was compiled for one {@link Evaluator}. */
 public final class CompiledRelation {
 
   private final Evaluator evaluator;
-  private final int variables;
   private final ActionStep first;
-  private @Nullable StateSink sink;
+  private final FinalStep last;
 
   CompiledRelation(
       Evaluator evaluator,
@@ -21,8 +17,8 @@ public final class CompiledRelation {
       int variables,
       @Nullable CandidateCounter candidates) {
     this.evaluator = evaluator;
-    this.variables = variables;
-    this.first = new ActionCompiler(compiler, false, candidates).compile(action, new Emit());
+    this.last = new FinalStep(variables);
+    this.first = new ActionCompiler(compiler, last, candidates).compile(action, last);
   }
 
   /**
@@ -31,18 +27,7 @@ public final class CompiledRelation {
    * receiver must not use the evaluator.
    */
   public void forEach(StateSink receiver) {
-    sink = receiver;
+    last.sendTo(receiver);
     evaluator.run(first);
-  }
-
-  private final class Emit extends ActionStep {
-    @Override
-    boolean run(Value[] frame, int unassigned) {
-      if (unassigned > 0) {
-        throw EvaluationException.error("a step leaves a variable without a value");
-      }
-      Objects.requireNonNull(sink).accept(frame, variables);
-      return false;
-    }
   }
 }

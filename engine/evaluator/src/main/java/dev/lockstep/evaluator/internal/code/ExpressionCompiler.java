@@ -46,6 +46,8 @@ final class ExpressionCompiler {
   private final IdentityHashMap<Term, ExpressionNode> plainNodes = new IdentityHashMap<>();
   private final IdentityHashMap<Term, ExpressionNode> memos = new IdentityHashMap<>();
 
+  private final IdentityHashMap<Term, ItemSource> sources = new IdentityHashMap<>();
+
   ExpressionCompiler(TermFactory terms, MemoBudget budget) {
     this.primitives = terms.primitives();
     this.variables = terms.variables();
@@ -125,18 +127,42 @@ final class ExpressionCompiler {
         : compile(operand);
   }
 
+  /** Returns the source of the items of a collection. */
+  ItemSource source(Term collection) {
+    ItemSource source = sources.get(collection);
+    if (source == null) {
+      source = new ItemSource(collection, this);
+      sources.put(collection, source);
+    }
+    return source;
+  }
+
+  /** Returns the source of a collection whose items can be generated, and otherwise null. */
+  @Nullable ItemSource generator(Term collection) {
+    return ItemSource.generates(collection) ? source(collection) : null;
+  }
+
   private ExpressionNode create(Term term) {
     Op op = term.op();
     if (term.constant() != null || op == Op.SLOT || op == Op.PRIMED) {
       return new ExpressionNode.Leaf(term.slot(), term.constant());
+    }
+    if (op == Op.CARDINALITY && ItemSource.isGeneratedSet(term.operand(0))) {
+      return source(term.operand(0)).cardinality();
+    } else if (op == Op.IS_DEFINED
+        && !term.operand(0).isUnlisted()
+        && ItemSource.generates(term.operand(0))) {
+      return source(term.operand(0)).isDefined();
     }
     return switch (op) {
       case FAIL -> OperationNodes.fail((EvaluationException) term.detail());
       case INFINITE_SET -> OperationNodes.fail(StrictOperations.infiniteSet());
       case GUARD, MARK -> compile(term.operand(0));
       case PICK -> compile(term.body());
+      case COMPOSED, ACTION_COMPOSED -> CompositionStep.predicate(term, this);
       case ENABLED -> {
-        ActionStep action = new ActionCompiler(this, true).compile(term.body(), ActionStep.STOP);
+        ActionStep action =
+            new ActionCompiler(this, /* last= */ null).compile(term.body(), ActionStep.STOP);
         yield ConditionNodes.enabled(action, (int[]) term.detail());
       }
       default -> op.form() == Op.Form.LOOP ? compileLoop(term) : compileOperation(term);
@@ -183,7 +209,8 @@ final class ExpressionCompiler {
     boolean isChecked = items.op() == Op.AS_SET;
     ExpressionNode collection = selections.items(term);
     boolean isSet = isChecked || items.isLazy() || op == Op.FUNCTION;
-    LoopNodes loop = new LoopNodes(term.slot(), collection, isSet, compile(term.body()));
+    LoopNodes loop =
+        new LoopNodes(term.slot(), collection, generator(items), isSet, compile(term.body()));
     return switch (op) {
       case FOR_ALL, ACTION_FOR_ALL -> loop.quantifier(false);
       case EXISTS, ACTION_EXISTS -> loop.quantifier(true);

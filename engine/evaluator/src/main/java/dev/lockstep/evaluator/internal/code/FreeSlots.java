@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * Computes and caches the free slots of terms. A slot holds the value of a variable or a bound
@@ -61,6 +62,11 @@ public final class FreeSlots {
     Term[] operands = term.operands();
     for (int i = 0; i < operands.length; i++) {
       int[] own = of(operands[i]);
+      if (i == 0 && op.isComposition()) {
+        // The primed variables of the first action belong to the intermediate state.
+        int variables = CompositionStep.variables(term);
+        own = without(own, IntStream.range(variables, 2 * variables).toArray());
+      }
       free = union(free, i == operands.length - 1 ? without(own, boundBy(term)) : own);
     }
     return free;

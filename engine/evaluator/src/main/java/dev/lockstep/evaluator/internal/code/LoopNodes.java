@@ -3,6 +3,7 @@ package dev.lockstep.evaluator.internal.code;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Integers;
+import dev.lockstep.evaluator.internal.value.LazyItems.Cursor;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +16,23 @@ final class LoopNodes {
 
   private final int slot;
   private final ExpressionNode collection;
+  private final @Nullable ItemSource generator;
   private final boolean isSet;
   private final ExpressionNode body;
 
   /**
    * Creates a factory for one loop. If {@code isSet} is true, the loop fails unless the collection
    * is a set.
+   *
+   * @param generator generates the items without listing the collection, or is null
    */
-  LoopNodes(int slot, ExpressionNode collection, boolean isSet, ExpressionNode body) {
+  LoopNodes(
+      int slot,
+      ExpressionNode collection,
+      @Nullable ItemSource generator,
+      boolean isSet,
+      ExpressionNode body) {
+    this.generator = generator;
     this.slot = slot;
     this.collection = collection;
     this.isSet = isSet;
@@ -42,6 +52,10 @@ final class LoopNodes {
    * Returns the first item for which the body evaluates to {@code truth}, or null if there is none.
    */
   private @Nullable Value findFirst(Value[] frame, boolean truth) {
+    if (generator != null) {
+      EvaluationException.throwIfInterrupted();
+      return findNext(generator.cursor(frame), frame, slot, body, truth);
+    }
     Value outer = frame[slot];
     try {
       for (Value item : items(frame)) {
@@ -49,6 +63,24 @@ final class LoopNodes {
         if (body.test(frame) == truth) {
           return item;
         }
+      }
+    } finally {
+      frame[slot] = outer;
+    }
+    return null;
+  }
+
+  /** Advances a cursor to the next item for which a test evaluates to {@code truth}, if any. */
+  static @Nullable Value findNext(
+      Cursor items, Value[] frame, int slot, ExpressionNode test, boolean truth) {
+    Value outer = frame[slot];
+    try {
+      for (Value item = items.next(); item != null; item = items.next()) {
+        frame[slot] = item;
+        if (test.test(frame) == truth) {
+          return item;
+        }
+        frame[slot] = outer;
       }
     } finally {
       frame[slot] = outer;
@@ -81,7 +113,29 @@ final class LoopNodes {
     };
   }
 
+  private ExpressionNode filterGenerated(ItemSource source) {
+    return new ExpressionNode() {
+      @Override
+      Value evaluate(Value[] frame) {
+        Cursor items = source.cursor(frame);
+        Value[] kept = new Value[8];
+        int size = 0;
+        for (Value item; (item = findNext(items, frame, slot, body, true)) != null; ) {
+          if (size == kept.length) {
+            kept = Sets.copy(kept, 2 * size);
+          }
+          kept[size] = item;
+          size = Sets.checkedSize(size + 1L);
+        }
+        return isSet ? Sets.ofSorted(kept, size) : Value.sequence(Sets.copy(kept, size));
+      }
+    };
+  }
+
   ExpressionNode filter() {
+    if (generator != null) {
+      return filterGenerated(generator);
+    }
     return new ExpressionNode() {
       @Override
       Value evaluate(Value[] frame) {
@@ -139,9 +193,18 @@ final class LoopNodes {
         long sum = 0;
         Value outer = frame[slot];
         try {
-          for (Value item : items(frame)) {
-            frame[slot] = item;
-            sum += body.value(frame).asInteger();
+          if (generator == null) {
+            for (Value item : items(frame)) {
+              frame[slot] = item;
+              sum += body.value(frame).asInteger();
+            }
+          } else {
+            Cursor items = generator.cursor(frame);
+            for (Value item = items.next(); item != null; item = items.next()) {
+              frame[slot] = item;
+              sum += body.value(frame).asInteger();
+              frame[slot] = outer;
+            }
           }
         } finally {
           frame[slot] = outer;

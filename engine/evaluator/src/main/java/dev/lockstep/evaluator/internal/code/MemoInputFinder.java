@@ -94,6 +94,13 @@ final class MemoInputFinder {
 
   private Set<MemoInput> ofOperands(Term term) {
     Set<MemoInput> inputs = new LinkedHashSet<>();
+    if (term.op().isComposition()) {
+      // A path in the second action refers to the intermediate state, which is not in the frame.
+      for (int slot : compiler.freeSlots.of(term)) {
+        inputs.add(input(compiler.freeSlots.termOf(slot)));
+      }
+      return inputs;
+    }
     if (term.op().isCall()) {
       for (int slot : compiler.freeSlots.of((RecursiveDefinition) term.detail())) {
         inputs.add(input(compiler.freeSlots.termOf(slot)));

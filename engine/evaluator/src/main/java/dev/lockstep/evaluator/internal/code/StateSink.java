@@ -10,4 +10,7 @@ public interface StateSink {
    * array afterwards.
    */
   void accept(Value[] values, int offset);
+
+  /** Receives the number of intermediate states of a {@code \cdot}, which count as generated. */
+  default void countIntermediate(int states) {}
 }

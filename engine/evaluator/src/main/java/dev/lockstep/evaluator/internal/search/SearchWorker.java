@@ -199,6 +199,9 @@ final class SearchWorker {
         steps.expanding(values, offset, fingerprint);
       }
       generate(values, offset, fingerprint);
+      for (int i = batch.intermediate(); i > 0; i--) {
+        counts.increment(id, WorkerCounters.GENERATED);
+      }
       if (!compiled.isSequential) {
         classify(values, offset, 0);
         admitSuccessors(values, offset);

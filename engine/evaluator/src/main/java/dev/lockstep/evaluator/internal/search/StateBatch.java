@@ -39,6 +39,7 @@ final class StateBatch implements StateSink, Successors {
   private int[] actions = new int[INITIAL_CAPACITY];
   private @Nullable ActionTracker tracker;
   private int size;
+  private int intermediate;
   private int uses;
   private Value @Nullable [] base;
   private int baseOffset;
@@ -70,6 +71,7 @@ final class StateBatch implements StateSink, Successors {
     baseOffset = offset;
     baseHash = hash;
     size = 0;
+    intermediate = 0;
     if (++uses == MAX_ARRAY_USES) {
       uses = 0;
       values = new Value[values.length];
@@ -103,6 +105,16 @@ final class StateBatch implements StateSink, Successors {
     }
     fingerprints[size] = fingerprintOf(hash);
     changes[size++] = changed;
+  }
+
+  @Override
+  public void countIntermediate(int states) {
+    intermediate += states;
+  }
+
+  /** Returns the number of intermediate states through which the states were generated. */
+  int intermediate() {
+    return intermediate;
   }
 
   /**

@@ -27,7 +27,11 @@ final class BlockCodec {
   private static final int SET = 5;
   private static final int SEQUENCE = 7;
   private static final int FUNCTION = 9;
+  private static final int RANGE = 11;
   private static final int TAG_BITS = 4;
+
+  /** The size from which a set of consecutive integers is written as its bounds. */
+  private static final int MIN_RANGE_SIZE = 64;
 
   private static final int MAX_NUMBER_BYTES = 10;
   private static final int INITIAL_CAPACITY = 256;
@@ -94,6 +98,9 @@ final class BlockCodec {
       }
       writeNumber(ATOM);
       writeNumber(value.hash());
+    } else if (value.items().length >= MIN_RANGE_SIZE && Sets.isRange(value)) {
+      writeNumber(((long) value.items().length << TAG_BITS) | RANGE);
+      writeNumber(Integer.toUnsignedLong(value.items()[0].asInteger()));
     } else {
       int tag = value.kind() == Value.SET ? SET : value.isSequence() ? SEQUENCE : FUNCTION;
       writeNumber(((long) value.items().length << TAG_BITS) | tag);
@@ -197,6 +204,10 @@ final class BlockCodec {
       case INTEGER -> Value.of(number);
       case ATOM -> Objects.requireNonNull(atoms.get(readNumber()));
       case SET -> Sets.ofSorted(readValues(number), number);
+      case RANGE -> {
+        int low = (int) readNumber();
+        yield Sets.range(low, low + (number - 1));
+      }
       case SEQUENCE -> Value.sequence(readValues(number));
       case FUNCTION -> {
         Value[] values = readValues(number);

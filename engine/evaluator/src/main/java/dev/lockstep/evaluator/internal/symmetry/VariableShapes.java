@@ -40,7 +40,7 @@ final class VariableShapes {
 
     /**
      * The kind of the values so far. It starts as {@code MODEL_VALUE}, which means "unconstrained"
-     * because a model value can be compared with anything.
+     * because an untyped model value can be compared with anything.
      */
     int kind = Value.MODEL_VALUE;
 
@@ -108,7 +108,7 @@ final class VariableShapes {
   private void add(Value value, Shape shape) {
     long key = value.hash() + shape.salt;
     int slot = (int) key & (CACHE_SIZE - 1);
-    if (recent[slot] != key && !isMixed && value.kind() != Value.MODEL_VALUE) {
+    if (recent[slot] != key && !isMixed && !value.isUntypedModelValue()) {
       isMixed = shape.isExchangeable && !shape.admits(value);
       addParts(value, shape);
       recent[slot] = key;
@@ -133,6 +133,10 @@ final class VariableShapes {
   }
 
   private static int kindOf(Value value) {
+    if (value.kind() == Value.MODEL_VALUE) {
+      // Each type of model values is a kind of its own. The type is the first letter of the name.
+      return Byte.MAX_VALUE + value.text().charAt(0);
+    }
     return value.isSequence() ? SEQUENCE : ValueOrder.isRecord(value) ? RECORD : value.kind();
   }
 }

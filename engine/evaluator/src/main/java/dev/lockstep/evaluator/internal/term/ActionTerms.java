@@ -42,11 +42,6 @@ public final class ActionTerms {
 
   /** Returns the action {@code primed \in set}. */
   public Term pick(Term primed, Term set) {
-    if (set.op == Op.FILTER && set.isLazy && set.operand(0).op == Op.PRODUCT) {
-      // The set that is filtered may be too large to enumerate in memory.
-      Term test = terms.bind(Op.LET, set.slot, primed, set.body());
-      return and(List.of(pick(primed, set.operand(0)), test));
-    }
     return terms.make(Op.PICK, primed, sets.enumeration(set), sets.member(primed, set));
   }
 
@@ -162,6 +157,17 @@ public final class ActionTerms {
     return then.op == Op.GUARD || otherwise.op == Op.GUARD
         ? guard(predicate, terms.ifThenElse(condition, ways(then), ways(otherwise)))
         : predicate;
+  }
+
+  /**
+   * Returns {@code first \cdot second}, as an action or as a predicate on a step.
+   *
+   * @param targets the slot that {@code second} assigns for each variable
+   */
+  public Term compose(Term first, Term second, List<Term> targets, boolean isAction) {
+    List<Term> operands = new ArrayList<>(List.of(first, second));
+    operands.addAll(targets);
+    return terms.make(isAction ? Op.ACTION_COMPOSED : Op.COMPOSED, operands.toArray(new Term[0]));
   }
 
   /** Returns the action {@code \E}. {@code items} must come from {@link LazySets#enumeration}. */

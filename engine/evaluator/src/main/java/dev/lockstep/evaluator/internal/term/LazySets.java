@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * A factory for the terms of operations that TLC performs lazily on a set or a function. Like TLC,
@@ -16,6 +17,7 @@ import java.util.Map;
 public final class LazySets {
 
   private final TermFactory terms;
+  private final SetTables tables;
 
   /**
    * The slot that holds the element in membership tests, for each set. With a fixed slot, all tests
@@ -27,6 +29,7 @@ public final class LazySets {
 
   public LazySets(TermFactory terms) {
     this.terms = terms;
+    this.tables = new SetTables(terms, this);
   }
 
   static boolean isLazy(Op op, Term[] operands) {
@@ -35,6 +38,7 @@ public final class LazySets {
       case UNION -> operands[0].isLazy || operands[1].isLazy;
       case INTERSECTION, DIFFERENCE, FILTER -> operands[0].isLazy;
       case IF -> (operands[1].isLazy && (operands[2].isLazy || operands[2].op == Op.FAIL));
+      case LET -> operands[1].isLazy;
       case UNION_OF_ALL ->
           operands[0].op == Op.SET_MAP
               ? hasUnlisted(operands[0].body())
@@ -54,7 +58,7 @@ public final class LazySets {
     return false;
   }
 
-  private int elementSlot(Term set) {
+  int elementSlot(Term set) {
     Integer slot = elementSlots.get(set);
     if (slot == null) {
       slot = terms.newSlot();
@@ -81,12 +85,14 @@ public final class LazySets {
     if (set.op == Op.RANGE) {
       return terms.apply(Op.IS_DEFINED, terms.apply(Op.LESS, set.operands));
     }
-    if (!set.mayBeLazy) {
+    if (!set.hasUnlistedSet()) {
       return terms.apply(Op.IS_DEFINED, set);
     }
     Term[] operands = set.operands;
     return switch (set.op) {
       case IF -> terms.ifThenElse(operands[0], isDefined(operands[1]), isDefined(operands[2]));
+      case LET -> terms.bind(Op.LET, set.slot, operands[0], isDefined(operands[1]));
+      case FUNCTION_OF, FUNCTION, SINGLETON, MERGE -> tables.isDefined(set);
       case FILTER -> isDefined(operands[0]);
       case PRODUCT -> areDefined(factors(set));
       case UNION_OF_ALL ->
@@ -101,7 +107,7 @@ public final class LazySets {
     };
   }
 
-  private Term areDefined(Term[] sets) {
+  Term areDefined(Term[] sets) {
     List<Term> all = new ArrayList<>();
     for (Term set : sets) {
       all.add(isDefined(set));
@@ -114,6 +120,11 @@ public final class LazySets {
       case RANGE -> terms.apply(Op.IN_RANGE, element, set.operand(0), set.operand(1));
       case DOMAIN -> terms.apply(Op.IN_DOMAIN, element, set.operand(0));
       case INFINITE_SET -> terms.apply((Op) set.detail(), element);
+      case SUBSETS_OF_SIZE ->
+          terms.and(
+              terms.apply(Op.IS_DEFINED, terms.apply(Op.AS_SET, set)),
+              terms.apply(Op.SUBSET_OF, element, set.operand(1)),
+              terms.equal(terms.apply(Op.CARDINALITY, element), set.operand(0)));
       default ->
           set.mayBeLazy
               ? terms.bind(Op.LET, elementSlot(set), element, membershipTest(set))
@@ -146,6 +157,7 @@ public final class LazySets {
       case FILTER ->
           terms.and(
               contains(operands[0], element), terms.bind(Op.LET, set.slot, element, operands[1]));
+      case LET -> terms.bind(Op.LET, set.slot, operands[0], contains(operands[1], element));
       case POWER_SET -> containsItems(operands[0], enumeration(element));
       case SEQUENCE_SET ->
           terms.and(terms.apply(Op.IS_SEQUENCE, element), containsItems(operands[0], element));
@@ -227,20 +239,117 @@ public final class LazySets {
     return sets.op == Op.FAIL ? sets : terms.apply(Op.PRODUCT, sets);
   }
 
+  /** Returns {@code left \subseteq right}. TLC compares two ranges or power sets by their parts. */
   public Term isSubset(Term left, Term right) {
-    return hasUnlisted(right)
+    if (left.op == Op.POWER_SET && right.op == Op.POWER_SET) {
+      return isSubset(left.operand(0), right.operand(0));
+    } else if (areRanges(left, right)) {
+      Term isInside =
+          terms.and(
+              terms.apply(Op.AT_MOST, right.operand(0), left.operand(0)),
+              terms.apply(Op.AT_MOST, left.operand(1), right.operand(1)));
+      return terms.and(isDefined(right), terms.or(isEmptyRange(left), isInside));
+    }
+    return hasUnlisted(right) || left.isUnlistedSet()
         ? terms.and(isDefined(right), containsItems(right, enumeration(left)))
         : terms.apply(Op.SUBSET_OF, left, right);
   }
 
+  private static boolean areRanges(Term left, Term right) {
+    return left.op == Op.RANGE
+        && right.op == Op.RANGE
+        && (left.isUnlistedSet() || right.isUnlistedSet())
+        && !left.hasEffects()
+        && !right.hasEffects();
+  }
+
+  private Term isEmptyRange(Term range) {
+    return terms.apply(Op.LESS, range.operand(1), range.operand(0));
+  }
+
+  /** Returns {@code left = right}. TLC compares two lazy sets of one kind by their parts. */
+  public Term equal(Term left, Term right) {
+    if (areRanges(left, right)) {
+      Term haveSameBounds =
+          terms.and(
+              terms.equal(left.operand(0), right.operand(0)),
+              terms.equal(left.operand(1), right.operand(1)));
+      return terms.and(
+          isDefined(right),
+          terms.ifThenElse(isEmptyRange(left), isEmptyRange(right), haveSameBounds));
+    } else if (left.op == right.op && (left.op == Op.POWER_SET || left.op == Op.SEQUENCE_SET)) {
+      return equal(asSet(left.operand(0)), asSet(right.operand(0)));
+    } else if (left.op == Op.INFINITE_SET && left == right && left.detail != Op.IS_DEFINED) {
+      return terms.constant(true);
+    } else if (left.op == Op.RANGE
+        && left.isUnlistedSet()
+        && !left.hasEffects()
+        && right == terms.setOf()) {
+      return isEmptyRange(left);
+    }
+    return terms.equal(left, right);
+  }
+
+  /** Returns a term that fails unless {@code term} is a set, and does not list that set. */
+  private Term asSet(Term term) {
+    return term.isLazy || term.op == Op.RANGE ? term : terms.apply(Op.AS_SET, term);
+  }
+
+  /** Returns {@code IsFiniteSet(set)}. The term fails where TLC's answer is not certain. */
+  public Term isFinite(Term set) {
+    return set.mayBeLazy ? terms.and(isDefined(set), finiteness(set)) : finiteness(set);
+  }
+
+  private Term finiteness(Term set) {
+    Term[] operands = set.operands;
+    Term unknown = terms.unsupported("IsFiniteSet of a set that is built from an infinite one");
+    return switch (set.mayBeLazy ? set.op : Op.AS_SET) {
+      case INFINITE_SET -> terms.constant(false);
+      case POWER_SET -> finiteness(operands[0]);
+      case UNION -> terms.and(finiteness(operands[0]), finiteness(operands[1]));
+      case IF -> terms.ifThenElse(operands[0], finiteness(operands[1]), finiteness(operands[2]));
+      case FILTER, DIFFERENCE, INTERSECTION -> terms.or(finiteness(operands[0]), unknown);
+      case FUNCTION_SET ->
+          terms.or(terms.and(finiteness(operands[0]), finiteness(operands[1])), unknown);
+      case SEQUENCE_SET ->
+          terms.and(finiteness(operands[0]), terms.equal(operands[0], terms.setOf()), unknown);
+      default -> terms.apply(Op.IS_DEFINED, terms.apply(Op.AS_SET, set));
+    };
+  }
+
+  /** Returns whether a term is an {@code IF} of which some branches are lazy and some are not. */
+  private static boolean isMixed(Term set) {
+    return set.op == Op.IF
+        && set.mayBeLazy
+        && !set.isLazy
+        && (set.operand(1).isLazy
+            || set.operand(2).isLazy
+            || isMixed(set.operand(1))
+            || isMixed(set.operand(2)));
+  }
+
+  /** Applies an operation to each branch of an {@code IF}, because TLC treats them differently. */
+  private Term inBranches(Term choice, UnaryOperator<Term> operation) {
+    return terms.ifThenElse(
+        choice.operand(0), operation.apply(choice.operand(1)), operation.apply(choice.operand(2)));
+  }
+
   /** Returns the union of two sets. If only one operand is lazy, it is placed second, as in TLC. */
   public Term union(Term left, Term right) {
+    if (isMixed(left) && !right.isLazy) {
+      return inBranches(left, branch -> union(branch, right));
+    } else if (isMixed(right) && !left.isLazy && !left.hasEffects()) {
+      return inBranches(right, branch -> union(left, branch));
+    }
     return left.isLazy && !right.isLazy
         ? terms.apply(Op.UNION, right, left)
         : terms.apply(Op.UNION, left, right);
   }
 
   public Term intersection(Term left, Term right) {
+    if (isMixed(left)) {
+      return inBranches(left, branch -> intersection(branch, right));
+    }
     if (left.isLazy) {
       return right.isLazy ? terms.apply(Op.INTERSECTION, left, right) : intersection(right, left);
     }
@@ -250,6 +359,9 @@ public final class LazySets {
   }
 
   public Term difference(Term left, Term right) {
+    if (isMixed(left)) {
+      return inBranches(left, branch -> difference(branch, right));
+    }
     return !left.isLazy && isTested(right)
         ? retained(terms.apply(Op.AS_SET, left), right, false)
         : terms.apply(Op.DIFFERENCE, left, right);
@@ -268,6 +380,9 @@ public final class LazySets {
    * Returns the subset of the elements that pass {@code test} when they are bound to {@code slot}.
    */
   public Term filter(int slot, Term set, Term test) {
+    if (isMixed(set)) {
+      return inBranches(set, branch -> filter(slot, branch, test));
+    }
     return terms.bind(Op.FILTER, slot, set.isLazy ? set : terms.apply(Op.AS_SET, set), test);
   }
 
@@ -291,10 +406,24 @@ public final class LazySets {
       }
     }
     if (function.op != Op.FUNCTION) {
-      return terms.apply(Op.APPLY, function, key);
+      return field(function, key);
     }
     Term value = terms.bind(Op.LET, function.slot, key, function.body());
     return requiring(member(key, function.operand(0)), value);
+  }
+
+  /** Returns the term {@code function[key]}, for a function that TLC builds completely. */
+  public Term field(Term function, Term key) {
+    return function.isTable ? tables.entry(function, key) : terms.apply(Op.APPLY, function, key);
+  }
+
+  /** Returns the term {@code Len(sequence)}. */
+  public Term length(Term sequence) {
+    return sequence.isTable
+            && sequence.op == Op.FUNCTION_OF
+            && ((Value) sequence.detail()).is(Sets.range(1, sequence.operands.length))
+        ? requiring(isDefined(sequence), terms.constant(sequence.operands.length))
+        : terms.apply(Op.LENGTH, sequence);
   }
 
   /**
@@ -305,7 +434,7 @@ public final class LazySets {
     Term set = function.op == Op.FUNCTION ? function.operand(0) : null;
     return (set != null && set.isLazy && set.op != Op.PRODUCT)
         ? set
-        : terms.apply(Op.DOMAIN, function);
+        : function.isTable ? tables.domain(function) : terms.apply(Op.DOMAIN, function);
   }
 
   /**
@@ -326,11 +455,8 @@ public final class LazySets {
       case IF -> terms.ifThenElse(operands[0], enumeration(operands[1]), enumeration(operands[2]));
       case PRODUCT ->
           terms.apply(Op.COMBINATIONS, terms.functionOf(keys(set), enumerations(factors(set))));
-      case FUNCTION_SET -> {
-        Term range = enumeration(operands[1]);
-        Term factors = terms.bind(Op.FUNCTION, elementSlot(set), operands[0], range);
-        yield terms.apply(Op.COMBINATIONS, requiring(isDefined(range), factors));
-      }
+      case LET -> terms.bind(Op.LET, set.slot, operands[0], enumeration(operands[1]));
+      case FUNCTION_SET -> terms.apply(Op.ALL_FUNCTIONS, operands[0], enumeration(operands[1]));
       case UNION_OF_ALL -> {
         int slot = elementSlot(operands[0]);
         Term parts =

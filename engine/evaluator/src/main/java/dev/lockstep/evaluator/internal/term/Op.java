@@ -29,6 +29,11 @@ public enum Op {
   /** Tests whether an action is enabled. The detail lists the slots of the action's next state. */
   ENABLED(Form.OTHER, 20, true),
   /**
+   * The predicate {@code A \cdot B}. The operands are the two actions, followed by the slot that
+   * {@code B} assigns for each variable.
+   */
+  COMPOSED(Form.OTHER, 20, true),
+  /**
    * Tests whether the operands are pairwise equal: the first and the second, the third and the
    * fourth, and so on.
    */
@@ -103,6 +108,10 @@ public enum Op {
   FLATTEN(Form.STRICT, 15),
   /** Like {@link #PRODUCT}, but the result is a sequence, and the factors may be sequences. */
   COMBINATIONS(Form.STRICT, 50),
+  /** Like {@link #FUNCTION_SET}, but the result is a sequence, and the range may be a sequence. */
+  ALL_FUNCTIONS(Form.STRICT, 50),
+  /** The subsets of the second operand whose size is the first operand. */
+  SUBSETS_OF_SIZE(Form.STRICT, 50),
   SET_TO_BAG(Form.STRICT, 8),
   BAG_COPIES(Form.STRICT, 4),
   BAG_CARDINALITY(Form.STRICT, 5),
@@ -168,6 +177,8 @@ public enum Op {
   ACTION_OR(Form.OTHER, 1, true),
   ACTION_IF(Form.OTHER, 1, true),
   ACTION_CALL(Form.OTHER, 200),
+  /** The action that corresponds to {@link #COMPOSED}. */
+  ACTION_COMPOSED(Form.OTHER, 20, true),
   ACTION_EXISTS(Form.LOOP, 3, true),
   ACTION_FOR_ALL(Form.LOOP, 3, true);
 
@@ -201,6 +212,11 @@ public enum Op {
   /** Returns whether the detail of a term with this operation is a {@link RecursiveDefinition}. */
   public boolean isCall() {
     return this == CALL || this == ACTION_CALL;
+  }
+
+  /** Returns whether this operation is {@code \cdot}. */
+  public boolean isComposition() {
+    return this == COMPOSED || this == ACTION_COMPOSED;
   }
 
   public Form form() {

@@ -4,6 +4,7 @@ import dev.lockstep.evaluator.internal.value.Bags;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Functions;
 import dev.lockstep.evaluator.internal.value.Integers;
+import dev.lockstep.evaluator.internal.value.LazyItems;
 import dev.lockstep.evaluator.internal.value.Sequences;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -99,7 +100,9 @@ public final class StrictOperations {
       case REMAINDER -> Integers.remainder(a.asInteger(), b.asInteger());
       case POWER -> Integers.power(a.asInteger(), b.asInteger());
       case RANGE -> Sets.range(a.asInteger(), b.asInteger());
+      case SUBSETS_OF_SIZE -> Value.sortedSet(LazyItems.subsets(b, a.asInteger()).toArray());
       case FUNCTION_SET -> functionSet(a, b);
+      case ALL_FUNCTIONS -> Value.sequence(Sets.product(repeated(a, b)));
       case UNION -> Sets.union(a, b);
       case INTERSECTION -> Sets.intersection(a, b);
       case DIFFERENCE -> Sets.difference(a, b);
@@ -130,7 +133,7 @@ public final class StrictOperations {
   }
 
   private static boolean isModelValue(Value value) {
-    return value.kind() == Value.MODEL_VALUE;
+    return value.isUntypedModelValue();
   }
 
   private static boolean isOfKind(Value value, boolean hasExpectedKind) {
@@ -173,9 +176,13 @@ public final class StrictOperations {
   }
 
   private static Value functionSet(Value domain, Value range) {
-    Value[] factors = new Value[domain.elements().length];
-    Arrays.fill(factors, required(range, range.kind() == Value.SET));
-    return product(Value.function(domain, factors));
+    return product(repeated(domain, required(range, range.kind() == Value.SET)));
+  }
+
+  private static Value repeated(Value domain, Value value) {
+    Value[] values = new Value[domain.elements().length];
+    Arrays.fill(values, value);
+    return Value.function(domain, values);
   }
 
   private static String text(Value string) {

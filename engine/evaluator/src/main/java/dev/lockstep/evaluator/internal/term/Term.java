@@ -30,8 +30,11 @@ public final class Term {
    */
   final boolean isLazy;
 
-  /** Whether this term is lazy, or is an {@code IF} with a branch that may be lazy. */
+  /** Whether this term is lazy, or selects a value that may be lazy or a long range. */
   final boolean mayBeLazy;
+
+  /** Whether this term is a function that holds a set that should not be listed. */
+  final boolean isTable;
 
   private final int cost;
   private final boolean hasCall;
@@ -57,7 +60,7 @@ public final class Term {
     this.detail = detail;
     this.operands = operands;
     long sum = op.cost;
-    boolean calls = op.isCall() || op == Op.FOREIGN || op == Op.ENABLED;
+    boolean calls = op.isCall() || op == Op.FOREIGN || op == Op.ENABLED || op.isComposition();
     boolean loops = op.form() == Op.Form.LOOP || (op == Op.RANGE && detail == null);
     for (Term operand : operands) {
       loops |= operand.hasLoop;
@@ -70,7 +73,11 @@ public final class Term {
     }
     this.cost = constant() != null ? 0 : (int) Math.min(sum, MAX_COST);
     this.isLazy = LazySets.isLazy(op, operands);
-    this.mayBeLazy = isLazy || (op == Op.IF && (operands[1].mayBeLazy || operands[2].mayBeLazy));
+    this.mayBeLazy =
+        isLazy
+            || (op == Op.IF && (operands[1].isUnlistedSet() || operands[2].isUnlistedSet()))
+            || (op == Op.LET && body().isUnlistedSet());
+    this.isTable = SetTables.isTable(op, operands);
     this.hasLoop = loops || calls || isLazy;
     this.isBoolean = yieldsBoolean();
     Purity purity = detail instanceof ForeignOperator foreign ? foreign.purity() : Purity.PURE;
@@ -182,7 +189,17 @@ public final class Term {
    * how it is used.
    */
   public boolean isUnlisted() {
-    return mayBeLazy || op == Op.RANGE || op == Op.FUNCTION;
+    return mayBeLazy || isTable || op == Op.RANGE || op == Op.FUNCTION;
+  }
+
+  /** Returns whether this term is a set that may be lazy or a long range. */
+  boolean isUnlistedSet() {
+    return mayBeLazy || (op == Op.RANGE && detail == null);
+  }
+
+  /** Returns whether this term is, or holds, a set that may be lazy or a long range. */
+  public boolean hasUnlistedSet() {
+    return isUnlistedSet() || isTable;
   }
 
   /**

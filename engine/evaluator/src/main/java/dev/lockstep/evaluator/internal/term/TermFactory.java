@@ -28,7 +28,7 @@ public final class TermFactory {
    * The maximum size of a constant range that is folded into a set. A longer range is listed only
    * if its elements are needed.
    */
-  private static final int MAX_FOLDED_RANGE = 256;
+  public static final int MAX_FOLDED_RANGE = 256;
 
   private static final int NO_SLOT = -1;
 
@@ -206,7 +206,11 @@ public final class TermFactory {
    */
   public Term apply(Op op, Term... operands) {
     Value[] values = constants(operands);
-    if (values == null || LazySets.isLazy(op, operands) || op == Op.COMBINATIONS) {
+    if (values == null
+        || LazySets.isLazy(op, operands)
+        || op == Op.COMBINATIONS
+        || op == Op.ALL_FUNCTIONS
+        || op == Op.SUBSETS_OF_SIZE) {
       return make(op, operands);
     }
     try {

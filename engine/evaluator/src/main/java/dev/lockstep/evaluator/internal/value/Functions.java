@@ -39,7 +39,7 @@ public final class Functions {
     if (key.kind == Value.INTEGER) {
       return key.number >= 1 && key.number <= length ? key.number - 1 : -1;
     }
-    if (length > 0 && key.kind != Value.MODEL_VALUE) {
+    if (length > 0 && !key.isUntypedModelValue()) {
       throw ValueOrder.incomparable();
     }
     return -1;

@@ -17,7 +17,7 @@ final class OrderCache {
     if (left.hash == right.hash) {
       return 0;
     } else if (left.isAtom()) {
-      return left.kind == right.kind
+      return left.kind == right.kind && left.type == right.type
           ? Integer.compare(left.number, right.number)
           : ValueOrder.compare(left, right);
     }

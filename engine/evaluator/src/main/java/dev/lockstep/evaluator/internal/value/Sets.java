@@ -1,8 +1,6 @@
 package dev.lockstep.evaluator.internal.value;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /** Operations on listed sets, that is, sets whose elements are all in memory. */
 public final class Sets {
@@ -42,7 +40,31 @@ public final class Sets {
         size++;
       }
     }
+    requireOneType(values, size);
     return ofSorted(values, size);
+  }
+
+  /**
+   * Fails if sorted values include a typed model value and a value that it cannot be compared with.
+   * Sorting may have missed such a pair, because an untyped model value can lie between them.
+   */
+  private static void requireOneType(Value[] values, int count) {
+    for (int i = 0; i < count && values[i].kind == Value.MODEL_VALUE; i++) {
+      if (!values[i].isUntypedModelValue()) {
+        requireComparable(values, count, values[i]);
+        return;
+      }
+    }
+  }
+
+  /** Fails unless a value can be compared with the model values and the last of sorted values. */
+  private static void requireComparable(Value[] values, int count, Value value) {
+    for (int i = 0; i < count && values[i].kind == Value.MODEL_VALUE; i++) {
+      if (!ValueOrder.areComparable(values[i], value)
+          || !ValueOrder.areComparable(values[count - 1], value)) {
+        throw ValueOrder.incomparable();
+      }
+    }
   }
 
   /**
@@ -76,6 +98,9 @@ public final class Sets {
   public static Value range(int low, int high) {
     if (high < low) {
       return Value.EMPTY_SET;
+    }
+    if (LongRanges.covers(low, high)) {
+      return LongRanges.range(low, high);
     }
     boolean isCached = low == 1 && high < RANGES_FROM_ONE.length;
     Value range = isCached ? RANGES_FROM_ONE[high] : null;
@@ -126,7 +151,10 @@ public final class Sets {
     int index = scan(elements, value);
     if (index >= 0
         || size == 0
-        || (size <= MAX_SCANNED && value.isAtom() && value.kind == elements[size - 1].kind)) {
+        || (size <= MAX_SCANNED
+            && value.isAtom()
+            && value.kind == elements[size - 1].kind
+            && value.type == 0)) {
       return index;
     }
     // Search even if the value is known to be absent, to detect incomparable values. A value is
@@ -164,6 +192,9 @@ public final class Sets {
       } else {
         high = middle;
       }
+    }
+    if (!value.isUntypedModelValue()) {
+      requireComparable(elements, elements.length, value);
     }
     return ~low;
   }
@@ -227,6 +258,7 @@ public final class Sets {
       i += order <= 0 ? 1 : 0;
       j += order >= 0 ? 1 : 0;
     }
+    requireOneType(both, size);
     return size == lefts.length ? left : size == rights.length ? right : ofSorted(both, size);
   }
 
@@ -273,24 +305,16 @@ public final class Sets {
   }
 
   public static Value powerSet(Value set) {
-    Value[] elements = set.elements();
-    List<Value> subsets = new ArrayList<>(checkedSize(1L << Math.min(elements.length, 62)));
-    for (int size = 0; size <= elements.length; size++) {
-      addSubsets(elements, 0, new Value[size], 0, subsets);
-    }
-    return Value.sortedSet(subsets.toArray(new Value[0]));
+    return Value.sortedSet(LazyItems.subsets(set).toArray());
   }
 
-  private static void addSubsets(
-      Value[] elements, int from, Value[] chosen, int count, List<Value> subsets) {
-    if (count == chosen.length) {
-      subsets.add(Value.sortedSet(copy(chosen, count)));
-      return;
-    }
-    for (int i = from; i <= elements.length - (chosen.length - count); i++) {
-      chosen[count] = elements[i];
-      addSubsets(elements, i + 1, chosen, count + 1, subsets);
-    }
+  /** Returns whether a value is a non-empty set of consecutive integers. */
+  public static boolean isRange(Value value) {
+    Value[] items = value.items;
+    return value.kind == Value.SET
+        && items.length > 0
+        && items[0].kind == Value.INTEGER
+        && (long) items[items.length - 1].number - items[0].number == items.length - 1;
   }
 
   /**
@@ -298,34 +322,10 @@ public final class Sets {
    * key. The last key varies fastest, so the result is sorted if the factors are sets.
    */
   public static Value[] product(Value factors) {
-    Value[] functions = new Value[checkedSize(productSize(factors))];
-    for (int i = 0; i < functions.length; i++) {
-      functions[i] = productAt(factors, i);
+    LazyItems[] choices = new LazyItems[factors.values().length];
+    for (int i = 0; i < choices.length; i++) {
+      choices[i] = LazyItems.of(factors.items[i].items);
     }
-    return functions;
-  }
-
-  /**
-   * Returns the size of the {@link #product}, capped at 2^62, which is too large to enumerate
-   * anyway.
-   */
-  public static long productSize(Value factors) {
-    double size = 1;
-    for (Value factor : factors.values()) {
-      size = Math.min(size * factor.items.length, 0x1p62);
-    }
-    return (long) size;
-  }
-
-  /** Returns the function at the given index of the {@link #product}. */
-  public static Value productAt(Value factors, long index) {
-    Value[] values = new Value[factors.items.length];
-    long rest = index;
-    for (int i = values.length - 1; i >= 0; i--) {
-      Value[] choices = factors.items[i].items;
-      values[i] = choices[(int) (rest % choices.length)];
-      rest /= choices.length;
-    }
-    return Functions.withValues(factors, values);
+    return LazyItems.product(factors.domain(), choices).toArray();
   }
 }

@@ -37,6 +37,7 @@ public final class Value {
 
   private static final int MAX_WEIGHT = 1 << 28;
   private static final int HEADER_WEIGHT = 14;
+  private static final char UNTYPED = 0;
   private static final Value[] NO_ITEMS = {};
   private static final int MIN_CACHED_INTEGER = -16;
   private static final Value[] INTEGERS = new Value[2048];
@@ -61,6 +62,9 @@ public final class Value {
   /** The domain of a function that is not a sequence, and null for all other values. */
   final @Nullable Value keys;
 
+  /** The type of a typed model value, such as {@code n} for {@code n_1}, and 0 for other values. */
+  final char type;
+
   /** Whether this value is shared by all specs, and therefore ignores attachments. */
   private boolean isPinned;
 
@@ -71,6 +75,11 @@ public final class Value {
   private @Nullable Object attachment;
 
   Value(byte kind, long hash, int number, Value[] items, @Nullable Value keys) {
+    this(kind, hash, number, items, keys, UNTYPED);
+  }
+
+  private Value(byte kind, long hash, int number, Value[] items, @Nullable Value keys, char type) {
+    this.type = type;
     this.kind = kind;
     this.hash = hash;
     this.number = number;
@@ -79,7 +88,11 @@ public final class Value {
   }
 
   private static Value atom(byte kind, int number, String text) {
-    Value atom = new Value(kind, mix(((kind + 1L) << 40) + number), number, NO_ITEMS, null);
+    return atom(kind, number, text, UNTYPED);
+  }
+
+  private static Value atom(byte kind, int number, String text, char type) {
+    Value atom = new Value(kind, mix(((kind + 1L) << 40) + number), number, NO_ITEMS, null, type);
     atom.attachment = text;
     return atom;
   }
@@ -123,6 +136,14 @@ public final class Value {
   /** Returns a model value. {@code rank} has the same meaning as in {@link #string}. */
   public static Value modelValue(String name, int rank) {
     return atom(MODEL_VALUE, rank, name);
+  }
+
+  /**
+   * Returns a model value that can be compared only with model values that have the same type or
+   * none. The type 0 means none.
+   */
+  public static Value modelValue(String name, int rank, char type) {
+    return atom(MODEL_VALUE, rank, name, type);
   }
 
   /**
@@ -214,6 +235,11 @@ public final class Value {
 
   public boolean isAtom() {
     return kind < SET;
+  }
+
+  /** Returns whether this is a model value without a type, which can be compared with any value. */
+  public boolean isUntypedModelValue() {
+    return kind == MODEL_VALUE && type == UNTYPED;
   }
 
   public boolean isSequence() {

@@ -3,7 +3,8 @@ package dev.lockstep.evaluator.internal.value;
 /**
  * TLC's order of values, which determines the result of {@code CHOOSE}. Two values are compared by
  * the first parts in which they differ. As in TLC, the comparison fails if these parts are of
- * different kinds, unless one of them is a model value.
+ * different kinds or are model values of different types, unless one of them is an untyped model
+ * value.
  */
 public final class ValueOrder {
 
@@ -14,7 +15,8 @@ public final class ValueOrder {
     if (left.hash == right.hash) {
       return true;
     }
-    return (left.kind != right.kind || !left.isAtom()) && compare(left, right) == 0;
+    return (left.kind != right.kind || left.type != right.type || !left.isAtom())
+        && compare(left, right) == 0;
   }
 
   public static int compare(Value left, Value right) {
@@ -24,10 +26,10 @@ public final class ValueOrder {
     // the TLC patch UnlikeFields.
     boolean isStrict = true;
     while (one.hash != two.hash) {
+      if (isStrict && !areComparable(one, two)) {
+        throw incomparable();
+      }
       if (one.kind != two.kind) {
-        if (isStrict && one.kind != Value.MODEL_VALUE && two.kind != Value.MODEL_VALUE) {
-          throw incomparable();
-        }
         return one.kind - two.kind;
       }
       if (one.isAtom()) {
@@ -65,6 +67,13 @@ public final class ValueOrder {
       two = twos[index];
     }
     return 0;
+  }
+
+  /** Returns whether TLC can compare values of these kinds and types, regardless of their items. */
+  static boolean areComparable(Value one, Value two) {
+    return (one.kind == two.kind && one.type == two.type)
+        || one.isUntypedModelValue()
+        || two.isUntypedModelValue();
   }
 
   private static boolean haveSameKeys(Value one, Value two) {

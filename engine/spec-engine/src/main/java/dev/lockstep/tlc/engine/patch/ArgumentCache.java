@@ -67,7 +67,11 @@ final class ArgumentCache {
       TLCState next,
       int control) {
     boolean initial = EvalControl.isInit(control);
-    int fixed = initial ? LevelConstants.ConstantLevel : LevelConstants.VariableLevel;
+    // The two operands of a composition start from different states.
+    int fixed =
+        initial || ActionComposition.isUsed()
+            ? LevelConstants.ConstantLevel
+            : LevelConstants.VariableLevel;
     if ((!initial && next == TLCState.Empty)
         || isAtMost(fixed, (LevelNode) argument.expr, argument.con, tool)) {
       argument.setValue(value);

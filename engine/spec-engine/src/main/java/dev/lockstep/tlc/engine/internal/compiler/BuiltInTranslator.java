@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import tla2sany.semantic.AtNode;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.StringNode;
 import tla2sany.semantic.SymbolNode;
@@ -65,7 +66,8 @@ final class BuiltInTranslator implements ToolGlobals {
         Term action = translator.translate(args[0], scope, mode, isAction);
         yield and(List.of(action, terms.not(unchanged(args[1], scope, mode, false))), isAction);
       }
-      case OPCODE_eq, OPCODE_in -> {
+      case OPCODE_cdot -> composition(args, scope, mode, isAction);
+      case OPCODE_eq, OPCODE_in, OPCODE_subseteq -> {
         Term target = isAction ? assignments.assignedSlot(args[0], scope, mode) : null;
         if (target == null) {
           yield expression(opcode, node, scope, mode);
@@ -73,10 +75,32 @@ final class BuiltInTranslator implements ToolGlobals {
         Term right = value(args[1], scope, mode);
         yield opcode == OPCODE_eq
             ? actions.assign(target, right)
-            : translator.effects.strictly(new Term[] {right}, set -> actions.pick(target, set[0]));
+            : translator.effects.strictly(
+                new Term[] {right},
+                set ->
+                    actions.pick(
+                        target, opcode == OPCODE_in ? set[0] : terms.apply(Op.POWER_SET, set[0])));
       }
       default -> expression(opcode, node, scope, mode);
     };
+  }
+
+  /** Translates {@code A \cdot B}. The first action always assigns the ordinary primed slots. */
+  private Term composition(SemanticNode[] args, NameScope scope, PrimeMode mode, boolean isAction) {
+    if (mode != PrimeMode.PLAIN && mode != PrimeMode.ENABLED && mode != PrimeMode.NESTED) {
+      return terms.unsupported("a composition of actions under a prime");
+    }
+    translator.hasComposition = true;
+    Term[] targets = new Term[terms.variables()];
+    for (OpDeclNode variable :
+        translator.tool.getSpecProcessor().getRootModule().getVariableDecls()) {
+      targets[variable.getName().getVarLoc()] = translator.slots.variable(variable, mode.primed());
+    }
+    return actions.compose(
+        translator.translate(args[0], scope, PrimeMode.PLAIN, true),
+        translator.translate(args[1], scope, mode, isAction),
+        List.of(targets),
+        isAction);
   }
 
   /**
@@ -129,8 +153,8 @@ final class BuiltInTranslator implements ToolGlobals {
       case OPCODE_lor -> terms.or(args);
       case OPCODE_lnot -> terms.not(args[0]);
       case OPCODE_equiv -> terms.equal(terms.and(args[0]), terms.and(args[1]));
-      case OPCODE_eq -> terms.equal(args[0], args[1]);
-      case OPCODE_noteq -> terms.not(terms.equal(args[0], args[1]));
+      case OPCODE_eq -> sets.equal(args[0], args[1]);
+      case OPCODE_noteq -> terms.not(sets.equal(args[0], args[1]));
       case OPCODE_in -> sets.member(args[0], args[1]);
       case OPCODE_notin -> terms.not(sets.member(args[0], args[1]));
       case OPCODE_subseteq -> sets.isSubset(args[0], args[1]);
@@ -145,7 +169,7 @@ final class BuiltInTranslator implements ToolGlobals {
       case OPCODE_tup -> terms.tuple(args);
       case OPCODE_domain -> sets.domain(args[0]);
       case OPCODE_fa -> sets.application(args[0], args[1]);
-      case OPCODE_rs -> terms.apply(Op.APPLY, args);
+      case OPCODE_rs -> sets.field(args[0], args[1]);
       default -> terms.unsupported("the operator " + operator.getName());
     };
   }

@@ -5,16 +5,22 @@ import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.TermFactory;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.Set;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
+import tlc2.module.AnySet;
 import tlc2.module.Strings;
 import tlc2.value.IValue;
+import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.FcnLambdaValue;
+import tlc2.value.impl.FcnRcdValue;
 import tlc2.value.impl.IntervalValue;
+import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.SetCapValue;
 import tlc2.value.impl.SetCupValue;
 import tlc2.value.impl.SetDiffValue;
@@ -24,6 +30,7 @@ import tlc2.value.impl.SetOfRcdsValue;
 import tlc2.value.impl.SetOfTuplesValue;
 import tlc2.value.impl.SetPredValue;
 import tlc2.value.impl.SubsetValue;
+import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.UnionValue;
 import tlc2.value.impl.UserValue;
 
@@ -101,8 +108,37 @@ final class ConstantTranslator {
           slot, of(set.inVal), translator.translate(set.pred, scope, PrimeMode.PLAIN, false));
     } else if (value instanceof FcnLambdaValue function && function.fcnRcd == null) {
       return lazyFunction(function);
+    } else if (holdsLazySet(value)) {
+      FcnRcdValue table = (FcnRcdValue) ((tlc2.value.impl.Value) value).toFcnRcd();
+      Value[] keys =
+          Arrays.stream(table.getDomainAsValues())
+              .map(translator.values()::fromTlc)
+              .toArray(Value[]::new);
+      return terms.record(keys, translateAll(table.values));
     }
     return terms.constant(translator.values().fromTlc(value));
+  }
+
+  /** Returns whether a value is a function that holds a lazy set or a long range at any depth. */
+  private static boolean holdsLazySet(IValue value) {
+    IValue[] entries =
+        switch (value) {
+          case RecordValue record -> record.values;
+          case TupleValue tuple -> tuple.elems;
+          case FcnRcdValue function -> function.values;
+          default -> new IValue[0];
+        };
+    for (IValue entry : entries) {
+      boolean isLazy =
+          entry instanceof IntervalValue range
+              ? (long) range.high - range.low >= TermFactory.MAX_FOLDED_RANGE
+              : entry instanceof UserValue
+                  || (entry instanceof Enumerable && !(entry instanceof SetEnumValue));
+      if (isLazy || holdsLazySet(entry)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -123,6 +159,8 @@ final class ConstantTranslator {
       return terms.infiniteSet(Op.IS_NATURAL);
     } else if (set instanceof tlc2.module.Integers) {
       return terms.infiniteSet(Op.IS_INTEGER);
+    } else if (set instanceof AnySet) {
+      return terms.infiniteSet(Op.IS_DEFINED);
     }
     return set instanceof Strings
         ? terms.infiniteSet(Op.IS_STRING)

@@ -84,10 +84,6 @@ record JavaOperator(
   @Override
   public Value apply(Value[] arguments) {
     if (purity == Purity.PURE) {
-      if (name.equals("ToString") && !arguments[0].isAtom()) {
-        // TLC's output depends on how the value was built: 1..2 is printed differently from {1, 2}.
-        throw EvaluationException.unsupported("ToString of a set or a function");
-      }
       return call(values.allToTlc(arguments));
     }
     SearchPosition position = SearchPosition.current();

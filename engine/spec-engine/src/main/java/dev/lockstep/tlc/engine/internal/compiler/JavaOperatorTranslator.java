@@ -39,10 +39,12 @@ final class JavaOperatorTranslator {
 
   private final TermCompiler translator;
   private final TermFactory terms;
+  private final TextTranslator texts;
 
   JavaOperatorTranslator(TermCompiler translator) {
     this.translator = translator;
     this.terms = translator.terms;
+    this.texts = new TextTranslator(translator);
   }
 
   Term apply(OpValue value, Object[] arguments, NameScope scope, PrimeMode mode) {
@@ -78,6 +80,9 @@ final class JavaOperatorTranslator {
       return mayBeSpecial
           ? translator.effects.strictly(args, operands -> firstOrder(operator, operands))
           : terms.foreign(operator, args);
+    }
+    if (purity == Purity.WRITES && name.startsWith("Print")) {
+      args[0] = texts.printed(args[0]);
     }
     List<Term> leaves = new ArrayList<>();
     List<ArgumentShape> shapes = new ArrayList<>();
@@ -117,9 +122,11 @@ final class JavaOperatorTranslator {
       case "Neg" -> terms.apply(Op.MINUS, terms.constant(0), args[0]);
       case "GT" -> terms.apply(Op.LESS, args[1], args[0]);
       case "GEQ" -> terms.apply(Op.AT_MOST, args[1], args[0]);
-      case "IsFiniteSet" -> terms.apply(Op.IS_DEFINED, terms.apply(Op.AS_SET, args[0]));
+      case "IsFiniteSet" -> sets.isFinite(args[0]);
+      case "Len" -> sets.length(args[0]);
+      case "ToString" -> texts.toText(operator, args[0]);
       case "Assert" ->
-          terms.and(sets.isDefined(args[1]), terms.or(args[0], terms.error("an Assert is false")));
+          terms.and(texts.isDefined(args[1]), terms.or(args[0], terms.error("an Assert is false")));
       case "EmptyBag" -> terms.constant(Value.EMPTY_SEQUENCE);
       case "BagIn" -> terms.apply(Op.LESS, terms.constant(0), terms.apply(Op.BAG_COPIES, args));
       case "listed", "unordered" ->
@@ -137,7 +144,7 @@ final class JavaOperatorTranslator {
             terms.bind(Op.MAP, slot, keys, terms.apply(Op.APPLY, args[0], terms.slot(slot)));
         yield sets.requiring(sets.isDefined(terms.apply(Op.DOMAIN, args[0])), values);
       }
-      case "Any" -> terms.unsupported("the operator Any");
+      case "Any" -> terms.infiniteSet(Op.IS_DEFINED);
       default -> {
         Op op = op(operator.name());
         yield op == null ? terms.foreign(operator, args) : terms.apply(op, args);
@@ -157,7 +164,7 @@ final class JavaOperatorTranslator {
       case "LE" -> Op.AT_MOST;
       case "DotDot" -> Op.RANGE;
       case "Seq" -> Op.SEQUENCE_SET;
-      case "Len" -> Op.LENGTH;
+      case "subsets" -> Op.SUBSETS_OF_SIZE;
       case "Head" -> Op.HEAD;
       case "Tail" -> Op.TAIL;
       case "Append" -> Op.APPEND;

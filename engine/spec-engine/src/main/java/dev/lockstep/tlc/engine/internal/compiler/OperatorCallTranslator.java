@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.compiler;
 
+import dev.lockstep.evaluator.internal.code.FreeSlots;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.RecursiveDefinition;
 import dev.lockstep.evaluator.internal.term.StrictnessAnalysis;
@@ -53,6 +54,9 @@ final class OperatorCallTranslator {
 
   /** The number of translations in progress for each recursive operator, by its UID. */
   private final Map<Integer, Integer> nesting = new HashMap<>();
+
+  /** The arguments for which {@link #isBuiltIn} has been true. */
+  private final Set<Term> builtIn = new HashSet<>();
 
   private final Map<Integer, Term> parameterSlots = new HashMap<>();
   private final Map<List<Object>, EvaluatedBinding> parameters = new HashMap<>();
@@ -158,6 +162,9 @@ final class OperatorCallTranslator {
     slotsInUse.addAll(formals);
     Term call = inline(definition, bound, scope, mode);
     slotsInUse.removeAll(formals);
+    if (mayCompose(definition)) {
+      return null;
+    }
     for (EvaluatedBinding parameter : all) {
       if (parameter.isMisused()) {
         return null;
@@ -178,6 +185,15 @@ final class OperatorCallTranslator {
       call = terms.bind(isNeeded ? Op.LET : Op.ARGUMENT, slot, value, call);
     }
     return call;
+  }
+
+  private boolean mayCompose(OpDefNode definition) {
+    return translator.hasComposition && definition.getLevel() >= LevelConstants.ActionLevel;
+  }
+
+  private boolean readsState(Term term) {
+    int[] slots = new FreeSlots().of(term);
+    return slots.length > 0 && slots[0] < 2 * terms.variables();
   }
 
   private Term slot(FormalParamNode formal) {
@@ -227,12 +243,22 @@ final class OperatorCallTranslator {
       // Each entry into a LET defines its operators anew, with new bindings.
       key.add(scope);
     }
+    Object[] bound = arguments.clone();
+    List<Integer> passed = new ArrayList<>();
     List<Term> values = new ArrayList<>();
     for (int i = 0; i < arguments.length; i++) {
       if (definition.getParams()[i].getArity() > 0) {
         key.add(arguments[i]);
       } else {
-        values.add(translator.names.value(arguments[i], scope, mode));
+        Term value = translator.names.value(arguments[i], scope, mode);
+        if (isBuiltIn(value, definition)) {
+          bound[i] = new EvaluatedBinding(value, mode);
+          builtIn.add(value);
+          key.add(List.of(i, value));
+        } else {
+          passed.add(i);
+          values.add(value);
+        }
       }
     }
     RecursiveDefinition recursion = recursions.get(key);
@@ -242,12 +268,9 @@ final class OperatorCallTranslator {
         return terms.unsupported("a recursion that passes new operators to itself");
       }
       int[] slots = new int[values.size()];
-      Object[] bound = arguments.clone();
-      for (int i = 0, count = 0; i < bound.length; i++) {
-        if (definition.getParams()[i].getArity() == 0) {
-          slots[count] = terms.newSlot();
-          bound[i] = new EvaluatedBinding(terms.slot(slots[count++]), mode);
-        }
+      for (int i = 0; i < slots.length; i++) {
+        slots[i] = terms.newSlot();
+        bound[passed.get(i)] = new EvaluatedBinding(terms.slot(slots[i]), mode);
       }
       recursion = new RecursiveDefinition(slots);
       recursions.put(key, recursion);
@@ -262,8 +285,26 @@ final class OperatorCallTranslator {
       nesting.put(definition.getUid(), depth);
       recursion.define(use == Use.WAYS ? ways(body) : body);
     }
+    if (mayCompose(definition) && values.stream().anyMatch(this::readsState)) {
+      return terms.unsupported(
+          "a variable in the argument of a recursive action, in a spec with \\cdot");
+    }
     return terms.call(
         use == Use.ACTION ? Op.ACTION_CALL : Op.CALL, recursion, values.toArray(new Term[0]));
+  }
+
+  /**
+   * Returns whether an argument becomes a part of the translated recursion instead of being passed
+   * by value, which would list it. This applies to a lazy set that depends on no bound name. Within
+   * the recursion, it applies only to a set that is passed on unchanged.
+   */
+  private boolean isBuiltIn(Term argument, OpDefNode definition) {
+    if (!argument.hasUnlistedSet() || argument.hasCall() || mayCompose(definition)) {
+      return false;
+    }
+    int[] slots = new FreeSlots().of(argument);
+    return (slots.length == 0 || slots[slots.length - 1] < terms.variables())
+        && (nesting.getOrDefault(definition.getUid(), 0) == 0 || builtIn.contains(argument));
   }
 
   private Term ways(Term body) {

@@ -52,6 +52,13 @@ public final class TermCompiler {
   private final ValueConverter values;
   final NameTranslator names;
   private final BuiltInTranslator builtIns;
+
+  /**
+   * Whether a {@code \cdot} has been translated. Its operands start from different states, so the
+   * arguments of an action can no longer be evaluated in advance.
+   */
+  boolean hasComposition;
+
   private int nodes;
   private NameScope enabledScope = NameScope.EMPTY;
 

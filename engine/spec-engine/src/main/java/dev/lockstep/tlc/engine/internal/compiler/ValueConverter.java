@@ -59,14 +59,14 @@ public class ValueConverter implements Function<String, Value> {
   }
 
   private Value modelValue(ModelValue value) {
-    if (value.type != 0) {
-      throw EvaluationException.unsupported("the typed model value " + value.val);
-    }
+
     Value known = modelValues.get(value.val);
     return known != null
         ? known
         : intern(
-            modelValues, value.val, Value.modelValue(value.val.toString(), value.val.getTok()));
+            modelValues,
+            value.val,
+            Value.modelValue(value.val.toString(), value.val.getTok(), value.type));
   }
 
   private static Value intern(Map<UniqueString, Value> atoms, UniqueString text, Value atom) {
