@@ -92,8 +92,7 @@ final class RecursiveFormula {
     return Objects.requireNonNull(call.expanded(tool)).normalForm(tool);
   }
 
-  /** Returns the leaf of TLC's tree for a formula with the given level. */
-  static @Nullable LiveExprNode predicate(
+  private static @Nullable LiveExprNode predicate(
       ITool tool, ExprNode formula, Context context, int level) {
     return (LiveExprNode)
         TlcInternals.call(

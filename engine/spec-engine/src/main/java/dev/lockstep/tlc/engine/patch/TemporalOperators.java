@@ -19,8 +19,7 @@ import tlc2.value.impl.LazyValue;
 
 /**
  * Allows labels in temporal formulas, and operators whose arguments are not constant, as in {@code
- * Fair(Send)}. TLC rejects both (tlaplus#647, tlaplus#1161). This patch also keeps TLC from
- * treating a predicate such as {@code TLCGet("queue") = 0} as a constant.
+ * Fair(Send)}. TLC rejects both (tlaplus#647, tlaplus#1161).
  */
 @Only17
 final class TemporalOperators {
@@ -43,14 +42,6 @@ final class TemporalOperators {
               tool, called.getBody(), tool.getOpContext(called, use.getArgs(), context, false));
       default -> null;
     };
-  }
-
-  @Before("tlc2.tool.liveness.Liveness.astToLive(ITool, ExprNode, Context, int)")
-  static @Nullable LiveExprNode predicate(
-      ITool tool, ExprNode formula, Context context, int level) {
-    return level == LevelConstants.ConstantLevel && readsChecker(tool, formula, context)
-        ? RecursiveFormula.predicate(tool, formula, context, LevelConstants.VariableLevel)
-        : null;
   }
 
   /** Returns whether an expression that the parser takes for a constant uses {@code TLCGet}. */

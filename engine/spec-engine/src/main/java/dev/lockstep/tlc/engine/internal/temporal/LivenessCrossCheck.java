@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal.temporal;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Objects;
 import dev.lockstep.evaluator.internal.liveness.LabeledStep;
 import dev.lockstep.evaluator.internal.liveness.LivenessCheck.Run;
 import dev.lockstep.evaluator.internal.liveness.Propositions;
@@ -101,7 +103,11 @@ final class LivenessCrossCheck {
       throw disagreement("for TLC, a counterexample is not fair, or breaks no temporal property");
     }
     ViolatedProperties properties = new ViolatedProperties(tool);
-    return onRun(() -> properties.ofRun(lasso)).orElseGet(properties::anyTemporal);
+    // While TLC translates a property, it tries to evaluate the arguments of operators and ignores
+    // a failure. Such a failure must not discard the name, as it would inside onRun.
+    AtomicReference<Violation> named = new AtomicReference<>(properties.anyTemporal());
+    onRun(() -> named.getAndSet(properties.ofRun(lasso)));
+    return Objects.requireNonNull(named.get());
   }
 
   /**
