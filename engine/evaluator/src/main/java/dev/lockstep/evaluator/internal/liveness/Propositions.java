@@ -6,7 +6,6 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A registry of the state predicates and step predicates that occur in a temporal formula. Each
@@ -99,11 +98,6 @@ public final class Propositions {
         next,
         unchanged.isImpure() || action.isImpure() || (condition != NONE && isImpure(condition)));
     return next;
-  }
-
-  /** Returns the number of a state predicate, or null if it has not been added. */
-  public @Nullable Integer findStatePredicate(Term predicate) {
-    return numbers.getOrDefault(List.of(predicate, OBSERVED), numbers.get(List.of(predicate)));
   }
 
   /** Returns whether the value of a proposition can depend on the moment of its evaluation. */

@@ -241,7 +241,8 @@ public final class ViolatedProperties {
             .allMatch(part -> LiveExpressions.isDecidedByPrefix(part.normalForm(tool), false));
   }
 
-  private Violation temporal(int violatedIndex) {
+  /** Returns the violation of the conjunct on whole runs that has the given index. */
+  public Violation temporal(int violatedIndex) {
     return violation(
         tool.getImpliedTemporals()[violatedIndex],
         tool.getImpliedTemporalNames()[violatedIndex],

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
 
-/** The state space of a model without temporal properties, evaluated by Lockstep's engine. */
+/** The state space of a model, evaluated by Lockstep's engine. It ignores temporal properties. */
 final class CompiledStateSpace implements StateSpace<Value[]> {
 
   private static final long MEMORY_BYTES = 2 << 20;

@@ -81,8 +81,8 @@ public final class ReductionGuard {
   }
 
   /**
-   * Returns the result, with the sample evaluated by Lockstep's engine unless the model has
-   * temporal properties or reads the level.
+   * Returns the result, with the sample evaluated by Lockstep's engine unless the model has both
+   * temporal properties and a view, or reads the level.
    *
    * @param replay confirms the steps of a run with TLC
    */
@@ -91,7 +91,9 @@ public final class ReductionGuard {
       ValueConverter values,
       List<SampledState> sample,
       Function<List<Value[]>, List<TLCState>> replay) {
-    return tool.livenessIsTrue() && new SideEffects(spec).reads().isEmpty()
+    // Under a symmetry, the check of temporal properties has its own warning. Comparing their
+    // predicates would only repeat it, because those about one process differ in merged states.
+    return (tool.livenessIsTrue() || !hasView) && new SideEffects(spec).reads().isEmpty()
         ? result(readsLevel -> new CompiledStateSpace(tool, model, values, sample, replay))
         : result();
   }

@@ -6,7 +6,6 @@ import static dev.lockstep.tlc.engine.internal.checking.LiveExpressions.operands
 
 import dev.lockstep.evaluator.internal.liveness.LtlFormula;
 import dev.lockstep.evaluator.internal.liveness.Propositions;
-import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
@@ -70,15 +69,9 @@ final class FormulaTranslator {
     return origins;
   }
 
-  /**
-   * Returns the number of the proposition for a leaf, if it is impure. A state predicate may come
-   * from another tree than the one that was translated.
-   */
+  /** Returns the number of the proposition for a leaf that was translated, if it is impure. */
   OptionalInt impureProposition(LiveExprNode leaf) {
     Integer number = numbers.get(leaf);
-    if (number == null && kind(leaf) == Kind.STATE && translator.terms().purity() != Purity.PURE) {
-      number = propositions.findStatePredicate(stateTerm(leaf));
-    }
     return number != null && propositions.isImpure(number)
         ? OptionalInt.of(number)
         : OptionalInt.empty();
@@ -137,16 +130,12 @@ final class FormulaTranslator {
   }
 
   private int state(LiveExprNode leaf) {
-    Term predicate = stateTerm(leaf);
+    Term predicate = translator.expression(expression(leaf, "body"), scope(leaf));
     int number =
         predicate.isImpure() && place != Place.RECURRENCE
             ? propositions.addObservedPredicate(predicate)
             : propositions.addStatePredicate(predicate);
     return recordOrigin(number, leaf, Propositions.NONE);
-  }
-
-  private Term stateTerm(LiveExprNode leaf) {
-    return translator.expression(expression(leaf, "body"), scope(leaf));
   }
 
   private int enabled(LiveExprNode leaf) {

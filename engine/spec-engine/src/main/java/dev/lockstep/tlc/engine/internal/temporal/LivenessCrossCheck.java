@@ -1,7 +1,5 @@
 package dev.lockstep.tlc.engine.internal.temporal;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Objects;
 import dev.lockstep.evaluator.internal.liveness.LabeledStep;
 import dev.lockstep.evaluator.internal.liveness.LivenessCheck.Run;
 import dev.lockstep.evaluator.internal.liveness.Propositions;
@@ -23,6 +21,7 @@ import dev.lockstep.tlc.internal.EngineErrors;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
 import tlc2.tool.liveness.LiveExprNode;
@@ -38,13 +37,13 @@ final class LivenessCrossCheck {
   private final FastTool tool;
   private final ValueConverter values;
   private final ReadJournal journal;
-  private final LiveExprNode formula;
+  private final TlcLivenessFormula formula;
   private final FormulaTranslator translation;
 
   LivenessCrossCheck(
       LoadedSpec spec,
       TermCompiler translator,
-      LiveExprNode formula,
+      TlcLivenessFormula formula,
       FormulaTranslator translation) {
     this.spec = spec;
     this.tool = spec.tool();
@@ -99,15 +98,22 @@ final class LivenessCrossCheck {
                 translation.impureProposition(predicate).stream()
                     .mapToObj(number -> run.labels().get(at).get(number))
                     .findFirst());
-    if (!onRun(() -> lasso.holds(formula)).orElse(true)) {
+    if (!onRun(() -> lasso.holds(formula.tree())).orElse(true)) {
       throw disagreement("for TLC, a counterexample is not fair, or breaks no temporal property");
     }
     ViolatedProperties properties = new ViolatedProperties(tool);
-    // While TLC translates a property, it tries to evaluate the arguments of operators and ignores
-    // a failure. Such a failure must not discard the name, as it would inside onRun.
-    AtomicReference<Violation> named = new AtomicReference<>(properties.anyTemporal());
-    onRun(() -> named.getAndSet(properties.ofRun(lasso)));
-    return Objects.requireNonNull(named.get());
+    return onRun(() -> firstViolated(lasso).map(properties::temporal))
+        .flatMap(violation -> violation)
+        .orElseGet(properties::anyTemporal);
+  }
+
+  /** Returns the index of the first conjunct of the properties that a run violates. */
+  private Optional<Integer> firstViolated(TlcLasso lasso) {
+    List<LiveExprNode> negations = formula.negatedProperties();
+    return IntStream.range(0, negations.size())
+        .filter(i -> negations.size() == 1 || lasso.holds(negations.get(i)))
+        .boxed()
+        .findFirst();
   }
 
   /**
@@ -115,7 +121,8 @@ final class LivenessCrossCheck {
    * under a symmetry may belong to a permutation of the run.
    */
   boolean isCounterexample(Run run) {
-    return onRun(() -> lasso(run, states(run), RecordedValues.NONE).holds(formula)).orElse(false);
+    return onRun(() -> lasso(run, states(run), RecordedValues.NONE).holds(formula.tree()))
+        .orElse(false);
   }
 
   private <T> Optional<T> attempt(Value[] state, Phase phase, Supplier<T> work) {

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.impl.FastTool;
-import tlc2.tool.liveness.LiveExprNode;
 
 /**
  * Checks the temporal properties of a model. The check runs on the state graph that Lockstep's
@@ -97,17 +96,17 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
     if (tool.livenessIsTrue()) {
       return null;
     }
-    LiveExprNode tree = TlcLivenessFormula.of(tool);
-    if (TlcLivenessFormula.isFalse(tree, tool)) {
+    TlcLivenessFormula parsed = TlcLivenessFormula.of(tool);
+    if (TlcLivenessFormula.isFalse(parsed.tree(), tool)) {
       LivenessUnderReduction.disableTemporalProperties(spec);
       return null;
     }
     FormulaTranslator formulas = new FormulaTranslator(tool, translator);
-    LtlFormula formula = formulas.translate(tree);
+    LtlFormula formula = formulas.translate(parsed.tree());
     return new TemporalCheck(
         formula,
         new LivenessCheck(model, formulas.propositions(), directory, memoryBytes),
-        new LivenessCrossCheck(spec, translator, tree, formulas),
+        new LivenessCrossCheck(spec, translator, parsed, formulas),
         !model.permutations().isEmpty(),
         formulas.propositions().hasObservedPredicates() && formula.hasFiniteWitnesses(),
         workers);

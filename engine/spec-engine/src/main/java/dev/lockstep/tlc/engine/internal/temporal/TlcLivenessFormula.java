@@ -13,31 +13,34 @@ import tlc2.tool.TLCState;
 import tlc2.tool.liveness.LiveExprNode;
 
 /**
- * Obtains from TLC the formula that a liveness counterexample must satisfy. The formula says that
- * the fairness conditions of the spec hold and that at least one property is false. If TLC rejects
- * a formula, this class rejects it too, even if Lockstep's engine could check it. Both engines thus
- * accept the same specs.
+ * The formula that a liveness counterexample must satisfy, as TLC translates it. The formula says
+ * that the fairness conditions of the spec hold and that at least one property is false. If TLC
+ * rejects a formula, this class rejects it too, even if Lockstep's engine could check it. Both
+ * engines thus accept the same specs.
+ *
+ * @param negatedProperties the negation of each temporal conjunct of the properties. These trees
+ *     share their leaves with {@code tree}
  */
-final class TlcLivenessFormula {
+record TlcLivenessFormula(LiveExprNode tree, List<LiveExprNode> negatedProperties) {
 
   /**
    * The number of cases above which the patch {@code StrongFairness} makes TLC reject a formula.
    */
   private static final double MAX_CASES = 1 << 26;
 
-  private TlcLivenessFormula() {}
-
   /**
    * Returns the formula for a model that has a temporal property.
    *
    * @throws EvaluationException if TLC rejects the formula
    */
-  static LiveExprNode of(ITool tool) {
+  static TlcLivenessFormula of(ITool tool) {
 
     try {
-      LiveExprNode formula = LiveExpressions.parse(tool).simplify();
+      LiveExprNode parsed = LiveExpressions.parse(tool);
+      List<LiveExprNode> negations = operands(operands(parsed, Kind.AND).getLast(), Kind.OR);
+      LiveExprNode formula = parsed.simplify();
       if (isAccepted(formula)) {
-        return formula;
+        return new TlcLivenessFormula(formula, negations);
       }
     } catch (RuntimeException e) {
       throw EvaluationException.unsupported("a temporal formula that TLC cannot read");
