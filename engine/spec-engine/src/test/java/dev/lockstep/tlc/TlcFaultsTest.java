@@ -68,6 +68,12 @@ class TlcFaultsTest extends SmallModelTestBase {
   }
 
   @Test
+  @Tag("ci")
+  void a_backtick_is_an_ordinary_character_of_a_string() throws Exception {
+    assertAllTrue("Len(\"a`b\") = 3 /\\ \"`\" # \"'\" /\\ \"`\" # \"´\"");
+  }
+
+  @Test
   @Patch("FunctionAsSequence")
   void a_function_keeps_its_except_when_it_is_used_as_a_sequence() throws Exception {
     assertAllTrue(

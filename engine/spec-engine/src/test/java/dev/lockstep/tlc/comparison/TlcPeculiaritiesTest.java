@@ -6,6 +6,7 @@ import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TestSpecs;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,35 @@ class TlcPeculiaritiesTest {
     String next = "(LET f[n \\in 0..2] == x = 0 \\/ (n > 0 /\\ f[n - 1]) IN f[2]) /\\ x' = x";
 
     assertThat(assertEnginesAgree(next, "x = 0", Engine.LOCKSTEP).counts()).containsExactly(1L, 4L);
+  }
+
+  @ParameterizedTest
+  @Tag("ci")
+  @ValueSource(
+      strings = {
+        "LET F(a) == [n \\in 0..2 |-> x = a \\/ x < n] IN F(0)[2] /\\ x' = x",
+        "\\E S \\in {(SUBSET {x}) \\cup {{}}} : \\E s \\in S : x' = x",
+        "\\E s \\in (IF x = 0 THEN SUBSET {x} ELSE {}) \\cup {{}} : x' = x",
+        "\\E s \\in [p |-> (SUBSET {x}) \\cup {{}}].p : x' = x"
+      })
+  void duplicates_behind_a_name_or_a_choice_are_counted(String next) throws Exception {
+    assertThat(assertEnginesAgree(next, "x = 0", Engine.LOCKSTEP).counts().get(1)).isGreaterThan(2);
+  }
+
+  @Test
+  @Tag("ci")
+  void a_long_sequence_is_sorted_in_the_same_way_by_a_partial_order() throws Exception {
+    String body =
+        """
+        EXTENDS Integers, SequencesExt
+        VARIABLE x
+        Init == x = <<>>
+        Next == x' = SetToSortSeq(1..(150 + (Len(x) % 2)), LAMBDA a, b : a % 7 < b % 5)
+        """;
+    SpecSource source = TestSpecs.sourceOf(folder, "M", body, "INIT Init NEXT Next");
+
+    assertThat(ComparableOutcome.assertSameAsTlc(source, Engine.LOCKSTEP).verdict())
+        .isEqualTo("HOLDS");
   }
 
   @Test

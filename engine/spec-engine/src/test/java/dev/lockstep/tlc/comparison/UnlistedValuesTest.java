@@ -53,6 +53,8 @@ class UnlistedValuesTest {
         (x..2000000000 = 0..2000000000) = (x = 0)
         (SUBSET (x..99) = SUBSET (0..99)) = (x = 0)
         Count(x..2000000000, 3) = 4 - (IF x > 0 THEN x ELSE 0)
+        ([1..20 -> x..9] = [1..20 -> 0..9]) = (x = 0)
+        \\E g \\in UNION {SUBSET (x..99)} : x \\in g
         x..5000 = {i \\in 0..5000 : i >= x}
         """);
   }
@@ -69,6 +71,9 @@ class UnlistedValuesTest {
         x \\in (x :> Nat @@ 5 :> STRING)[x]
         Count(Nat \\ {x}, 3) = 3
         x \\in Any
+        \\A k \\in {x, 2} : Count(k..2000000000, 1) = (IF k > 1 THEN 0 ELSE 2 - k)
+        \\A S \\in {SUBSET (x..99)} : {x} \\in S
+        [[n \\in Nat |-> n] EXCEPT ![x] = @ + 5][1] = (IF x = 1 THEN 6 ELSE 1)
         """);
   }
 

@@ -219,7 +219,7 @@ final class ExpressionCompiler {
       case SUM -> loop.sum();
       case MULTIPLY -> loop.multiply();
       case FOLD -> loop.fold(compile(term.operand(1)));
-      case SORT -> loop.sort();
+      case SORT -> loop.sort(((Value) term.operand(1).detail()).asInteger());
       default -> loop.map(op);
     };
   }

@@ -269,14 +269,18 @@ final class LoopNodes {
   }
 
   /**
-   * Returns a node that sorts by insertion, exactly as TLC does. The algorithm affects the result,
-   * because the comparison need not be a total order.
+   * Returns a node that sorts exactly as the Java operators do: by insertion up to the given
+   * length, and otherwise by merging. The algorithm affects the result, because the comparison need
+   * not be a total order.
    */
-  ExpressionNode sort() {
+  ExpressionNode sort(int maxInserted) {
     return new ExpressionNode() {
       @Override
       Value evaluate(Value[] frame) {
         Value[] items = items(frame);
+        if (items.length > maxInserted) {
+          return Value.sequence(mergeSort(items, 0, items.length, frame));
+        }
         Value[] sorted = new Value[items.length];
         for (int i = 0; i < items.length; i++) {
           int position = i;
@@ -290,5 +294,22 @@ final class LoopNodes {
         return Value.sequence(sorted);
       }
     };
+  }
+
+  private Value[] mergeSort(Value[] items, int from, int to, Value[] frame) {
+    if (to - from == 1) {
+      return new Value[] {items[from]};
+    }
+    int middle = (from + to) >>> 1;
+    Value[] left = mergeSort(items, from, middle, frame);
+    Value[] right = mergeSort(items, middle, to, frame);
+    Value[] merged = new Value[to - from];
+    for (int i = 0, j = 0; i + j < merged.length; ) {
+      int place = i + j;
+      boolean takesRight =
+          i == left.length || (j < right.length && bodyFor(right[j], left[i], frame).asBoolean());
+      merged[place] = takesRight ? right[j++] : left[i++];
+    }
+    return merged;
   }
 }

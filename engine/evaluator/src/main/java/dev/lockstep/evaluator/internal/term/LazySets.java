@@ -38,7 +38,7 @@ public final class LazySets {
       case UNION -> operands[0].isLazy || operands[1].isLazy;
       case INTERSECTION, DIFFERENCE, FILTER -> operands[0].isLazy;
       case IF -> (operands[1].isLazy && (operands[2].isLazy || operands[2].op == Op.FAIL));
-      case LET -> operands[1].isLazy;
+      case LET -> operands[1].isLazy && arePure(operands);
       case UNION_OF_ALL ->
           operands[0].op == Op.SET_MAP
               ? hasUnlisted(operands[0].body())
@@ -47,6 +47,16 @@ public final class LazySets {
                   : operands[0].isLazy;
       default -> false;
     };
+  }
+
+  /** Returns whether terms have no effects, so that a rewrite may evaluate them several times. */
+  static boolean arePure(Term... terms) {
+    for (Term term : terms) {
+      if (term.hasEffects()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   static boolean hasUnlisted(Term... sets) {
@@ -259,8 +269,7 @@ public final class LazySets {
     return left.op == Op.RANGE
         && right.op == Op.RANGE
         && (left.isUnlistedSet() || right.isUnlistedSet())
-        && !left.hasEffects()
-        && !right.hasEffects();
+        && arePure(left, right);
   }
 
   private Term isEmptyRange(Term range) {
@@ -279,6 +288,8 @@ public final class LazySets {
           terms.ifThenElse(isEmptyRange(left), isEmptyRange(right), haveSameBounds));
     } else if (left.op == right.op && (left.op == Op.POWER_SET || left.op == Op.SEQUENCE_SET)) {
       return equal(asSet(left.operand(0)), asSet(right.operand(0)));
+    } else if (haveSameForm(left, right) && arePure(left, right)) {
+      return equalProducts(left, right);
     } else if (left.op == Op.INFINITE_SET && left == right && left.detail != Op.IS_DEFINED) {
       return terms.constant(true);
     } else if (left.op == Op.RANGE
@@ -288,6 +299,31 @@ public final class LazySets {
       return isEmptyRange(left);
     }
     return terms.equal(left, right);
+  }
+
+  private static boolean haveSameForm(Term left, Term right) {
+    return left.op == right.op
+        && (left.op == Op.FUNCTION_SET || (left.op == Op.PRODUCT && keys(left).is(keys(right))));
+  }
+
+  /** Compares two sets of functions by their parts, which decides unless a part is empty. */
+  private Term equalProducts(Term left, Term right) {
+    Term[] lefts = left.op == Op.PRODUCT ? factors(left) : left.operands;
+    Term[] rights = right.op == Op.PRODUCT ? factors(right) : right.operands;
+    List<Term> areNotEmpty = new ArrayList<>();
+    List<Term> areEqual = new ArrayList<>();
+    for (int i = 0; i < lefts.length; i++) {
+      areNotEmpty.add(hasElement(lefts[i]));
+      areNotEmpty.add(hasElement(rights[i]));
+      areEqual.add(equal(lefts[i], rights[i]));
+    }
+    return terms.ifThenElse(terms.and(areNotEmpty), terms.and(areEqual), terms.equal(left, right));
+  }
+
+  private Term hasElement(Term set) {
+    return set.op == Op.INFINITE_SET
+        ? terms.constant(true)
+        : terms.bind(Op.EXISTS, elementSlot(set), enumeration(set), terms.constant(true));
   }
 
   /** Returns a term that fails unless {@code term} is a set, and does not list that set. */
@@ -405,11 +441,36 @@ public final class LazySets {
         return function.operand(index);
       }
     }
-    if (function.op != Op.FUNCTION) {
+    if (function.op == Op.EXCEPT && isLazyFunction(function) && !key.hasEffects()) {
+      return changedApplication(function, key);
+    } else if (function.op != Op.FUNCTION) {
       return field(function, key);
     }
     Term value = terms.bind(Op.LET, function.slot, key, function.body());
     return requiring(member(key, function.operand(0)), value);
+  }
+
+  /**
+   * Returns whether a term is a function on a lazy set, possibly changed by {@code EXCEPT} at
+   * single keys. TLC evaluates such a function only where it is applied.
+   */
+  static boolean isLazyFunction(Term term) {
+    return term.op == Op.FUNCTION
+        ? term.operand(0).isLazy && term.operand(0).op != Op.PRODUCT
+        : term.op == Op.EXCEPT
+            && term.operands.length == 3
+            && isLazyFunction(term.operand(0))
+            && !term.hasCall();
+  }
+
+  /** Returns {@code [f EXCEPT ![changed] = value][key]} for a lazy function. */
+  private Term changedApplication(Term except, Term key) {
+    Term function = except.operand(0);
+    Term changed = except.operand(1);
+    Term value = terms.bind(Op.LET, except.slot, application(function, changed), except.body());
+    return requiring(
+        isDefined(value),
+        terms.ifThenElse(terms.equal(key, changed), value, application(function, key)));
   }
 
   /** Returns the term {@code function[key]}, for a function that TLC builds completely. */
@@ -458,6 +519,9 @@ public final class LazySets {
       case LET -> terms.bind(Op.LET, set.slot, operands[0], enumeration(operands[1]));
       case FUNCTION_SET -> terms.apply(Op.ALL_FUNCTIONS, operands[0], enumeration(operands[1]));
       case UNION_OF_ALL -> {
+        if (operands[0].op == Op.SET_OF && operands[0].operands.length == 1) {
+          yield enumeration(operands[0].operand(0));
+        }
         int slot = elementSlot(operands[0]);
         Term parts =
             terms.bind(Op.MAP, slot, enumeration(operands[0]), enumeration(terms.slot(slot)));

@@ -150,7 +150,8 @@ public enum Op {
    */
   FOLD(Form.LOOP, 8),
   /**
-   * Sorts by insertion. The body compares the value in the slot with the value in the next slot.
+   * Sorts by insertion, or by merging if there are more items than the constant second operand. The
+   * body compares the value in the slot with the value in the next slot.
    */
   SORT(Form.LOOP, 30),
 

@@ -76,8 +76,8 @@ public final class Term {
     this.mayBeLazy =
         isLazy
             || (op == Op.IF && (operands[1].isUnlistedSet() || operands[2].isUnlistedSet()))
-            || (op == Op.LET && body().isUnlistedSet());
-    this.isTable = SetTables.isTable(op, operands);
+            || (op == Op.LET && body().isUnlistedSet() && LazySets.arePure(operands));
+    this.isTable = SetTables.isTable(op, operands) && LazySets.arePure(operands);
     this.hasLoop = loops || calls || isLazy;
     this.isBoolean = yieldsBoolean();
     Purity purity = detail instanceof ForeignOperator foreign ? foreign.purity() : Purity.PURE;
@@ -189,7 +189,11 @@ public final class Term {
    * how it is used.
    */
   public boolean isUnlisted() {
-    return mayBeLazy || isTable || op == Op.RANGE || op == Op.FUNCTION;
+    return mayBeLazy
+        || isTable
+        || op == Op.RANGE
+        || op == Op.FUNCTION
+        || LazySets.isLazyFunction(this);
   }
 
   /** Returns whether this term is a set that may be lazy or a long range. */

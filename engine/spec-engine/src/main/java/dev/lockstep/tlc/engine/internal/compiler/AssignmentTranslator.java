@@ -57,6 +57,35 @@ final class AssignmentTranslator {
     return new Resolved(node, scope, isWrapped);
   }
 
+  /** Like {@link #resolve}, but also replaces the calls of operators that are not recursive. */
+  Resolved resolveCalls(SemanticNode node, NameScope scope, PrimeMode mode) {
+    Resolved resolved = resolve(node, scope, mode, false);
+    if (!(resolved.node() instanceof OpApplNode call)
+        || opcode(call) != 0
+        || translator.terms.purity().hasEffects()) {
+      return resolved;
+    }
+    Object meaning = translator.names.meaning(call.getOperator(), resolved.scope(), mode);
+    NameScope home = resolved.scope();
+    if (meaning instanceof SyntaxClosure closure) {
+      meaning = closure.node;
+      home = closure.definingScope();
+    }
+    if (!(meaning instanceof OpDefNode definition)
+        || definition.getBody() == null
+        || definition.getInRecursive()
+        || !(translator.tool.lookup(definition) instanceof OpDefNode same
+            && same.equals(definition))) {
+      return resolved;
+    }
+    Object[] arguments = new Object[call.getArgs().length];
+    for (int i = 0; i < arguments.length; i++) {
+      arguments[i] = NameTranslator.argument(call.getArgs()[i], resolved.scope());
+    }
+    NameScope inner = OperatorCallTranslator.bind(definition.getParams(), arguments, home);
+    return resolveCalls(definition.getBody(), inner, mode);
+  }
+
   /**
    * Returns the slot that {@code left = …} assigns, or null if the equation is only a comparison.
    */

@@ -111,7 +111,7 @@ final class BuiltInTranslator implements ToolGlobals {
     Term[] args = translateAll(node.getArgs(), scope, mode, false);
     if (args[0].op() == Op.FUNCTION) {
       AssignmentTranslator.Resolved function =
-          assignments.resolve(node.getArgs()[0], scope, mode, false);
+          assignments.resolveCalls(node.getArgs()[0], scope, mode);
       if (function.applies(OPCODE_fc) || function.applies(OPCODE_nrfs)) {
         return quantifiers.appliedAction(
             (OpApplNode) function.node(), args[1], function.scope(), mode);
@@ -151,6 +151,7 @@ final class BuiltInTranslator implements ToolGlobals {
     return switch (opcode) {
       case OPCODE_land -> terms.and(args);
       case OPCODE_lor -> terms.or(args);
+      case OPCODE_implies -> terms.ifThenElse(args[0], terms.and(args[1]), terms.constant(true));
       case OPCODE_lnot -> terms.not(args[0]);
       case OPCODE_equiv -> terms.equal(terms.and(args[0]), terms.and(args[1]));
       case OPCODE_eq -> sets.equal(args[0], args[1]);

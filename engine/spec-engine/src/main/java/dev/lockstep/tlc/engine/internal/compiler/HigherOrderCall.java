@@ -35,8 +35,20 @@ final class HigherOrderCall {
     Term term =
         switch (name) {
           case "SelectSeq" -> terms.bind(Op.FILTER, slot, sequence(0), call(1, item));
-          case "SortSeq" -> terms.bind(Op.SORT, slot, sequence(0), call(1, item, other));
-          case "sorted" -> terms.bind(Op.SORT, slot, shortSequence(1), call(0, item, other));
+          case "SortSeq" ->
+              terms.bind(
+                  Op.SORT,
+                  slot,
+                  sequence(0),
+                  terms.constant(Integer.MAX_VALUE),
+                  call(1, item, other));
+          case "sorted" ->
+              terms.bind(
+                  Op.SORT,
+                  slot,
+                  sequence(1),
+                  terms.constant(MAX_SORTED_LENGTH),
+                  call(0, item, other));
           case "fold" -> terms.bind(Op.FOLD, slot, sequence(2), value(1), call(0, other, item));
           case "firstIndex" -> index(item, other, true);
           case "lastIndex" -> index(item, other, false);
@@ -54,14 +66,6 @@ final class HigherOrderCall {
 
   private Term sequence(int argument) {
     return terms.apply(Op.AS_SEQUENCE, value(argument));
-  }
-
-  private Term shortSequence(int argument) {
-    Term sequence = sequence(argument);
-    Term isShort =
-        terms.apply(
-            Op.AT_MOST, terms.apply(Op.LENGTH, sequence), terms.constant(MAX_SORTED_LENGTH));
-    return terms.ifThenElse(isShort, sequence, terms.unsupported("sorting more than 100 values"));
   }
 
   private Term call(int argument, Object... operands) {

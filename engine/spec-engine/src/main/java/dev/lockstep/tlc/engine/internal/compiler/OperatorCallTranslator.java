@@ -55,8 +55,8 @@ final class OperatorCallTranslator {
   /** The number of translations in progress for each recursive operator, by its UID. */
   private final Map<Integer, Integer> nesting = new HashMap<>();
 
-  /** The arguments for which {@link #isBuiltIn} has been true. */
-  private final Set<Term> builtIn = new HashSet<>();
+  /** The arguments of the innermost translation in progress of each recursive operator. */
+  private final Map<Integer, Object @Nullable []> translating = new HashMap<>();
 
   private final Map<Integer, Term> parameterSlots = new HashMap<>();
   private final Map<List<Object>, EvaluatedBinding> parameters = new HashMap<>();
@@ -251,9 +251,8 @@ final class OperatorCallTranslator {
         key.add(arguments[i]);
       } else {
         Term value = translator.names.value(arguments[i], scope, mode);
-        if (isBuiltIn(value, definition)) {
+        if (isBuiltIn(value, definition, i)) {
           bound[i] = new EvaluatedBinding(value, mode);
-          builtIn.add(value);
           key.add(List.of(i, value));
         } else {
           passed.add(i);
@@ -275,6 +274,7 @@ final class OperatorCallTranslator {
       recursion = new RecursiveDefinition(slots);
       recursions.put(key, recursion);
       nesting.put(definition.getUid(), depth + 1);
+      Object[] outer = translating.put(definition.getUid(), bound);
       NameScope inner = bind(definition.getParams(), bound, scope);
       Term body = translator.translate(definition.getBody(), inner, mode, use != Use.VALUE);
       if (body.hasEffects()) {
@@ -283,6 +283,7 @@ final class OperatorCallTranslator {
         body = translator.translate(definition.getBody(), inner, mode, use != Use.VALUE);
       }
       nesting.put(definition.getUid(), depth);
+      translating.put(definition.getUid(), outer);
       recursion.define(use == Use.WAYS ? ways(body) : body);
     }
     if (mayCompose(definition) && values.stream().anyMatch(this::readsState)) {
@@ -295,16 +296,16 @@ final class OperatorCallTranslator {
 
   /**
    * Returns whether an argument becomes a part of the translated recursion instead of being passed
-   * by value, which would list it. This applies to a lazy set that depends on no bound name. Within
-   * the recursion, it applies only to a set that is passed on unchanged.
+   * by value, which would list it. This applies to a lazy set. Within the recursion, it applies
+   * only if the set is passed on unchanged.
    */
-  private boolean isBuiltIn(Term argument, OpDefNode definition) {
+  private boolean isBuiltIn(Term argument, OpDefNode definition, int index) {
     if (!argument.hasUnlistedSet() || argument.hasCall() || mayCompose(definition)) {
       return false;
     }
-    int[] slots = new FreeSlots().of(argument);
-    return (slots.length == 0 || slots[slots.length - 1] < terms.variables())
-        && (nesting.getOrDefault(definition.getUid(), 0) == 0 || builtIn.contains(argument));
+    Object[] outer = translating.get(definition.getUid());
+    return outer == null
+        || (outer[index] instanceof EvaluatedBinding binding && binding.term == argument);
   }
 
   private Term ways(Term body) {

@@ -153,6 +153,14 @@ final class QuantifierTranslator {
     return actions.forAll(slot, sets.enumeration(domain(bounds.reversed())), body);
   }
 
+  /** Returns whether a set has one element, which TLC binds to a name without listing it. */
+  private static boolean isLazySingleton(Term set) {
+    return set.op() == Op.SET_OF
+        && set.operands().length == 1
+        && set.operand(0).hasUnlistedSet()
+        && !set.hasCall();
+  }
+
   /** Builds one nested loop for each bound name. As in TLC, the first name changes fastest. */
   private final class NestedLoops {
     private final Op op;
@@ -170,7 +178,15 @@ final class QuantifierTranslator {
     }
 
     Term from(int index, NameScope scope) {
-      Term items = sets.enumeration(bounds.get(index).set());
+      Term set = bounds.get(index).set();
+      if (op != Op.SET_MAP && isLazySingleton(set)) {
+        Term body = inner(index, set.operand(0), scope);
+        // In a composition, the bound name would be evaluated again in the intermediate state.
+        if (!translator.hasComposition) {
+          return requiring(sets.isDefined(set.operand(0)), isAction ? body : terms.and(body));
+        }
+      }
+      Term items = sets.enumeration(set);
       Value known = items.constant();
       if (known != null
           && (op == Op.EXISTS || (op == Op.FOR_ALL && !isAction))

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
+import java.io.IOException;
 import java.io.StringReader;
 import java.util.BitSet;
 import java.util.Optional;
@@ -30,6 +31,16 @@ public final class UnicodeText {
     Columns(String text, BitSet added) {
       super(new StringReader(text), 1, 1);
       this.added = added;
+    }
+
+    /**
+     * Hides backticks from the lexer, which would treat one as the start of a quotation inside a
+     * string (tlaplus#802). The text of a token comes from the buffer, and keeps its backticks.
+     */
+    @Override
+    public char readChar() throws IOException {
+      char character = super.readChar();
+      return character == '`' ? '´' : character;
     }
 
     @Override
