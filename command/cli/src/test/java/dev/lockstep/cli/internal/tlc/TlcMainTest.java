@@ -220,6 +220,13 @@ class TlcMainTest {
   }
 
   @Test
+  void coverage_has_a_line_for_each_action() {
+    assertExits(0, "M -coverage 1");
+
+    assertThat(output).contains("\n<Reset line 7, col 1 to line 7, col 5 of module M>: 0:6\n");
+  }
+
+  @Test
   void a_dumped_trace_can_be_loaded_again() throws IOException {
     assertExits(
         12,
