@@ -52,6 +52,8 @@ final class Code {
   static final int PARSER_END = 2219;
   static final int PARSER_START = 2220;
   static final int MISSING_NEXT = 2232;
+  static final int NO_SPECIFICATION = 2257;
+  static final int NO_FAIRNESS = 2259;
   static final int VERSION = 2262;
   static final int COUNTEREXAMPLE = 2264;
   static final int TEMPORAL_CHECK_END = 2267;

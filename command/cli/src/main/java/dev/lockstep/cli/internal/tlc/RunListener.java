@@ -34,7 +34,8 @@ final class RunListener implements CheckListener {
   private final List<FailedPostcondition> postconditions = new ArrayList<>();
   private final List<String> printedWhileParsing = new ArrayList<>();
   private final Map<List<TraceStep>, TraceDescription> descriptions = new HashMap<>();
-  private ModelDescription model = new ModelDescription(Map.of(), List.of(), List.of(), List.of());
+  private ModelDescription model =
+      new ModelDescription(Map.of(), List.of(), List.of(), List.of(), "", false);
   private Optional<String> parserOutput = Optional.empty();
   private Optional<ErrorDescription> error = Optional.empty();
   private Optional<Result> firstViolation = Optional.empty();

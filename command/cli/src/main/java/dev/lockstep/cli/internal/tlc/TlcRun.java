@@ -250,9 +250,7 @@ final class TlcRun {
             folder,
             options.checkpointInterval.orElse(CHECKPOINT_INTERVAL),
             options.recover.isPresent(),
-            note ->
-                messages.information(
-                    Code.CHECKPOINT, "Checkpointing of run " + folder + ": " + note)));
+            note -> messages.information(Code.CHECKPOINT, "Checkpointing of run " + note)));
   }
 
   private int report(EngineResult found) throws IOException {

@@ -115,7 +115,27 @@ final class ViolationPrinter {
       boolean stutters = result.loopsBackTo().equals(OptionalInt.of(trace.states().size() - 1));
       traces.print(
           trace, isTemporalSafety && stutters ? OptionalInt.empty() : result.loopsBackTo());
+      if (stutters && !isTemporalSafety) {
+        warnOfMissingFairness();
+      }
     }
     return isTemporalSafety ? ExitStatus.SAFETY : status;
+  }
+
+  private void warnOfMissingFairness() {
+    String start = "The counterexample ends in stuttering, which is allowed because ";
+    if (model.specification().isEmpty()) {
+      messages.warning(
+          Code.NO_SPECIFICATION,
+          start
+              + "INIT and NEXT have no fairness. To rule it out, use a SPECIFICATION with WF or"
+              + " SF.");
+    } else if (!model.hasFairness()) {
+      messages.warning(
+          Code.NO_FAIRNESS,
+          start
+              + model.specification()
+              + " has no fairness. To rule it out, add a conjunct with WF or SF.");
+    }
   }
 }

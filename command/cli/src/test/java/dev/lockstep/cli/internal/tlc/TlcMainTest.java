@@ -158,7 +158,9 @@ class TlcMainTest {
 
     configure("SPECIFICATION Unfair PROPERTY Settles");
     assertExits(13, "M");
-    assertThat(output).containsPattern("\nState \\d+: Stuttering\n");
+    assertThat(output)
+        .containsPattern("\nState \\d+: Stuttering\n")
+        .contains("Unfair has no fairness");
   }
 
   @Test
@@ -182,6 +184,9 @@ class TlcMainTest {
 
     assertExits(0, "-deadlock M");
     assertThat(output).containsOnlyOnce("\n<<\"x\", 0>>\n");
+
+    assertExits(0, "-deadlock M -simulate num=1");
+    assertThat(output).contains("\n<<\"x\", 0>>\n");
 
     assertExits(0, "-deadlock M -userFile user.txt");
     assertThat(output).doesNotContain("<<\"x\"");

@@ -11,12 +11,16 @@ import java.util.Map;
  * @param modelValues the names of the model values, in the order in which TLC numbers them
  * @param conjuncts the parts of the configuration's properties that are checked as invariants,
  *     initial properties or action properties
+ * @param specification the name of the {@code SPECIFICATION}, or an empty string if there is none
+ * @param hasFairness whether the specification has temporal conjuncts
  */
 public record ModelDescription(
     Map<String, String> files,
     List<String> variables,
     List<String> modelValues,
-    List<PropertyPart> conjuncts) {
+    List<PropertyPart> conjuncts,
+    String specification,
+    boolean hasFairness) {
 
   /**
    * A conjunct of a property.

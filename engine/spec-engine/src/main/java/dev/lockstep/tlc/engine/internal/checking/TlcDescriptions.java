@@ -80,7 +80,12 @@ public final class TlcDescriptions {
         .listener()
         .loaded(
             new ModelDescription(
-                files, spec.variables(), List.copyOf(spec.modelValues().keySet()), parts));
+                files,
+                spec.variables(),
+                List.copyOf(spec.modelValues().keySet()),
+                parts,
+                tool.getModelConfig().getSpec(),
+                tool.getTemporals().length > 0));
   }
 
   private static void addParts(

@@ -27,6 +27,7 @@ import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.sessions.EvaluatorAttempts;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import dev.lockstep.tlc.internal.sessions.EvaluatorTimings;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   /** Loads the model. */
   protected RandomSimulation(SpecSource source, Search search, int workers, Engine engine)
       throws SpecException {
-    this.printed = new PrintBuffer();
+    this.printed = new PrintBuffer(CheckSettings.current().listener());
     TlcCompatibility.redirectOutput(printed);
     this.spec = LoadedSpec.forSearch(source);
     new TlcDescriptions(spec).modelLoaded();
