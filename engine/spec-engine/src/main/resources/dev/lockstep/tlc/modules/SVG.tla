@@ -40,9 +40,9 @@ Svg(children, attrs) == SVGElem("svg", attrs, children, "")
 \* A whole document with the given view box. Here children is a single element.
 SVGDoc(children, vbX, vbY, vbW, vbH, attrs) ==
   LET theNamespaces == ("xmlns:xlink" :> "http://www.w3.org/1999/xlink")
-                         @@ [xmlns |-> "http://www.w3.org/2000/svg"]
+                         @@ ("xmlns" :> "http://www.w3.org/2000/svg")
       twoNumbers(m, n) == ToString(m) \o " " \o ToString(n)
-      theView == [viewBox |-> twoNumbers(vbX, vbY) \o " " \o twoNumbers(vbW, vbH)]
+      theView == "viewBox" :> (twoNumbers(vbX, vbY) \o " " \o twoNumbers(vbW, vbH))
   IN  Svg(<<children>>, theNamespaces @@ theView @@ attrs)
 
 -----------------------------------------------------------------------------------
