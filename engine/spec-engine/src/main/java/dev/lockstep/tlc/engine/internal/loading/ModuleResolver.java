@@ -283,6 +283,13 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
         }
       }
     }
+    // A module that the user has appended to the root module takes precedence over a bundled one.
+    if (isModule && BundledModules.original(moduleName(fileName)).isPresent()) {
+      Path appended = read.computeIfAbsent(fileName, this::appendedModule);
+      if (appended != null) {
+        return new TLAFile(withOverrides(fileName, appended).toString(), false, this);
+      }
+    }
     Path standard = standardModule(fileName);
     File other = isModule && !Files.exists(standard) ? resolveElsewhere(fileName) : null;
     return other == null ? new TLAFile(standard.toString(), true, this) : other;
