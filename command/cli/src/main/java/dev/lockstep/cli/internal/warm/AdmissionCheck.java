@@ -49,7 +49,7 @@ final class AdmissionCheck {
    * evaluated.
    */
   private static final Set<String> PROCESS_DEPENDENT_NAMES =
-      Set.of("IOUtils", "Json", "CSV", "TLCExt", "TLCGet");
+      Set.of("IOUtils", "Json", "CSV", "SVG", "TLCExt", "TLCGet");
 
   private static final Pattern BETWEEN_NAMES = Pattern.compile("\\W+");
 

@@ -29,7 +29,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
+import tlc2.value.impl.RecordValue;
 
 /**
  * The part of an exhaustive check that is the same for both engines: the answers to {@code TLCGet},
@@ -182,6 +184,11 @@ public final class SearchRun extends RunningCheck implements SearchControl {
         .warn(
             "the spec ended the check with TLCSet(\"exit\", TRUE) before all states were looked"
                 + " at");
+  }
+
+  @Override
+  protected RecordValue shown(List<TLCState> run, TLCState next) {
+    return spec.aliasRecord(run, next).orElseGet(() -> super.shown(run, next));
   }
 
   /** Keeps the counterexample at which the check ends, for the postconditions. */

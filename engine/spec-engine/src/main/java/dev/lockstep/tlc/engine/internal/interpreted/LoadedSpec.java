@@ -50,6 +50,7 @@ import tlc2.util.IdThread;
 import tlc2.util.Vect;
 import tlc2.value.IValue;
 import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.Value;
 import util.ToolIO;
 import util.UniqueString;
@@ -256,6 +257,11 @@ public final class LoadedSpec {
   /** Returns the text of the configuration's {@code ALIAS} in a state, if it has a value there. */
   public Optional<String> aliasText(TLCState state) {
     return alias.flatMap(named -> named.text(state));
+  }
+
+  /** Returns the value of the {@code ALIAS} in the last state of a run, if it has one. */
+  public Optional<RecordValue> aliasRecord(List<TLCState> run, TLCState next) {
+    return alias.flatMap(named -> named.atEndOf(run, next));
   }
 
   void checkOpen() {

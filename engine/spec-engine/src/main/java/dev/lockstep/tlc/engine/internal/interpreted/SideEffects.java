@@ -170,7 +170,7 @@ public final class SideEffects {
     }
     OpDefNode source = definition.getSource();
     return switch (String.valueOf(source.getLocation().source())) {
-      case "TLC", "TLCExt", "Randomization", "IOUtils", "Json", "CSV" ->
+      case "TLC", "TLCExt", "Randomization", "IOUtils", "Json", "CSV", "LockstepFiles" ->
           source.getName().toString();
       default -> "";
     };

@@ -90,10 +90,7 @@ public final class StateAlias {
    * problem with the display must not cost the user the verdict.
    */
   private Optional<Map<String, TlaValue>> fields(TLCState state, int level, TLCState next) {
-    TLCState current = state.copy();
-    // Needed for TLCGet("level"). The field is a short or an int, depending on TLC's release.
-    TlcInternals.set(TLCState.class, "level", current, (short) level);
-    IdThread.setCurrentState(current);
+    TLCState current = enter(state, level);
     String why = "does not give a record";
     try {
       Optional<Map<String, TlaValue>> fields =
@@ -113,6 +110,28 @@ public final class StateAlias {
     }
     spec.diagnostics().warn(unusableWarning(definition.getName().toString(), why));
     return Optional.empty();
+  }
+
+  /** Returns the alias in the last state of a run, unless it has no value there. */
+  Optional<RecordValue> atEndOf(List<TLCState> run, TLCState next) {
+    TLCState current = enter(run.getLast(), run.size());
+    try {
+      return TraceValues.withTrace(run, () -> Optional.ofNullable(record(current, next)));
+    } catch (RuntimeException e) {
+      // The display of the counterexample warns of this failure.
+      return Optional.empty();
+    } finally {
+      IdThread.resetCurrentState();
+    }
+  }
+
+  /** Makes a copy of a state the current one of this thread, and returns the copy. */
+  private static TLCState enter(TLCState state, int level) {
+    TLCState current = state.copy();
+    // Needed for TLCGet("level"). The field is a short or an int, depending on TLC's release.
+    TlcInternals.set(TLCState.class, "level", current, (short) level);
+    IdThread.setCurrentState(current);
+    return current;
   }
 
   /** Returns the alias in TLC's format of states, unless it has no value in a single state. */

@@ -184,6 +184,14 @@ public final class BundledModules {
         && !module.equals(SequenceOperators.MODULE);
   }
 
+  /** Returns whether a spec's own copy of a module in use would work without Lockstep. */
+  boolean worksWithoutJava(String module) {
+    return !module.startsWith(PRIVATE)
+        && JAVA_OPERATOR_CLASSES.keySet().stream()
+            .filter(BundledModules::hasPlaceholders)
+            .noneMatch(text(module)::contains);
+  }
+
   /**
    * Registers a module as a standard module. Coverage, mutation and explanations then treat its
    * operators as primitives, like {@code Len}.

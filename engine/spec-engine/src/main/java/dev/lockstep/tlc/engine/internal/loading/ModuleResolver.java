@@ -189,9 +189,12 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
         .toList();
   }
 
-  /** Returns files that contain the bundled modules in use, which a plain TLC would lack. */
+  /**
+   * Returns files that contain the bundled modules in use that a plain TLC lacks and can evaluate.
+   */
   List<Path> bundledModules() {
     return bundled.modulesWithOperators().stream()
+        .filter(bundled::worksWithoutJava)
         .map(
             module ->
                 bundledCopies.computeIfAbsent(

@@ -21,7 +21,8 @@ final class ModuleText {
   /** Matches a head. Its groups are the indentation, LOCAL, the name and the parameters. */
   private static final Pattern HEAD =
       Pattern.compile(
-          "(?m)^([ \\t]*)(LOCAL\\s+)?(\\w+)[ \\t]*(?:\\(((?:[\\w\\s,]++|\\([\\s_,]*\\))*+)\\))?\\s*==(?!=)");
+          "(?m)^(\\h*)(LOCAL\\s+)?(\\w+)\\h*"
+              + "(?:\\(((?:[\\w\\s,]++|\\([\\s_,]*\\))*+)\\))?\\s*==(?!=)");
 
   private static final Pattern PARAMETER = Pattern.compile("(\\w+)\\s*(\\([^)]*\\))?");
 

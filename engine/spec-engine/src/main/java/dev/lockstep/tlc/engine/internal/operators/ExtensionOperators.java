@@ -50,7 +50,7 @@ public final class ExtensionOperators {
       int control,
       CostModel cm) {
     return new LambdaCall(tool, args, c, s0, s1, control, cm)
-        .evaluate(call -> TraceValues.traceTo(s0));
+        .evaluate(call -> TraceValues.traceTo(s0, s1));
   }
 
   @Impure

@@ -9,11 +9,13 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.Action;
+import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.FP64;
 import tlc2.util.IdThread;
 import tlc2.value.RandomEnumerableValues;
+import tlc2.value.impl.RecordValue;
 
 /**
  * A search or a simulation as the spec sees it through {@code TLCGet} and {@code TLCSet}. A
@@ -40,6 +42,9 @@ public abstract class RunningCheck {
   /** The system properties that the spec has set. Other checks in this JVM must not see them. */
   final Map<String, String> properties = new ConcurrentHashMap<>();
 
+  /** The runs that {@code Trace} has returned, by the fingerprints of their last states. */
+  final Map<Long, TraceValues.Link> traces = new ConcurrentHashMap<>();
+
   private volatile Registers registers;
   private volatile @Nullable Counterexample counterexample;
 
@@ -58,6 +63,7 @@ public abstract class RunningCheck {
   public final void start() {
     registers = new Registers(workers);
     properties.clear();
+    traces.clear();
     counterexample = null;
     current = this;
   }
@@ -101,6 +107,11 @@ public abstract class RunningCheck {
 
   /** Ends the check, as {@code TLCSet("exit", TRUE)} requests. */
   protected abstract void exit();
+
+  /** Returns the record that stands for the last state of a run in {@code CounterExample}. */
+  protected RecordValue shown(List<TLCState> run, TLCState next) {
+    return new RecordValue(run.getLast());
+  }
 
   /** Returns the action that led to the current state of this thread, if the check records it. */
   protected Optional<Action> lastAction() {

@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
+import dev.lockstep.evaluator.internal.search.ReplayPosition;
+import dev.lockstep.evaluator.internal.search.SearchPosition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +17,6 @@ import tlc2.tool.Action;
 import tlc2.tool.EvalException;
 import tlc2.tool.ModelChecker;
 import tlc2.tool.TLCState;
-import tlc2.tool.TLCStateInfo;
 import tlc2.tool.impl.Tool;
 import tlc2.util.IdThread;
 import tlc2.value.impl.IntValue;
@@ -27,6 +28,9 @@ import util.Assert;
 
 /** Builds the values of {@code Trace} and {@code CounterExample} for TLC's evaluator. */
 public final class TraceValues {
+
+  /** The last state of a run, and the run before it. */
+  record Link(@Nullable Link previous, TLCState state) {}
 
   private static final ThreadLocal<@Nullable List<TLCState>> KNOWN_TRACE = new ThreadLocal<>();
 
@@ -48,55 +52,96 @@ public final class TraceValues {
     return new TupleValue(states.stream().map(RecordValue::new).toArray(Value[]::new));
   }
 
-  static Value traceTo(TLCState state) {
+  /**
+   * Returns the states from an initial state up to {@code state}.
+   *
+   * @param next the successor under construction, or the empty state outside an action
+   */
+  @SuppressWarnings("ReferenceEquality") // TLC's states are compared by identity on purpose.
+  static Value traceTo(TLCState state, @Nullable TLCState next) {
     List<TLCState> known = KNOWN_TRACE.get();
     if (known != null) {
       return sequence(known);
     }
+    if (SearchPosition.current() instanceof ReplayPosition replay) {
+      // This call fails, and so tells the cross-check that the formula cannot be repeated.
+      replay.trace();
+    }
     if (!state.allAssigned()) {
       throw OperandValues.error("Trace has no value until all variables have one");
     }
-    if (!(TLCGlobals.mainChecker instanceof ModelChecker checker)) {
+    RunningCheck check = RunningCheck.current();
+    if (check == null || !(TLCGlobals.mainChecker instanceof ModelChecker checker)) {
       throw OperandValues.error("Trace has a value only during a search, and in an ALIAS");
     }
     TLCState expanded = IdThread.getCurrentState();
-    List<TLCState> states = new ArrayList<>();
-    try {
-      // A state that TLC has not stored yet is a successor of the state that it is expanding.
-      TLCState stored = state.uid >= 0 ? state : expanded;
-      if (stored != null && !stored.isInitial()) {
-        Stream.of(checker.trace.getTrace(stored)).forEach(step -> states.add(step.state));
+    boolean isSuccessor =
+        expanded != null && expanded != state && (next == null || next == TLCState.Empty);
+    TLCState stored = isSuccessor ? Objects.requireNonNull(expanded) : state;
+    Link last = linkOf(stored, checker, check.traces);
+    if (isSuccessor) {
+      last = new Link(last, state.copy());
+      if (state.uid >= 0) {
+        // If the state violates an invariant, the report evaluates that on a regenerated state.
+        check.traces.putIfAbsent(state.fingerPrint(), last);
       }
-      if (state.uid < 0 && expanded != null) {
-        states.add(expanded);
+    }
+    List<TLCState> states = new ArrayList<>();
+    for (Link link = last; link != null; link = link.previous()) {
+      states.add(link.state());
+    }
+    return sequence(states.reversed());
+  }
+
+  /**
+   * Returns the run to a state that TLC has stored. TLC regenerates the run with the next-state
+   * relation, which may itself use {@code Trace}. Such calls are answered from the known runs.
+   */
+  private static Link linkOf(TLCState state, ModelChecker checker, Map<Long, Link> known) {
+    Link link = known.get(state.fingerPrint());
+    if (link != null) {
+      return link;
+    }
+    List<TLCState> run = new ArrayList<>();
+    TLCState expanded = IdThread.getCurrentState();
+    try {
+      if (!state.isInitial()) {
+        Stream.of(checker.trace.getTrace(state)).forEach(step -> run.add(step.state));
       }
     } catch (IOException e) {
       throw OperandValues.error("cannot read the states for Trace: " + e.getMessage());
     } finally {
-      // TLC has changed the current state while it regenerated the trace.
+      // TLC has changed the current state while it regenerated the run.
       IdThread.setCurrentState(expanded);
     }
-    states.add(state);
-    return sequence(states);
+    run.add(state.copy());
+    for (TLCState each : run) {
+      Link previous = link;
+      link = known.computeIfAbsent(each.fingerPrint(), absent -> new Link(previous, each));
+    }
+    return Objects.requireNonNull(link);
   }
 
   /** Returns the counterexample of the current check as a graph, which may be empty. */
   static Value counterexample() {
     Optional<RunningCheck.Counterexample> found =
         Optional.ofNullable(RunningCheck.current()).flatMap(RunningCheck::counterexample);
-    List<TLCStateInfo> run = found.map(RunningCheck.Counterexample::states).orElse(List.of());
+    List<TLCState> run =
+        found.stream().flatMap(each -> each.states().stream()).map(step -> step.state).toList();
     Value[] nodes = new Value[run.size()];
     List<Value> edges = new ArrayList<>();
     for (int i = 0; i < nodes.length; i++) {
-      nodes[i] = new TupleValue(IntValue.gen(i + 1), new RecordValue(run.get(i).state));
+      TLCState next = run.get(i + 1 < nodes.length ? i + 1 : found.get().loopsBackTo().orElse(i));
+      Value shown =
+          Objects.requireNonNull(RunningCheck.current()).shown(run.subList(0, i + 1), next);
+      nodes[i] = new TupleValue(IntValue.gen(i + 1), shown);
       if (i > 0) {
-        edges.add(edge(nodes[i - 1], run.get(i - 1).state, nodes[i], run.get(i).state));
+        edges.add(edge(nodes[i - 1], run.get(i - 1), nodes[i], run.get(i)));
       }
     }
     if (found.isPresent() && found.get().loopsBackTo().isPresent()) {
       int back = found.get().loopsBackTo().getAsInt();
-      edges.add(
-          edge(nodes[nodes.length - 1], run.getLast().state, nodes[back], run.get(back).state));
+      edges.add(edge(nodes[nodes.length - 1], run.getLast(), nodes[back], run.get(back)));
     }
     Map<String, Object> graph = new LinkedHashMap<>();
     graph.put("action", new SetEnumValue(edges.toArray(Value[]::new), false));
