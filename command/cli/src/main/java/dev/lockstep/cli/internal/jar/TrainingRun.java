@@ -27,7 +27,7 @@ public final class TrainingRun {
   private static final String MODULE =
       """
       ---- MODULE Training ----
-      EXTENDS Integers, Sequences, FiniteSets, TLC, Json, SequencesExt
+      EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt
       CONSTANT Node
       VARIABLES phase, log
       vars == <<phase, log>>
@@ -41,7 +41,6 @@ public final class TrainingRun {
       TypeOK == /\\ phase \\in [Node -> {"idle", "sent"}]
                 /\\ \\A i \\in 1 .. Len(log) : log[i] \\in [from : Node]
                 /\\ {n \\in Node : phase[n] = "sent"} \\subseteq {m.from : m \\in ToSet(log)}
-                /\\ ToJson([size |-> Len(log)]) # ""
       Drains == <>[](log = <<>>)
       ====
       """;
