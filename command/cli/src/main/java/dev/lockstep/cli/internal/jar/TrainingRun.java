@@ -27,8 +27,9 @@ public final class TrainingRun {
   private static final String MODULE =
       """
       ---- MODULE Training ----
-      EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt
+      EXTENDS Integers, Sequences, FiniteSets, TLC, Json, SequencesExt
       CONSTANT Node
+      ASSUME ndJsonDeserialize("log.ndjson")[1].from = "a"
       VARIABLES phase, log
       vars == <<phase, log>>
       Init == phase = [n \\in Node |-> "idle"] /\\ log = <<>>
@@ -70,9 +71,12 @@ public final class TrainingRun {
   static String[] prepare() throws IOException, ClassNotFoundException {
     preload();
     Path folder = Files.createTempDirectory("lockstep-training-");
-    Path module = Files.writeString(folder.resolve("Training.tla"), MODULE);
     Path config = Files.writeString(folder.resolve("Training.cfg"), CONFIG);
-    for (Path file : List.of(folder, module, config)) {
+    Path log = Files.writeString(folder.resolve("log.ndjson"), "{\"from\": \"a\", \"to\": [1]}\n");
+    // A string of TLA+ has the same escape for a backslash as Java.
+    String text = MODULE.replace("log.ndjson", log.toString().replace("\\", "\\\\"));
+    Path module = Files.writeString(folder.resolve("Training.tla"), text);
+    for (Path file : List.of(folder, module, config, log)) {
       file.toFile().deleteOnExit();
     }
     return new String[] {"-workers", "2", module.toString()};
