@@ -52,10 +52,10 @@ final class PlusCalOutput {
     return crc(PcalParams.FairAlgorithm ? "fair" : algorithm);
   }
 
-  /** Forgets whether the algorithm of the previous module was fair. */
+  /** Forgets the options and the fairness of the previous module's algorithm. */
   @Before("pcal.Validator.validate(List)")
   static void reset() {
-    PcalParams.FairAlgorithm = false;
+    PcalParams.resetParams();
   }
 
   /** Returns the checksum to compare with a module's, which either release may have written. */

@@ -67,6 +67,7 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
 
   private final Set<String> encodingWarnings = new ConcurrentSkipListSet<>();
   private volatile boolean hasUnicode;
+  private volatile boolean usesOverrides = true;
 
   public ModuleResolver(SpecSource source, boolean isForSearch) throws IOException {
     this.isForSearch = isForSearch;
@@ -333,8 +334,16 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
     }
   }
 
+  /** Leaves the user's modules as they are, for a program that parses but does not evaluate. */
+  public void disableOverrides() {
+    usesOverrides = false;
+  }
+
   /** Returns the file to parse for a module of the user (see {@link ModuleOverrides}). */
   private Path withOverrides(String fileName, Path file) {
+    if (!usesOverrides) {
+      return file;
+    }
     return redirected.computeIfAbsent(
         fileName,
         unread -> {

@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import tla2sany.drivers.InitException;
 import tla2sany.drivers.SANY;
 import tla2sany.drivers.SemanticException;
 import tla2sany.modanalyzer.SpecObj;
 import tla2sany.parser.ParseException;
+import tla2sany.semantic.Errors;
 import util.FilenameToStream;
 import util.ToolIO;
 
@@ -40,7 +42,16 @@ final class ModuleParser implements FilenameToStream, AutoCloseable {
    */
   record Parsed(SpecObj spec, boolean isComplete, String syntaxOutput, String semanticOutput) {
     boolean hasErrors() {
-      return !isComplete || spec.getErrorLevel() != 0;
+      return !isComplete || logs().anyMatch(log -> log.getNumAbortsAndErrors() > 0);
+    }
+
+    List<String> warnings() {
+      return logs().flatMap(log -> Stream.of(log.getWarnings())).distinct().toList();
+    }
+
+    /** Returns the messages about conflicts between extended modules, and all the others. */
+    private Stream<Errors> logs() {
+      return Stream.of(spec.getGlobalContextErrors(), spec.getSemanticErrors());
     }
   }
 
@@ -63,6 +74,7 @@ final class ModuleParser implements FilenameToStream, AutoCloseable {
     List<Path> path = new ArrayList<>(folders);
     path.addAll(classPath);
     resolver = new ModuleResolver(new SpecSource(module, path, "", ""), /* isForSearch= */ false);
+    resolver.disableOverrides();
     // Only a name without a folder can stand for a module of a library.
     file = withSuffix(name).equals(fileName) ? resolve(module, true).toPath() : given;
   }

@@ -168,7 +168,7 @@ public final class SanyProgram {
         .filter(line -> line.startsWith("Semantic processing of module"))
         .forEach(out::println);
     List<Warning> warnings = new ArrayList<>();
-    for (String text : parsed.spec().getSemanticErrors().getWarnings()) {
+    for (String text : parsed.warnings()) {
       warnings.add(
           new Warning(
               text.contains("conflicts with") ? AMBIGUOUS_EXTENDS : AMBIGUOUS_INSTANCE, text));
