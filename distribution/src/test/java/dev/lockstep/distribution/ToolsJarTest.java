@@ -52,19 +52,19 @@ class ToolsJarTest {
 
   @Test
   void another_jar_provides_modules_but_does_not_replace_classes() throws Exception {
-    Map<String, String> files =
+    writeJar(
+        "a.jar",
+        Map.of(
+            "dev/lockstep/tlc/ModelChecker.class", "not a class",
+            "com/fasterxml/jackson/core/JsonFactory.class", "not a class"));
+    writeJar(
+        "tlc.jar",
         Map.of(
             "tla2sany/StandardModules/Extra.tla", "---- MODULE Extra ----\nOne == 1\n====\n",
-            "dev/lockstep/tlc/ModelChecker.class", "not a class",
-            "com/fasterxml/jackson/core/JsonFactory.class", "not a class");
-    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve("a.jar")))) {
-      for (Map.Entry<String, String> file : files.entrySet()) {
-        zip.putNextEntry(new ZipEntry(file.getKey()));
-        zip.write(file.getValue().getBytes(StandardCharsets.UTF_8));
-      }
-    }
+            "tlc2/TLC.class", "not a class",
+            "tlc2/module/Extra.class", "not a class"));
     writeModule("Wide", "EXTENDS Count, Extra\nASSUME One = 1\n");
-    String path = String.join(File.pathSeparator, "missing.jar", "a.jar", JAR);
+    String path = String.join(File.pathSeparator, "missing.jar", "a.jar", JAR, "tlc.jar");
 
     java(12, "-Dlockstep.fork=false", "-cp", path, "tlc2.TLC", "-config", "Count.cfg", "Wide");
   }
@@ -134,6 +134,15 @@ class ToolsJarTest {
       assertThat(jar.stream().map(ZipEntry::getName))
           .contains("META-INF/licenses/LICENSES.txt", "META-INF/licenses/jackson-core/NOTICE")
           .noneMatch(name -> name.matches("dev/lockstep/(prover|site|cluster|consensus)/.*"));
+    }
+  }
+
+  private void writeJar(String name, Map<String, String> files) throws IOException {
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(folder.resolve(name)))) {
+      for (Map.Entry<String, String> file : files.entrySet()) {
+        zip.putNextEntry(new ZipEntry(file.getKey()));
+        zip.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import dev.lockstep.tlc.engine.internal.loading.IgnoredOperators;
 import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import java.io.IOException;
+import java.net.JarURLConnection;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.ArrayList;
@@ -59,6 +60,23 @@ public final class OperatorClasses extends TLAClass {
 
     boolean hasIndex() {
       return findResource(INDEX_FILE) != null;
+    }
+
+    /** Hides the standard modules' classes of another TLC, such as the one in Apalache's jar. */
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+      URL file =
+          name.startsWith("tlc2.module.") ? findResource(name.replace('.', '/') + ".class") : null;
+      try {
+        if (file != null
+            && file.openConnection() instanceof JarURLConnection entry
+            && entry.getJarFile().getEntry("tlc2/TLC.class") != null) {
+          throw new ClassNotFoundException(name);
+        }
+      } catch (IOException e) {
+        throw new ClassNotFoundException(name, e);
+      }
+      return super.findClass(name);
     }
 
     @Override
