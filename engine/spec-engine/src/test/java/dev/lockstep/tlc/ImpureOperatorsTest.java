@@ -80,6 +80,7 @@ final class ImpureOperatorsTest extends SmallModelTestBase {
           LET r == N(1) IN x' = r /\\ y' = r                            | 1 1
           x' = (LET r == N(1) IN r + r) /\\ y' = Twice(N(2), N(3))      | 1 2
           Early(N(1)) \\/ Late(N(2))                                    | 1 2 2
+          Both(1 .. N(2), SUBSET {N(3)}, LET r == N(4) IN r .. r)       | 2 3 4
           x' = Double(2 + x) /\\ y' = 0                                 | 1
           N(1) > N(0) /\\ N(3) \\in N(2) .. N(4) /\\ x' = 1 /\\ y' = 0  | 1 0 3 2 4
           \\E a, b \\in {N(1), 5}, c \\in {N(2)} : x' = a /\\ y' = c    | 1 2
@@ -93,6 +94,7 @@ final class ImpureOperatorsTest extends SmallModelTestBase {
             Twice(used, unused) == used + used
             Early(a) == x' = a /\\ y' \\in {1, 2} /\\ a > 0
             Late(a) == y' \\in {1, 2} /\\ x' = a
+            Both(A, B, C) == 1 \\in A /\\ {} \\in B /\\ x' \\in C /\\ y' \\in A \\cup C /\\ {3} \\in B
             RECURSIVE Double(_)
             Double(n) == IF n = 0 THEN N(1) ELSE LET r == Double(n - 1) IN r + r
             """

@@ -239,10 +239,6 @@ public final class Term {
     return isLazy;
   }
 
-  public boolean mayBeLazy() {
-    return mayBeLazy;
-  }
-
   public boolean isShared() {
     return parents > 1;
   }

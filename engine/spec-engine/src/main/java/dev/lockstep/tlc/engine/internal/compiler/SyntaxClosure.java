@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.compiler;
 
-import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Term;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,9 +76,8 @@ final class SyntaxClosure {
     Term term = terms.get(key);
     if (term == null) {
       term = translator.translate(node, home, mode, false);
-      if (isCached && term.hasEffects() && !term.mayBeLazy()) {
-        cacheSlots.add(translator.terms.newSlot());
-        term = translator.terms.bind(Op.ONCE, cacheSlots.getLast(), term);
+      if (isCached && term.hasEffects()) {
+        term = translator.effects.cached(term, cacheSlots);
       }
       terms.put(key, term);
     }
