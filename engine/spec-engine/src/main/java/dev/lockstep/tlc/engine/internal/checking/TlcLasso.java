@@ -23,9 +23,6 @@ public final class TlcLasso {
   /** A source for the values of predicates that cannot be evaluated again after the search. */
   public interface RecordedValues {
 
-    /** The source that leaves all predicates to TLC. */
-    RecordedValues NONE = (predicate, at) -> Optional.empty();
-
     /** Returns the value of a predicate at an index of the run, or empty if TLC can evaluate it. */
     Optional<Boolean> valueOf(LiveExprNode predicate, int at);
   }
@@ -51,7 +48,7 @@ public final class TlcLasso {
    * differ from the first state of the loop in the parts that the view omits.
    */
   public TlcLasso(ITool tool, List<TLCState> states, int loopsBackTo, TLCState afterLast) {
-    this(tool, states, loopsBackTo, afterLast, RecordedValues.NONE);
+    this(tool, states, loopsBackTo, afterLast, (predicate, at) -> Optional.empty());
   }
 
   /** Creates a run on which some predicates have the values that the search has recorded. */

@@ -121,7 +121,9 @@ final class LivenessCrossCheck {
    * under a symmetry may belong to a permutation of the run.
    */
   boolean isCounterexample(Run run) {
-    return onRun(() -> lasso(run, states(run), RecordedValues.NONE).holds(formula.tree()))
+    return onRun(
+            () ->
+                lasso(run, states(run), (predicate, at) -> Optional.empty()).holds(formula.tree()))
         .orElse(false);
   }
 
