@@ -114,7 +114,9 @@ class ToolsJarTest {
 
     java(0, "-cp", JAR, "pcal.trans", "-nocfg", "-noold", "Step.tla");
 
-    assertThat(folder.resolve("Step.tla")).content(StandardCharsets.UTF_8).contains("VARIABLES pc, k");
+    assertThat(folder.resolve("Step.tla"))
+        .content(StandardCharsets.UTF_8)
+        .contains("VARIABLES pc, k");
     assertThat(folder.resolve("Step.old")).doesNotExist();
   }
 
@@ -126,7 +128,8 @@ class ToolsJarTest {
   @Test
   void the_entry_classes_are_for_java_8_and_the_jar_has_only_what_a_check_needs() throws Exception {
     try (ZipFile jar = new ZipFile(JAR)) {
-      for (String type : List.of("tlc2/TLC", "pcal/trans", "dev/lockstep/cli/internal/jar/entry/Jdk")) {
+      for (String type :
+          List.of("tlc2/TLC", "pcal/trans", "dev/lockstep/cli/internal/jar/entry/Jdk")) {
         byte[] header = jar.getInputStream(jar.getEntry(type + ".class")).readNBytes(8);
 
         assertThat(header[7]).as(type).isEqualTo((byte) 52);
@@ -147,7 +150,8 @@ class ToolsJarTest {
   }
 
   private void writeModule(String name, String body) throws IOException {
-    Files.writeString(folder.resolve(name + ".tla"), "---- MODULE " + name + " ----\n" + body + "====\n");
+    Files.writeString(
+        folder.resolve(name + ".tla"), "---- MODULE " + name + " ----\n" + body + "====\n");
   }
 
   private ProcessBuilder command(String... arguments) {
