@@ -44,7 +44,7 @@ final class ChoiceStep extends ActionStep.Branching {
     EvaluationException.throwIfInterrupted();
     int left = isAssignment ? unassigned - 1 : unassigned;
     boolean stops =
-        generator != null
+        (generator != null && !generator.isListed())
             ? runGenerated(generator.cursor(frame), frame, left)
             : runListed(frame, left);
     frame[slot] = outer;

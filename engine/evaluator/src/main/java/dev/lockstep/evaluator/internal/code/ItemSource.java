@@ -44,6 +44,8 @@ final class ItemSource {
   /** All items of a constant collection, once they are known. */
   private @Nullable LazyItems kept;
 
+  private boolean isListed;
+
   ItemSource(Term term, ExpressionCompiler compiler) {
     this.term = term;
     this.isGenerated = generates(term);
@@ -155,6 +157,14 @@ final class ItemSource {
   }
 
   /**
+   * Returns whether the collection has turned out to be small and constant. A loop over its list is
+   * then faster than a cursor.
+   */
+  boolean isListed() {
+    return isListed || (isGenerated && term.op() == Op.AS_SET && parts[0].isListed);
+  }
+
+  /**
    * Begins a pass over the items. Like TLC's quantifiers, the cursor reads one item ahead, so it
    * meets every error in a filter that TLC meets.
    */
@@ -213,6 +223,7 @@ final class ItemSource {
     if (items.size() <= maxListed && op != Op.RANGE && op != Op.AS_SET && op != Op.IF) {
       items = LazyItems.of(whole.value(frame).items());
       kept = isConstant ? items : null;
+      isListed = isConstant;
     }
     return items;
   }

@@ -52,7 +52,7 @@ final class LoopNodes {
    * Returns the first item for which the body evaluates to {@code truth}, or null if there is none.
    */
   private @Nullable Value findFirst(Value[] frame, boolean truth) {
-    if (generator != null) {
+    if (generator != null && !generator.isListed()) {
       EvaluationException.throwIfInterrupted();
       return findNext(generator.cursor(frame), frame, slot, body, truth);
     }
@@ -193,7 +193,7 @@ final class LoopNodes {
         long sum = 0;
         Value outer = frame[slot];
         try {
-          if (generator == null) {
+          if (generator == null || generator.isListed()) {
             for (Value item : items(frame)) {
               frame[slot] = item;
               sum += body.value(frame).asInteger();
