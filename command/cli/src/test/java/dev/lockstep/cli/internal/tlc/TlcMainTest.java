@@ -47,6 +47,7 @@ class TlcMainTest {
       Lists == \\E s \\in {{i : i \\in 1..(50 + x)}} : s # {}
       Few == TLCGet("stats").distinct < 2
       Shown == [twice |-> 2 * x]
+      Stays == [](x = 1 => [](x = 1))
       ====
       """;
 
@@ -110,6 +111,8 @@ class TlcMainTest {
           SPECIFICATION Spec INVARIANT Positive  |  12 | 2107 | Invariant Positive is violated by the initial state:
           SPECIFICATION Spec PROPERTY Grows      |  13 | 2112 | Action property Grows is violated.
           SPECIFICATION Spec PROPERTY Settles    |  13 | 2116 | Temporal property Settles was violated.
+          SPECIFICATION Unfair PROPERTY Stays    |  12 | 2116 | Temporal property Stays was violated.
+          SPECIFICATION Spec PROPERTY Stays      |  13 | 2116 | Temporal property Stays was violated.
           SPECIFICATION Spec POSTCONDITION Few   |  10 | 2404 | Postcondition Few at line 23, col 8
           SPECIFICATION Spec INVARIANT Primed    |  76 | 2146 | The invariant Primed is not a state predicate
           SPECIFICATION Missing                  | 151 | 2229 | The name Missing specified
