@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import java.io.IOException;
@@ -37,6 +38,18 @@ public final class OperatorIndex implements ITLCOverrides {
     return OperatorIndex.class;
   }
 
+  /**
+   * Returns whether Lockstep has its own code for a class of the CommunityModules. Their jar may be
+   * on the spec's path, or only on the class path of the JVM.
+   */
+  private static boolean isReplaced(Class<?> type) {
+    return modules != null
+        && (modules.overrides().replaces(type)
+            || (!TlcCompatibility.hasExtensionModules()
+                && ITLCOverrides.class.getPackage().equals(type.getPackage())
+                && modules.isBundled(type.getSimpleName())));
+  }
+
   @Override
   @SuppressWarnings("rawtypes")
   public Class[] get() {
@@ -48,7 +61,7 @@ public final class OperatorIndex implements ITLCOverrides {
       List<Class<?>> types = new ArrayList<>(unlisted);
       for (Class<?> index : indexes) {
         for (Class<?> type : ((ITLCOverrides) index.getDeclaredConstructor().newInstance()).get()) {
-          if (modules == null || !modules.overrides().replaces(type)) {
+          if (!isReplaced(type)) {
             types.add(type);
           }
         }
