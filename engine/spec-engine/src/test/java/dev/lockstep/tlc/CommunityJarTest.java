@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.internal.ModulePath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,6 +122,28 @@ class CommunityJarTest {
 
     assertThat(warningsOfTrue("Graphs, Json", "SimplePath(v) = 1 /\\ ToJson(v) = 4", jar))
         .isEmpty();
+  }
+
+  @Test
+  void the_standard_modules_hide_the_copies_that_follow_them_on_the_path() throws Exception {
+    TestSpecs.writeModule(library, "Bags", "Other == 1");
+    TestSpecs.writeModule(directory, "Uses", "EXTENDS Bags\nOther == EmptyBag");
+    List<Path> path = List.of(directory, ModulePath.STANDARD_MODULES, library);
+
+    try (Spec spec = Spec.load(new SpecSource("Uses", path, "Uses.cfg", ""))) {
+      assertThat(spec.warnings()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_module_after_the_root_module_hides_a_bundled_one() throws Exception {
+    String text =
+        TestSpecs.module("Uses", "EXTENDS Quorum\nASSUME Own")
+            + TestSpecs.module("Quorum", "Own == TRUE");
+
+    try (Spec spec = Spec.load(TestSpecs.source(directory, "Uses", text, ""))) {
+      assertThat(spec.warnings()).isEmpty();
+    }
   }
 
   @Test

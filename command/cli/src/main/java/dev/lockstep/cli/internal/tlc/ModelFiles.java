@@ -3,6 +3,7 @@ package dev.lockstep.cli.internal.tlc;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.internal.ModulePath;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +55,9 @@ final class ModelFiles implements AutoCloseable {
       path.add(directory);
     }
     path.addAll(entries(options.library, directory));
+    if (!classPath.isEmpty()) {
+      path.add(ModulePath.STANDARD_MODULES);
+    }
     path.addAll(classPath);
     this.searchPath = List.copyOf(path);
   }

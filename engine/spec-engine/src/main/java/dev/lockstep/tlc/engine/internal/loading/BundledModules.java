@@ -174,7 +174,9 @@ public final class BundledModules {
     return LINE_WITH_MODULES
         .matcher(text)
         .replaceAll(line -> line.group().replaceAll(names, PRIVATE + "$0"))
-        .replaceAll("(?m)^LOCAL (?!INSTANCE)", "");
+        .replaceAll("(?m)^LOCAL (?!INSTANCE)", "")
+        // Bags is only passed on, and the one of TLAPS would import the user's copies.
+        .replace(", Bags,", ",");
   }
 
   /** Returns whether the definitions of a module are only placeholders for its Java code. */

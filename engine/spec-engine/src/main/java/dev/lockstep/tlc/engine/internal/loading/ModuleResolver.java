@@ -5,6 +5,7 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.internal.LoadingPurpose;
+import dev.lockstep.tlc.internal.ModulePath;
 import dev.lockstep.tlc.internal.SourceEncoding;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -274,6 +275,9 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
       return config.toFile();
     }
     for (Path location : path) {
+      if (location.equals(ModulePath.STANDARD_MODULES) && isOfTlc(fileName)) {
+        break;
+      }
       Path file = location.resolve(fileName);
       if (Files.isRegularFile(file)) {
         originalFiles.put(fileName, file);
@@ -297,6 +301,11 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
     Path standard = standardModule(fileName);
     File other = isModule && !Files.exists(standard) ? resolveElsewhere(fileName) : null;
     return other == null ? new TLAFile(standard.toString(), true, this) : other;
+  }
+
+  private static boolean isOfTlc(String fileName) {
+    return BundledModules.TLC_MODULES.contains(moduleName(fileName))
+        || ModuleResolver.class.getClassLoader().getResource(STANDARD_MODULES + fileName) != null;
   }
 
   /**

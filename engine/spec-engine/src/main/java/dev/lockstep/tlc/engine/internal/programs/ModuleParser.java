@@ -2,6 +2,7 @@ package dev.lockstep.tlc.engine.internal.programs;
 
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
+import dev.lockstep.tlc.internal.ModulePath;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -72,6 +73,7 @@ final class ModuleParser implements FilenameToStream, AutoCloseable {
       folders.add(Path.of(library).toAbsolutePath());
     }
     List<Path> path = new ArrayList<>(folders);
+    path.add(ModulePath.STANDARD_MODULES);
     path.addAll(classPath);
     resolver = new ModuleResolver(new SpecSource(module, path, "", ""), /* isForSearch= */ false);
     resolver.disableOverrides();
