@@ -159,7 +159,7 @@ record JavaOperator(
     } catch (RuntimeException e) {
       throw EvaluationException.error("an operator of a module fails");
     }
-    return values.fromTlc(result);
+    return name.startsWith("readJson") ? values.fromFile(result) : values.fromTlc(result);
   }
 
   /** Calls the method of an operator to which TLC would pass its arguments unevaluated. */

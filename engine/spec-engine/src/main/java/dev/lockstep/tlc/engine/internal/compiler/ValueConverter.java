@@ -6,10 +6,13 @@ import dev.lockstep.evaluator.internal.value.Functions;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.evaluator.internal.value.ValueOrder;
+import dev.lockstep.tlc.engine.internal.operators.JsonOperators;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import tla2sany.semantic.OpDeclNode;
 import tlc2.tool.TLCState;
@@ -38,6 +41,9 @@ public class ValueConverter implements Function<String, Value> {
    */
   private static final int MAX_INTERNED_ATOMS = 20_000;
 
+  private record Conversion(WeakReference<IValue> original, Value converted) {}
+
+  private final List<Conversion> conversions = new CopyOnWriteArrayList<>();
   private final Map<UniqueString, Value> strings = new ConcurrentHashMap<>();
   private final Map<UniqueString, Value> modelValues = new ConcurrentHashMap<>();
 
@@ -87,6 +93,25 @@ public class ValueConverter implements Function<String, Value> {
     } catch (RuntimeException e) {
       throw EvaluationException.unsupported("a value that cannot be listed");
     }
+  }
+
+  /**
+   * Converts the value of a JSON file. Each read of a large file returns the same object, so its
+   * conversion is kept for as long as that object exists.
+   */
+  @SuppressWarnings("ReferenceEquality") // Comparing the contents would take as long as converting.
+  Value fromFile(IValue value) {
+    conversions.removeIf(conversion -> conversion.original().get() == null);
+    for (Conversion conversion : conversions) {
+      if (conversion.original().get() == value) {
+        return conversion.converted();
+      }
+    }
+    Value converted = fromTlc(value);
+    if (JsonOperators.isCached(value)) {
+      conversions.add(new Conversion(new WeakReference<>(value), converted));
+    }
+    return converted;
   }
 
   public Value[] fromTlc(TLCState state) {

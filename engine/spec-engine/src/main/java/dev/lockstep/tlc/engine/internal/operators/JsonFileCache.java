@@ -57,6 +57,11 @@ final class JsonFileCache {
         });
   }
 
+  @SuppressWarnings("ReferenceEquality") // An equal value may come from another read.
+  static boolean contains(Object value) {
+    return VALUES.values().stream().anyMatch(cached -> cached == value);
+  }
+
   /** Forgets all values. The time of a file is too coarse to reveal a change by the spec itself. */
   static void clear() {
     VALUES.clear();

@@ -76,6 +76,11 @@ public final class JsonOperators {
     return write(DataFiles.path(file), JsonValueWriter.lines(sequence));
   }
 
+  /** Returns whether later reads of a file may return this very object again. */
+  public static boolean isCached(Object value) {
+    return JsonFileCache.contains(value);
+  }
+
   private static Value write(Path file, String text) {
     Path directory = file.getParent();
     try {
