@@ -237,7 +237,8 @@ class ArchitectureTest {
     "recording,   interpreted checking compiler",
     "exhaustive,  operators loading interpreted checking compiler temporal behaviours reduction"
         + " recording",
-    "simulation,  loading interpreted checking compiled behaviours",
+    "simulation,  operators loading interpreted checking compiler temporal compiled behaviours"
+        + " recording",
     "distributed, loading interpreted checking behaviours reduction"
   })
   void an_engine_package_has_only_the_allowed_dependencies(String name, String used) {

@@ -63,6 +63,7 @@ final class Patches {
           "PostconditionModules",
           "ProductLevel",
           "ProductSets",
+          "RandomChoices",
           "RecordedSteps",
           "RecursiveFormula",
           "ReplacedConstant",

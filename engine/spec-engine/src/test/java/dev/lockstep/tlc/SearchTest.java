@@ -1,5 +1,8 @@
 package dev.lockstep.tlc;
 
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -59,9 +62,45 @@ class SearchTest {
 
     assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(result.warnings()).singleElement().asString().contains("TLCSet(\"exit\", TRUE)");
-    assertThatExceptionOfType(SpecException.class)
-        .isThrownBy(() -> simulate(source, 1, 1))
-        .withMessageContaining("does not end a simulation");
+    assertThat(simulate(source, 1, 1).result().warnings())
+        .singleElement()
+        .asString()
+        .contains("ended the simulation");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("ci")
+  void a_simulation_has_side_effects_once_and_evaluates_the_postcondition(boolean isSwarm)
+      throws Exception {
+    String module =
+        """
+        ---- MODULE Counted ----
+        EXTENDS Integers, Sequences, TLC, TLCExt
+        VARIABLE x
+        ASSUME TLCSet(1, 0)
+        Init == x = 0
+        Step(n) == x' = x + n /\\ TLCSet(1, TLCGet(1) + 1) /\\ TLCDefer(PrintT(x'))
+        Next == \\E n \\in {1} : Step(n)
+        Known == /\\ Len(Trace) = TLCGet("level") /\\ TLCGet("config").mode = "simulate"
+                 /\\ x > 0 => TLCGet("action").name = "Step" /\\ TLCGet("stats").traces = 1
+        Small == x < 3
+        Shown == PrintT(<<TLCGet(1), Len(ToTrace(CounterExample))>>)
+        ====
+        """;
+    String config = "INIT Init NEXT Next INVARIANTS Known Small POSTCONDITION Shown";
+    SpecSource source =
+        SpecSource.ofFiles(
+            Files.writeString(directory.resolve("Counted.tla"), module),
+            Files.writeString(directory.resolve("Counted.cfg"), config),
+            List.of());
+    Search.Simulation plan = new Search.Simulation(1, 10, OptionalLong.of(1), false);
+
+    ModelChecker.Result result =
+        ModelChecker.search(source, Options.deterministic(), isSwarm ? new Search.Swarm(plan) : plan).result();
+
+    assertThat(result.violation().orElseThrow().property()).isEqualTo("Small");
+    assertThat(result.printed().texts()).containsExactly("1", "2", "<<3, 4>>");
   }
 
   @Test

@@ -1179,6 +1179,23 @@ class TlcFaultsTest extends SmallModelTestBase {
   }
 
   @Test
+  @Patch("RandomChoices")
+  @Tag("ci")
+  void a_simulation_can_generate_one_successor_without_listing_all() throws Exception {
+    SpecSource source = source("VARIABLE x\nInit == x = 0\nNext == x' \\in 1 .. 1000", STEPS);
+    Search plan = new Search.Simulation(1, 2, OptionalLong.of(1), false);
+
+    long generated =
+        CheckSettings.DEFAULT
+            .with(CheckSettings.Flag.TLC_SIMULATION)
+            .with(CheckSettings.Flag.GENERATE)
+            .<Long, Exception, Exception>during(
+                () -> ModelChecker.search(source, Options.deterministic(), plan).result().generated());
+
+    assertThat(generated).isEqualTo(2);
+  }
+
+  @Test
   @Patch("EndlessEvaluation")
   @Tag("ci")
   void a_budget_ends_the_evaluation_of_a_constant() throws Exception {

@@ -6,6 +6,7 @@
 javaTrace == CHOOSE anyResult : FALSE
 javaCounterExample == CHOOSE anyResult : FALSE
 javaRegisterOr(aKey, aDefault) == CHOOSE anyResult : FALSE
+javaDefer(anExpression) == CHOOSE anyResult : FALSE
 javaFailsWith(aMessage, aFormula) == CHOOSE anyResult : FALSE
 javaValueOfDefinition(aName) == CHOOSE anyResult : FALSE
 javaModelValue(aName) == CHOOSE anyResult : FALSE

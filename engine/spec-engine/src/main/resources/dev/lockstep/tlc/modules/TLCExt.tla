@@ -60,8 +60,9 @@ TLCNoOp(val) == val
 \* Lockstep's engine decides by itself which values to cache.
 TLCCache(expression, closure) == expression
 
-\* The expression is not evaluated.
-TLCDefer(expression) == TRUE
+\* TRUE. A simulation evaluates the expression only if it takes the current step.
+\* An exhaustive search never evaluates it.
+TLCDefer(expression) == javaDefer(expression)
 
 \* TLC asks on its terminal whether to take a step for which exp is false.
 PickSuccessor(exp) ==

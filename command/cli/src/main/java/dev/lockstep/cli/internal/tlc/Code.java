@@ -21,6 +21,7 @@ final class Code {
   static final int DEADLOCK = 2114;
   static final int NO_NEXT_ACTION = 2115;
   static final int TEMPORAL_PROPERTY_VIOLATED = 2116;
+  static final int NO_INITIAL_STATE = 2118;
   static final int BEHAVIOUR = 2121;
   static final int BACK_TO_STATE = 2122;
   static final int ASSERTION_FALSE = 2132;
@@ -52,11 +53,13 @@ final class Code {
   static final int PARSER_END = 2219;
   static final int PARSER_START = 2220;
   static final int MISSING_NEXT = 2232;
+  static final int NO_INITIAL_STATE_IN_CONSTRAINTS = 2256;
   static final int NO_SPECIFICATION = 2257;
   static final int NO_FAIRNESS = 2259;
   static final int VERSION = 2262;
   static final int COUNTEREXAMPLE = 2264;
   static final int TEMPORAL_CHECK_END = 2267;
+  static final int INITIAL_STATES_PROGRESS = 2269;
   static final int LIVENESS_WITH_SYMMETRY = 2279;
   static final int LIVENESS_WITH_CONSTRAINTS = 2284;
   static final int SMALL_SYMMETRY_SET = 2300;

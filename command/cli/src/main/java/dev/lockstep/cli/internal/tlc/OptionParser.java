@@ -196,6 +196,7 @@ final class OptionParser {
 
   private void readSimulation(String option) throws UsageException {
     options.simulation = true;
+    options.flags.add(Flag.TLC_SIMULATION);
     if (option.equals("-generate")) {
       options.flags.add(Flag.GENERATE);
     }
@@ -206,6 +207,13 @@ final class OptionParser {
       if (setting.startsWith("num=")) {
         options.behaviours =
             OptionalLong.of(number(option + " num", setting.substring(4), 1, Long.MAX_VALUE));
+      } else if (setting.startsWith("file=")) {
+        // TLC appends to the text, which may end with a separator.
+        String marked = directory.resolve(setting.substring(5) + "_").toString();
+        options.behaviourFiles = Optional.of(marked.substring(0, marked.length() - 1));
+      } else if (setting.equals("stats=basic") || setting.equals("stats=full")) {
+        options.flags.add(Flag.ACTION_GRAPH);
+        options.actionGraphHasArguments = setting.endsWith("full");
       } else if (!setting.isEmpty()) {
         throw UsageException.unsupported("the setting " + setting + " of " + option);
       }
@@ -315,6 +323,19 @@ final class OptionParser {
       if (!Warnings.CODES.contains(code)) {
         throw UsageException.unsupported("-messagesAsErrors for the code " + code);
       }
+    }
+    if (options.behaviourFiles.isPresent() && options.behaviours.isEmpty()) {
+      throw new UsageException("file= also needs the number of behaviours, as in num=5,file=run");
+    }
+    if (options.simulation && options.depth == 0) {
+      throw UsageException.unsupported("a simulation with -depth 0");
+    }
+    if (options.simulation && !dumpFile.isEmpty()) {
+      throw new UsageException("a simulation has no state graph, so it cannot use -dump");
+    }
+    if (options.flags.contains(Flag.ACTION_GRAPH)) {
+      String module = ModelFiles.moduleName(Path.of(options.spec + ".tla"));
+      options.actionGraph = Optional.of(directory.resolve(module + "_actions.dot"));
     }
     if (options.simulation && options.recover.isPresent()) {
       throw new UsageException("a simulation has no checkpoints, so it cannot use -recover");

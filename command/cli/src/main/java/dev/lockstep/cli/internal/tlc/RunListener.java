@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.tlc;
 
+import dev.lockstep.tlc.internal.settings.SimulationStatistics;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -30,6 +31,7 @@ final class RunListener implements CheckListener {
   private final Messages messages;
   private final TracePrinter traces;
   private final Statistics statistics;
+  private final Optional<SimulationReport> simulation;
   private final Consumer<String> userOutput;
   private final List<FailedPostcondition> postconditions = new ArrayList<>();
   private final List<String> printedWhileParsing = new ArrayList<>();
@@ -47,7 +49,8 @@ final class RunListener implements CheckListener {
 
   /** Creates a listener that passes the output of {@code Print} to {@code userOutput}. */
   RunListener(
-      Messages messages, TracePrinter traces, Statistics statistics, Consumer<String> userOutput) {
+      Messages messages, TracePrinter traces, Statistics statistics, Optional<SimulationReport> simulation, Consumer<String> userOutput) {
+    this.simulation = simulation;
     this.statistics = statistics;
     this.messages = messages;
     this.traces = traces;
@@ -65,7 +68,9 @@ final class RunListener implements CheckListener {
         .forEach(file -> messages.line("Parsing file " + file));
     loaded.files().keySet().forEach(name -> messages.line("Semantic processing of module " + name));
     endParsing();
+    if (simulation.isEmpty()) {
     messages.information(Code.COMPUTING_INITIAL_STATES, "Computing initial states...");
+}
   }
 
   /** Ends the parser's output, which an editor does not search for other text. */
@@ -96,6 +101,10 @@ final class RunListener implements CheckListener {
       return;
     }
     hasInitialStates = true;
+    if (simulation.isPresent()) {
+      simulation.get().printInitialStates(generated, distinct);
+      return;
+    }
     String states = generated == 1 ? "state" : "states";
     String start = "Finished computing initial states: " + generated;
     String end = " at " + messages.now() + ".";
@@ -146,6 +155,16 @@ final class RunListener implements CheckListener {
     } else if (!violation.trace().equals(firstViolation.orElseThrow().trace())) {
       descriptions.remove(violation.trace());
     }
+  }
+
+  @Override
+  public void simulationStarted(SimulationStatistics counts) {
+    simulation.ifPresent(report -> report.setStatistics(counts));
+  }
+
+  @Override
+  public void behaviourEnded(int worker, long index, Supplier<TraceDescription> behaviour) {
+    simulation.ifPresent(report -> report.writeBehaviour(worker, index, behaviour));
   }
 
   @Override

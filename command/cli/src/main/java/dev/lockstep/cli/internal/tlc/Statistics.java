@@ -20,6 +20,7 @@ final class Statistics {
 
   private final Messages messages;
   private final TlcOptions options;
+  private final SimulationReport simulation;
   private Progress latest = START;
   private Progress reported = START;
   private Duration nextReport;
@@ -27,7 +28,8 @@ final class Statistics {
   private volatile Optional<Supplier<TlcCoverage>> coverage = Optional.empty();
   private volatile OptionalLong finalQueue = OptionalLong.empty();
 
-  Statistics(Messages messages, TlcOptions options) {
+  Statistics(Messages messages, TlcOptions options, SimulationReport simulation) {
+    this.simulation = simulation;
     this.messages = messages;
     this.options = options;
     this.nextReport =
@@ -96,13 +98,7 @@ final class Statistics {
   private void printProgress(Progress now, Progress before) {
     String start = "Progress(" + now.depth() + ") at " + messages.now() + ": ";
     if (options.simulation) {
-      messages.information(
-          Code.SIMULATION_PROGRESS,
-          messages.isForTool()
-              ? start
-                  + now.generated()
-                  + " states generated, -1 distinct states found, -1 states left on queue."
-              : "Progress: " + now.generated() + " states checked.");
+      simulation.printProgress(now.generated());
       return;
     }
     double minutes = Math.max(1, now.elapsed().minus(before.elapsed()).toMillis()) / 60_000.0;
@@ -147,19 +143,12 @@ final class Statistics {
       return;
     }
     printCoverage();
+    if (options.simulation) {
+      simulation.printCounts(latest.generated(), seed);
+      return;
+    }
     if (messages.isForTool()) {
       printProgress(latest, START);
-    }
-    if (options.simulation) {
-      messages.information(
-          Code.SIMULATION_COUNTS,
-          "The number of states generated: "
-              + latest.generated()
-              + "\nSimulation using seed "
-              + seed
-              + " and aril "
-              + options.aril);
-      return;
     }
     messages.information(
         Code.COUNTS,

@@ -52,6 +52,12 @@ final class TlcOptions {
   int depth = 100;
   long aril;
 
+  /** The beginning of the paths of the files to which the behaviours are written. */
+  Optional<String> behaviourFiles = Optional.empty();
+
+  Optional<Path> actionGraph = Optional.empty();
+  boolean actionGraphHasArguments;
+
   Optional<Path> metaDirectory = Optional.empty();
   Optional<Duration> checkpointInterval = Optional.empty();
   Optional<Path> recover = Optional.empty();

@@ -54,6 +54,7 @@ final class TlcRun {
   private final RunListener events;
   private final ErrorPrinter errors;
   private final Statistics statistics;
+  private final SimulationReport simulation;
 
   /**
    * Prepares a check.
@@ -74,8 +75,9 @@ final class TlcRun {
     this.userOutput = userOutput;
     this.seed = options.seed.orElseGet(() -> ThreadLocalRandom.current().nextLong());
     TracePrinter traces = new TracePrinter(messages, options);
-    this.statistics = new Statistics(messages, options);
-    this.events = new RunListener(messages, traces, statistics, userOutput);
+    this.simulation = new SimulationReport(options, messages);
+    this.statistics = new Statistics(messages, options, simulation);
+    this.events = new RunListener(messages, traces, statistics, options.simulation ? Optional.of(simulation) : Optional.empty(), userOutput);
     this.errors = new ErrorPrinter(messages, traces);
   }
 
@@ -90,7 +92,7 @@ final class TlcRun {
       messages.information(Code.PARSER_START, "Starting SANY...");
     }
     try {
-      return report(search(extend(files.source(config), files)));
+      return simulation.conclude(report(search(extend(files.source(config), files))));
     } catch (SpecException e) {
       return events.isLoaded() ? report(e) : errors.printLoadingError(e, events);
     } finally {
@@ -202,7 +204,7 @@ final class TlcRun {
 
   private EngineResult search(SpecSource source) throws SpecException, InterruptedException {
     Options unlimited =
-        Options.deterministic().withWorkers(options.workers).withProgress(statistics::update);
+        Options.deterministic().withWorkers(options.workers).withProgress(statistics::update).withStop(simulation::hasFailed);
     Options limits = options.stopAfter.map(unlimited::withBudget).orElse(unlimited);
     boolean needsTlc = engine == Engine.AUTO && hasLowSetLimit();
     EngineResult found =
@@ -216,17 +218,7 @@ final class TlcRun {
 
   private Search plan() {
     if (options.simulation) {
-      // TLC's depth counts steps, and its number of behaviours applies to each worker.
-      int states =
-          options.depth < 0
-              ? Integer.MAX_VALUE
-              : Math.clamp(options.depth + 1L, 2, Integer.MAX_VALUE);
-      long each = options.behaviours.orElse(Long.MAX_VALUE);
-      OptionalLong behaviours =
-          each >= Long.MAX_VALUE / options.workers
-              ? OptionalLong.empty()
-              : OptionalLong.of(each * options.workers);
-      return new Search.Simulation(seed + options.aril, states, behaviours, /* coverage= */ false);
+      return simulation.plan(seed);
     }
     return new Search.Exhaustive(/* coverage= */ false, checkpoints());
   }
@@ -264,10 +256,12 @@ final class TlcRun {
     if (result.verdict() == Verdict.VIOLATED
         && !wasReported(result)
         && !(isPostcondition && events.hasFailedPostcondition())) {
-      status = events.printViolation(result);
+      status = simulation.status(events.printViolation(result), events.error(), result.trace());
       events.printPostconditions();
     } else if (events.hasFailedPostcondition()) {
       status = events.printPostconditions();
+    } else if (SimulationReport.lacksInitialStates(result)) {
+      return simulation.printNoInitialState(result);
     } else if (result.verdict() == Verdict.INCONCLUSIVE && !endedAsRequested(result)) {
       status = printInconclusive(result);
     } else if (hasFatalWarning) {
@@ -302,7 +296,7 @@ final class TlcRun {
                 events.error(), ErrorPrinter.text(failure), events.description(run));
     dumpTrace(run, OptionalInt.empty());
     statistics.printCounts(seed, false);
-    return status;
+    return simulation.status(status, events.error(), run);
   }
 
   /** Returns whether the violation of a result is one after which the search has continued. */
@@ -320,7 +314,7 @@ final class TlcRun {
   private boolean endedAsRequested(Result result) {
     String reason = result.reason();
     return (options.stopAfter.isPresent() && reason.matches("the time of \\d+ s ran out"))
-        || (options.simulation && reason.startsWith("no violation in "));
+        || (options.simulation && (reason.startsWith("no violation in ") || simulation.hasFailed()));
   }
 
   private int printInconclusive(Result result) {
@@ -330,10 +324,7 @@ final class TlcRun {
   }
 
   private void printSuccess(Result result) {
-    if (options.simulation) {
-      return;
-    }
-    if (result.verdict() == Verdict.INCONCLUSIVE) {
+    if (result.verdict() == Verdict.INCONCLUSIVE && !options.simulation) {
       messages.warning(
           Code.OTHER_WARNING,
           OptionParser.STOP_AFTER + " has ended the search before all states were checked.");
@@ -346,7 +337,9 @@ final class TlcRun {
               + ". With -continue, as in TLC, the next message and the exit code do not count"
               + " them.");
     }
-    statistics.printSuccess();
+    if (!options.simulation) {
+      statistics.printSuccess();
+    }
   }
 
   private void dumpTrace(List<TraceStep> trace, OptionalInt loop) throws IOException {

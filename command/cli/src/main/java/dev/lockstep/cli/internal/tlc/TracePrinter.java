@@ -35,7 +35,7 @@ final class TracePrinter {
       State state = states.get(i);
       List<Binding> unchanged =
           i > 0 && options.differencesOnly ? states.get(i - 1).bindings() : List.of();
-      String label = i == 0 ? "<Initial predicate>" : label(state.action());
+      String label = i == 0 && state.action().isEmpty() ? "<Initial predicate>" : label(state.action());
       messages.state(Code.STATE, (i + 1) + ": " + label + "\n" + text(state, unchanged));
     }
     if (loop.isEmpty()) {
@@ -73,7 +73,8 @@ final class TracePrinter {
     return text.toString();
   }
 
-  private static String label(Optional<Step> action) {
+  /** Returns the text that names an action with its arguments and its location. */
+  static String label(Optional<Step> action) {
     if (action.isEmpty()) {
       return "<Unknown action>";
     }

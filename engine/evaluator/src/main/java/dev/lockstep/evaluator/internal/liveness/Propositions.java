@@ -20,10 +20,11 @@ public final class Propositions {
   /** The part of a key that distinguishes an observed predicate from others with its term. */
   private static final String OBSERVED = "observed";
 
-  record StatePredicate(int number, Term term) {}
+  /** A state predicate with the number of its proposition. */
+  public record StatePredicate(int number, Term term) {}
 
   /** The predicate {@code condition /\ ~unchanged /\ action}, evaluated from left to right. */
-  record StepPredicate(int number, int condition, Term unchanged, Term action) {}
+  public record StepPredicate(int number, int condition, Term unchanged, Term action) {}
 
   final List<StatePredicate> statePredicates = new ArrayList<>();
   final List<StepPredicate> stepPredicates = new ArrayList<>();
@@ -46,6 +47,14 @@ public final class Propositions {
   final BitSet observed = new BitSet();
 
   private final Map<List<?>, Integer> numbers = new HashMap<>();
+
+  public List<StatePredicate> statePredicates() {
+    return List.copyOf(statePredicates);
+  }
+
+  public List<StepPredicate> stepPredicates() {
+    return List.copyOf(stepPredicates);
+  }
 
   /** Adds a state predicate, which is visible unless it is impure, and returns its number. */
   public int addStatePredicate(Term predicate) {

@@ -52,6 +52,9 @@ public abstract class SearchPosition {
     isPrimed = primed;
   }
 
+  /** Called before an impure operator runs. A position that forbids that throws an exception. */
+  public void beforeImpureCall(String operator) {}
+
   /** Notes the result of an operator that a replay cannot call again. */
   public void record(Value result) {}
 
@@ -64,7 +67,7 @@ public abstract class SearchPosition {
   }
 
   /** Implements {@link #level}, given the level of the state that is being expanded. */
-  final int levelFrom(int expanded) {
+  protected final int levelFrom(int expanded) {
     int level = successor == NO_SUCCESSOR ? expanded : expanded + 1;
     // The initial predicate is translated as if it were primed.
     return isPrimed && level > 0 ? level + 1 : level;

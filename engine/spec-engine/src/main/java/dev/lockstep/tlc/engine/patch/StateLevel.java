@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.patch;
 
+import dev.lockstep.tlc.engine.internal.operators.CheckerOperators;
 import dev.lockstep.tlc.engine.internal.compiler.EffectGate;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -48,12 +49,15 @@ final class StateLevel {
         return replayed;
       }
       Value answer = TLC.TLCGet(name);
-      return name instanceof StringValue text
-              && text.val.toString().equals("level")
-              && !EvalControl.isInit(control)
-              && isAfterCurrent(state, next)
+      String key = name instanceof StringValue text ? text.val.toString() : "";
+      if (!(key.equals("level") || key.equals("action"))
+          || EvalControl.isInit(control)
+          || !isAfterCurrent(state, next)) {
+        return answer;
+      }
+      return key.equals("level")
           ? IntValue.gen(((IntValue) answer).val + 1)
-          : answer;
+          : CheckerOperators.actionOfSuccessor();
     }
   }
 

@@ -36,7 +36,10 @@ public interface CheckListener {
   /** Called for each evaluation of {@code Print} or {@code PrintT}, with the text of the value. */
   default void printed(String text) {}
 
-  /** Called once, when all initial states have been computed. */
+  /**
+   * Called once, when all initial states have been computed. A simulation does not look for
+   * duplicates, so it counts all states within the constraints as distinct.
+   */
   default void initialStatesComputed(long generated, long distinct) {}
 
   /**
@@ -46,6 +49,18 @@ public interface CheckListener {
    * @param counts returns the counts so far. Any thread may call it, during the search or after it
    */
   default void coverageStarted(Supplier<TlcCoverage> counts) {}
+
+  /** Called when a simulation has an initial state, before its first behaviour. */
+  default void simulationStarted(SimulationStatistics statistics) {}
+
+  /**
+   * Called when a behaviour of a {@link CheckSettings.Flag#TLC_SIMULATION} has ended without a
+   * violation.
+   *
+   * @param index the number of earlier behaviours of the same worker
+   * @param behaviour describes the behaviour. It is valid only during this call
+   */
+  default void behaviourEnded(int worker, long index, Supplier<TraceDescription> behaviour) {}
 
   /**
    * Called for each violation after which the search continues. If the search then completes

@@ -69,6 +69,10 @@ public record CheckSettings(
     NESTED_INVARIANTS,
     /** Allow the operators of {@code IOUtils} that start programs. */
     RUN_PROGRAMS,
+    /** Simulate by the rules of TLC's simulator, which also checks temporal properties. */
+    TLC_SIMULATION,
+    /** Count the pairs of consecutive actions, for {@link SimulationStatistics#actionGraph}. */
+    ACTION_GRAPH,
     /** In a simulation, choose at random inside the next-state relation ({@code -generate}). */
     GENERATE
   }

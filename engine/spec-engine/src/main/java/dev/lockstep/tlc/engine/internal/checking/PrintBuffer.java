@@ -99,10 +99,19 @@ public final class PrintBuffer extends BufferedWriter {
    * has already been recorded.
    */
   void runMuted(Runnable work) {
-    mutedThreads.add(Thread.currentThread());
+    setMuted(true);
     try {
       work.run();
     } finally {
+      setMuted(false);
+    }
+  }
+
+  /** Sets whether the output of the calling thread is discarded. */
+  public void setMuted(boolean isMuted) {
+    if (isMuted) {
+      mutedThreads.add(Thread.currentThread());
+    } else {
       mutedThreads.remove(Thread.currentThread());
     }
   }

@@ -66,6 +66,16 @@ public final class StepChecker {
       return run;
     }
 
+    /** Returns the violation, or empty if a formula could not be evaluated. */
+    public Optional<Violation> violation() {
+      return Optional.ofNullable(violation);
+    }
+
+    /** Returns the failure for a violation that needs no further state. */
+    public static CheckFailure of(Violation violation) {
+      return new CheckFailure(violation, null, null);
+    }
+
     /**
      * Wraps an exception that was thrown while the successors of a state were computed. An instance
      * of this class is returned unchanged.
@@ -79,8 +89,16 @@ public final class StepChecker {
 
   private final LoadedSpec spec;
   private final FastTool tool;
+  private final RunContext context;
+  private volatile boolean hasWarnedOfInitialState;
 
   public StepChecker(LoadedSpec spec) {
+    this(spec, RunContext.NONE);
+  }
+
+  /** Creates a checker for a simulation. */
+  public StepChecker(LoadedSpec spec, RunContext context) {
+    this.context = context;
     this.spec = spec;
     this.tool = spec.tool();
   }
@@ -93,6 +111,15 @@ public final class StepChecker {
    */
   public void checkAssumptionsAndInitialStates(BiConsumer<TLCState, Boolean> sink)
       throws SpecException {
+    checkAssumptionsAndGenerate(state -> checkInitialState(state, sink));
+  }
+
+  /**
+   * Checks the assumptions, and passes each initial state to {@code check}.
+   *
+   * @throws CheckFailure if an assumption is false, or if {@code check} throws an exception
+   */
+  public void checkAssumptionsAndGenerate(Consumer<TLCState> check) throws SpecException {
     // TLC 1.7 reads TLCGet("level") from the current state. Its checker reports level 0 until the
     // first step.
     TLCState before = TLCState.Empty.createEmpty();
@@ -103,17 +130,17 @@ public final class StepChecker {
       if (assumption.isPresent()) {
         throw new CheckFailure(assumption.get(), null, null);
       }
-      checkInitialStates(sink);
+      checkInitialStates(check);
     } finally {
       IdThread.resetCurrentState();
     }
   }
 
-  private void checkInitialStates(BiConsumer<TLCState, Boolean> sink) {
+  private void checkInitialStates(Consumer<TLCState> check) {
     try {
       tool.getInitStates(
           state -> {
-            checkInitialState(state, sink);
+            check.accept(state);
             return state;
           });
     } catch (RuntimeException | StackOverflowError e) {
@@ -144,7 +171,7 @@ public final class StepChecker {
       if (index >= 0) {
         String name = tool.getImpliedInitNames()[index];
         throw new CheckFailure(
-            new ViolatedProperties(tool).ofInitialState(name, state), state, null);
+            context.explain(() -> new ViolatedProperties(tool).ofInitialState(name, state)), state, null);
       }
     } catch (RuntimeException | StackOverflowError e) {
       throw failureIn(state, e);
@@ -161,7 +188,7 @@ public final class StepChecker {
       int index = firstFalse(tool, tool.getInvariants(), state, TLCState.Empty);
       if (index >= 0) {
         String name = tool.getInvNames()[index];
-        throw new CheckFailure(new ViolatedProperties(tool).ofInvariant(name, state), state, null);
+        throw new CheckFailure(context.explain(() -> new ViolatedProperties(tool).ofInvariant(name, state)), state, null);
       }
     } catch (RuntimeException | StackOverflowError e) {
       throw failureIn(state, e);
@@ -188,11 +215,99 @@ public final class StepChecker {
       int index = firstFalse(tool, tool.getImpliedActions(), from, to);
       if (index >= 0) {
         String name = tool.getImpliedActNames()[index];
-        throw new CheckFailure(new ViolatedProperties(tool).ofStep(name, from, to), to, null);
+        throw new CheckFailure(context.explain(() -> new ViolatedProperties(tool).ofStep(name, from, to)), to, null);
       }
       return inside;
     } catch (RuntimeException | StackOverflowError e) {
       throw failureIn(to, e);
+    }
+  }
+
+  /**
+   * Checks an initial state as TLC's simulator does, and returns whether it satisfies the
+   * constraints. The simulator ignores the conditions that properties place on initial states,
+   * which allows a smoke test to begin in random states. This method warns if one is false.
+   */
+  public boolean checkSimulatedInitialState(TLCState state) {
+    if (!state.allAssigned()) {
+      throw CheckFailure.of(spec.diagnostics().ofIncompleteState("an initial state", state));
+    }
+    checkInvariants(state);
+    if (tool.getImpliedInits().length > 0
+        && !hasWarnedOfInitialState
+        && !context.explain(() -> satisfiesProperties(state))) {
+      hasWarnedOfInitialState = true;
+      spec.diagnostics()
+          .warn(
+              "an initial state does not satisfy the initial condition of a property. As in TLC, a"
+                  + " simulation does not count that as a violation");
+    }
+    try {
+      return tool.isInModel(state);
+    } catch (RuntimeException | StackOverflowError e) {
+      throw failureIn(state, e);
+    }
+  }
+
+  private boolean satisfiesProperties(TLCState initial) {
+    try {
+      return firstFalse(tool, tool.getImpliedInits(), initial, TLCState.Empty) < 0;
+    } catch (RuntimeException | StackOverflowError e) {
+      return false;
+    }
+  }
+
+  /**
+   * Checks a step in the order of TLC's simulator, which evaluates the constraints last, and returns
+   * whether the step satisfies them.
+   *
+   * @throws CheckFailure if a property is false
+   */
+  public boolean checkSimulatedStep(TLCState from, TLCState to) {
+    if (!to.allAssigned()) {
+      List<String> missing =
+          to.getUnassigned().stream().map(each -> each.getName().toString()).sorted().toList();
+      throw CheckFailure.of(
+          new IllegalArgumentException(
+              "Successor state is not completely specified by the next-state action. The following"
+                  + (missing.size() == 1 ? " variable is" : " variables are")
+                  + " not defined: "
+                  + String.join(", ", missing)
+                  + "."));
+    }
+    try {
+      // The current state gives TLCGet its level, which must also grow in a stuttering step.
+      IdThread.setCurrentState(to);
+      for (int i = 0; i < tool.getInvariants().length; i++) {
+        String name = tool.getInvNames()[i];
+        if (!holds(tool.getInvariants()[i], to, TLCState.Empty, "invariant", name)) {
+          throw new CheckFailure(
+              context.explain(() -> new ViolatedProperties(tool).ofInvariant(name, to)), to, null);
+        }
+      }
+      IdThread.setCurrentState(from);
+      for (int i = 0; i < tool.getImpliedActions().length; i++) {
+        String name = tool.getImpliedActNames()[i];
+        if (!holds(tool.getImpliedActions()[i], from, to, "action property", name)) {
+          throw new CheckFailure(
+              context.explain(() -> new ViolatedProperties(tool).ofStep(name, from, to)), to, null);
+        }
+      }
+      IdThread.setCurrentState(to);
+      boolean isInside = tool.isInModel(to);
+      IdThread.setCurrentState(from);
+      return isInside && tool.isInActions(from, to);
+    } catch (RuntimeException | StackOverflowError e) {
+      throw failureIn(to, e);
+    }
+  }
+
+  private boolean holds(Action formula, TLCState state, TLCState next, String kind, String name) {
+    try {
+      return tool.isValid(formula, state, next);
+    } catch (RuntimeException e) {
+      throw new IllegalArgumentException(
+          "Evaluating %s %s failed.\n%s".formatted(kind, name, tlcMessage(e)), e);
     }
   }
 
@@ -378,7 +493,7 @@ public final class StepChecker {
           new TraceStep(trace.isEmpty() ? Optional.empty() : action.apply(trace.size()), values));
     }
     return new TlcDescriptions(spec)
-        .trace(spec.withAliases(trace, run, loopsBackTo), run, loopsBackTo);
+        .trace(spec.withAliases(trace, run, loopsBackTo), run, loopsBackTo, context);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
+import java.util.function.IntFunction;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -113,14 +114,22 @@ public final class TlcDescriptions {
    * @param states the states of {@code trace} in TLC's representation
    */
   public List<TraceStep> trace(List<TraceStep> trace, List<TLCState> states, OptionalInt loop) {
+    return trace(trace, states, loop, RunContext.NONE);
+  }
+
+  /** Describes a counterexample whose actions may have been recorded, and returns {@code trace}. */
+  List<TraceStep> trace(
+      List<TraceStep> trace, List<TLCState> states, OptionalInt loop, RunContext context) {
     if (!settings.has(Flag.DESCRIBE) || trace.isEmpty()) {
       return trace;
     }
     List<TraceDescription.State> described = new ArrayList<>();
     for (int i = 0; i < trace.size(); i++) {
       TLCState state = states.get(i);
-      Optional<Step> action =
-          i == 0 ? Optional.empty() : step(states.get(i - 1), state, trace.get(i).action());
+      Optional<Step> action = context.actionOf(i).map(this::step);
+      if (action.isEmpty() && i > 0) {
+        action = step(states.get(i - 1), state, trace.get(i).action());
+      }
       described.add(new TraceDescription.State(action, bindings(trace.get(i), state), view(state)));
     }
     Optional<Step> back =
@@ -129,6 +138,25 @@ public final class TlcDescriptions {
             : Optional.empty();
     settings.listener().described(trace, new TraceDescription(described, back));
     return trace;
+  }
+
+  /** Describes a behaviour by its variables, given the action that has produced each state. */
+  public TraceDescription behaviour(List<TLCState> states, IntFunction<Optional<Action>> actions) {
+    List<TraceDescription.State> described = new ArrayList<>();
+    for (TLCState state : states) {
+      described.add(
+          new TraceDescription.State(
+              actions.apply(described.size()).map(this::step),
+              bindings(new TraceStep(Optional.empty(), spec.valuesOf(state)), state),
+              Optional.empty()));
+    }
+    return new TraceDescription(described, Optional.empty());
+  }
+
+  /** Returns the name and the arguments of one of TLC's actions. */
+  public ActionCall call(Action action) {
+    return new ActionCall(
+        action.getName().toString(), arguments(action).stream().map(Binding::value).toList());
   }
 
   private List<Binding> bindings(TraceStep step, TLCState state) {

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.compiled;
 
+import java.util.function.BiFunction;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -72,6 +73,13 @@ public final class CompiledFormulas {
     return sessions.open();
   }
 
+  /** Runs a translation that needs more than a single formula. */
+  public <T> T translate(BiFunction<TermCompiler, EvaluatorPool, T> translation) {
+    synchronized (sessions) {
+      return translation.apply(translator, sessions);
+    }
+  }
+
   LazyTerm expression(SemanticNode expression, NameScope scope) {
     return sessions.lazily(() -> translator.expression(expression, scope));
   }
@@ -84,6 +92,11 @@ public final class CompiledFormulas {
   public LazyTerm conjunction(List<Action> conjuncts) {
     return sessions.lazily(
         () -> translator.terms().and(conjuncts.stream().map(translator::formula).toList()));
+  }
+
+  /** Returns one of TLC's actions as a term that generates successors. */
+  public LazyTerm action(Action action) {
+    return sessions.lazily(() -> translator.action(action.pred, translator.scope(action.con)));
   }
 
   LazyTerm part(SafetyParts.Part part) {
@@ -107,7 +120,8 @@ public final class CompiledFormulas {
         });
   }
 
-  boolean isWithinConstraints(EvaluatorSession session, Value[] state) {
+  /** Returns whether a state satisfies the constraints, and makes it the session's state. */
+  public boolean isWithinConstraints(EvaluatorSession session, Value[] state) {
     session.setState(state);
     return session.holds(stateConstraints);
   }
@@ -117,9 +131,11 @@ public final class CompiledFormulas {
    * state.
    */
   public boolean isWithinConstraints(EvaluatorSession session, Value[] from, Value[] to) {
-    if (!isWithinConstraints(session, to)) {
-      return false;
-    }
+    return isWithinConstraints(session, to) && satisfiesActionConstraints(session, from, to);
+  }
+
+  /** Returns whether a step satisfies the action constraints, and makes it the session's step. */
+  public boolean satisfiesActionConstraints(EvaluatorSession session, Value[] from, Value[] to) {
     session.setState(from);
     session.setNext(to);
     return session.holds(actionConstraints);

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.compiler;
 
+import java.util.LinkedHashMap;
 import dev.lockstep.evaluator.internal.search.ReplayPosition;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
 import dev.lockstep.evaluator.internal.term.Purity;
@@ -52,7 +53,8 @@ public final class EffectGate {
   }
 
   private final BooleanSupplier isExplaining;
-  private final Map<List<Object>, Calls> external = new HashMap<>();
+  private final LinkedHashMap<List<Object>, Calls> external =
+ new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
   private EffectGate(BooleanSupplier isExplaining) {
     this.isExplaining = isExplaining;
@@ -81,6 +83,17 @@ public final class EffectGate {
   /** Notes that the search starts again. Its calls are answered as the earlier ones were. */
   public synchronized void rewind() {
     external.values().forEach(calls -> calls.made = 0);
+  }
+
+  /** Keeps only the last results of the most recent calls, which suffice for an explanation. */
+  public synchronized void forgetAllBut(int recent) {
+    while (external.size() > recent) {
+      external.pollFirstEntry();
+    }
+    for (Calls calls : external.values()) {
+      calls.results.subList(0, calls.results.size() - 1).clear();
+      calls.made = 1;
+    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.compiler;
 
+import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
 import dev.lockstep.evaluator.internal.search.ReplayPosition;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
 import dev.lockstep.evaluator.internal.term.ForeignOperator;
@@ -29,6 +30,10 @@ final class ExtensionTranslator {
       return null;
     }
     return switch (method.getName()) {
+      case "defer" ->
+          RunningCheck.current() instanceof RunningCheck check && check.defersEvaluations()
+              ? translator.terms.unsupported("TLCDefer in a simulation")
+              : translator.terms.constant(Value.TRUE);
       case "canonical" -> args[0];
       case "trace" -> translator.terms.foreign(new Trace(translator.values()), args);
       case "valueOfDefinition" -> {

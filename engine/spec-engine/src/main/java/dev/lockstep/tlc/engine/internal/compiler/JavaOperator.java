@@ -102,6 +102,7 @@ record JavaOperator(
     if (name.equals("TLCGet") && isLevel(arguments[0])) {
       return Value.of(position.level());
     }
+    position.beforeImpureCall(name);
     if (position instanceof ReplayPosition replay) {
       return purity == Purity.READS
           ? replay.recorded()

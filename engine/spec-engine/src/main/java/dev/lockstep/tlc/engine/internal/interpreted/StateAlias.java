@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -77,10 +79,11 @@ public final class StateAlias {
       List<TLCState> prefix = states.subList(0, i + 1);
       Optional<Map<String, TlaValue>> fields =
           TraceValues.withTrace(prefix, () -> fields(prefix.getLast(), prefix.size(), next));
-      if (fields.isEmpty()) {
+      // An alias that shows the arguments of the last action has no value in the initial state.
+      if (fields.isEmpty() && (i > 0 || !CheckSettings.current().has(Flag.TLC_SIMULATION))) {
         return trace;
       }
-      aliased.add(new TraceStep(trace.get(i).action(), trace.get(i).state(), fields.get()));
+      aliased.add(new TraceStep(trace.get(i).action(), trace.get(i).state(), fields.orElse(Map.of())));
     }
     return aliased;
   }

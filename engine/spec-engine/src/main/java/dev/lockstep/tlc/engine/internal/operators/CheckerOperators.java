@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
+import java.util.Optional;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
 import org.jspecify.annotations.Nullable;
 import tlc2.module.TLC;
@@ -69,6 +70,9 @@ public final class CheckerOperators {
     if (check == null) {
       return null;
     }
+    if (check.isExplaining()) {
+      return BoolValue.ValTrue;
+    }
     Object register = register(key);
     if (register != null) {
       check.registers().set(check.worker(), register, value);
@@ -84,6 +88,18 @@ public final class CheckerOperators {
           new String[] {"first", "TLCSet", "nonnegative integer", Values.ppr(key.toString())});
     }
     return BoolValue.ValTrue;
+  }
+
+  /** Returns {@code TLCGet("action")} in a successor of the state that is being expanded. */
+  public static Value actionOfSuccessor() {
+    return action(level() + 1);
+  }
+
+  private static Value action(int level) {
+    return Optional.ofNullable(RunningCheck.current())
+        .flatMap(check -> check.actionAtLevel(level))
+        .map(CheckerRecords::action)
+        .orElseGet(CheckerRecords::unknownAction);
   }
 
   private static @Nullable Value lookUp(RunningCheck check, Value key) {
@@ -104,8 +120,7 @@ public final class CheckerOperators {
       case "stats" -> CheckerRecords.value(check.allStatistics());
       case "config" -> CheckerRecords.value(check.allSettings());
       case "spec" -> CheckerRecords.spec(check.tool());
-      case "action" ->
-          check.lastAction().map(CheckerRecords::action).orElseGet(CheckerRecords::unknownAction);
+      case "action" -> action(level());
       case "all" -> check.registers().all(Integer.class);
       case "all:named" -> check.registers().all(String.class);
       default -> null;

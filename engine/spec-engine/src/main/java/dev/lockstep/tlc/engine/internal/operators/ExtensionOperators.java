@@ -73,6 +73,33 @@ public final class ExtensionOperators {
     return CheckerOperators.getOrDefault(key, otherwise);
   }
 
+  /**
+   * Postpones an evaluation until a simulation takes the step. The successor is {@code s0} in a
+   * state constraint, and {@code s1} in an action.
+   */
+  @Impure(isAlwaysTrue = true)
+  @Evaluation(
+      definition = "javaDefer",
+      module = MODULE,
+      minLevel = LevelConstants.VariableLevel,
+      warn = false)
+  public static Value defer(
+      Tool tool,
+      ExprOrOpArgNode[] args,
+      Context c,
+      TLCState s0,
+      TLCState s1,
+      int control,
+      CostModel cm) {
+    RunningCheck check = RunningCheck.current();
+    if (check != null) {
+      Runnable evaluation = () -> tool.eval(args[0], c, s0, s1, control, cm);
+      check.defer(s0, evaluation);
+      check.defer(s1, evaluation);
+    }
+    return BoolValue.ValTrue;
+  }
+
   @Evaluation(definition = "javaFailsWith", module = MODULE, warn = false)
   public static Value failsWith(
       Tool tool,

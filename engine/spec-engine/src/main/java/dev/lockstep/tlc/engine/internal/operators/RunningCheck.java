@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
+import tlc2.tool.TLCState;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.Action;
+import tlc2.value.impl.Value;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.impl.FastTool;
@@ -113,9 +115,27 @@ public abstract class RunningCheck {
     return new RecordValue(run.getLast());
   }
 
-  /** Returns the action that led to the current state of this thread, if the check records it. */
-  protected Optional<Action> lastAction() {
+  /** Returns the action that led to a state of this thread's run, if the check records it. */
+  protected Optional<Action> actionAtLevel(int level) {
     return Optional.empty();
+  }
+
+  /** Returns the value of {@code Trace} in a state, if the check records this thread's run. */
+  protected Optional<Value> trace(TLCState state) {
+    return Optional.empty();
+  }
+
+  /** Returns whether the argument of {@code TLCDefer} is ever evaluated. */
+  public boolean defersEvaluations() {
+    return false;
+  }
+
+  /** Arranges for {@code evaluation} to run if the check takes the step to {@code state}. */
+  protected void defer(TLCState state, Runnable evaluation) {}
+
+  /** Returns whether this thread only repeats an evaluation. {@code TLCSet} then has no effect. */
+  protected boolean isExplaining() {
+    return false;
   }
 
   /**

@@ -52,6 +52,17 @@ public final class TraceValues {
     return new TupleValue(states.stream().map(RecordValue::new).toArray(Value[]::new));
   }
 
+  /** Returns a state as a record that also has the field {@code _action}. */
+  public static Value withAction(TLCState state, Optional<Action> action) {
+    RecordValue variables = new RecordValue(state);
+    Map<String, Object> fields = new LinkedHashMap<>();
+    for (int i = 0; i < variables.names.length; i++) {
+      fields.put(variables.names[i].toString(), variables.values[i]);
+    }
+    fields.put("_action", action.map(CheckerRecords::action).orElseGet(CheckerRecords::unknownAction));
+    return CheckerRecords.value(fields);
+  }
+
   /**
    * Returns the states from an initial state up to {@code state}.
    *
@@ -59,6 +70,13 @@ public final class TraceValues {
    */
   @SuppressWarnings("ReferenceEquality") // TLC's states are compared by identity on purpose.
   static Value traceTo(TLCState state, @Nullable TLCState next) {
+    Optional<Value> recorded =
+        Optional.ofNullable(RunningCheck.current())
+            .filter(check -> state.allAssigned())
+            .flatMap(check -> check.trace(state));
+    if (recorded.isPresent()) {
+      return recorded.get();
+    }
     List<TLCState> known = KNOWN_TRACE.get();
     if (known != null) {
       return sequence(known);

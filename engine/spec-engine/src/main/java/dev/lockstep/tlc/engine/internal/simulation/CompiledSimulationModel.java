@@ -1,5 +1,9 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.tlc.engine.internal.temporal.CompiledTemporalFormula;
+import java.util.Objects;
+import dev.lockstep.evaluator.internal.search.SearchPosition;
+import java.util.stream.Stream;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.compiled.CompiledFormulas;
 import dev.lockstep.tlc.engine.internal.compiled.DualState;
@@ -23,13 +27,29 @@ final class CompiledSimulationModel {
   private final CompiledFormulas program;
   private final LazyTerm invariants;
   private final LazyTerm properties;
+  private final List<LazyTerm> actions;
+  private final @Nullable CompiledTemporalFormula temporal;
   private @Nullable List<LeafPath> paths;
 
-  CompiledSimulationModel(LoadedSpec spec) {
+  /**
+   * Prepares the translation.
+   *
+   * @param isLikeTlc whether the formulas of an {@link ActionWalk} are needed
+   */
+  CompiledSimulationModel(LoadedSpec spec, boolean isLikeTlc) {
     this.spec = spec;
     this.program = new CompiledFormulas(new DualStateFactory(spec));
     this.invariants = program.conjunction(List.of(spec.tool().getInvariants()));
     this.properties = program.conjunction(List.of(spec.tool().getImpliedActions()));
+    this.actions =
+        isLikeTlc
+            ? Stream.of(spec.tool().getActions()).map(program::action).toList()
+            : List.of();
+    this.temporal =
+        isLikeTlc && !spec.tool().livenessIsTrue()
+            ? program.translate(
+                (translator, pool) -> new CompiledTemporalFormula(spec.tool(), translator, pool))
+            : null;
   }
 
   LoadedSpec spec() {
@@ -49,6 +69,15 @@ final class CompiledSimulationModel {
       paths = LeafPath.all(program);
     }
     return paths;
+  }
+
+  /** Returns the action with an index among TLC's actions. */
+  LazyTerm action(int index) {
+    return actions.get(index);
+  }
+
+  CompiledTemporalFormula temporal() {
+    return Objects.requireNonNull(temporal);
   }
 
   DualState state(TLCState state) {
@@ -75,5 +104,21 @@ final class CompiledSimulationModel {
       return StepStatus.VIOLATED;
     }
     return isInside ? StepStatus.INSIDE : StepStatus.OUTSIDE;
+  }
+
+  /** Checks a step like the other method, and tells {@code position} which state is checked. */
+  StepStatus check(EvaluatorSession session, Value[] from, Value[] target, SearchPosition position) {
+    position.setSuccessor(0);
+    boolean isInside = program.isWithinConstraints(session, target);
+    boolean isSafe = session.holds(invariants);
+    position.setSuccessor(SearchPosition.NO_SUCCESSOR);
+    session.setState(from);
+    session.setNext(target);
+    if (!isSafe || !session.holds(properties)) {
+      return StepStatus.VIOLATED;
+    }
+    return isInside && program.satisfiesActionConstraints(session, from, target)
+        ? StepStatus.INSIDE
+        : StepStatus.OUTSIDE;
   }
 }

@@ -27,6 +27,9 @@ interface RandomBehaviour {
    */
   boolean grow(LongConsumer generated) throws SpecException;
 
+  /** Checks the behaviour as a whole. This method is not called if it was cut short. */
+  default void end() {}
+
   /** Returns the number of states in this behaviour. */
   int length();
 

@@ -1,5 +1,18 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ActionCall;
+import java.util.function.BiConsumer;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import java.util.function.IntFunction;
+import java.util.OptionalInt;
+import dev.lockstep.tlc.engine.internal.checking.PostconditionCheck;
+import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
+import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
+import java.util.stream.Stream;
+import tlc2.tool.TLCStateInfo;
+import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
@@ -57,7 +70,8 @@ import tlc2.value.RandomEnumerableValues;
  *
  * <p>Lockstep's evaluator and TLC's evaluator produce the same behaviours. TLC's evaluator repeats
  * a behaviour if Lockstep's evaluator finds a violation in it, fails on it, or is slow on it. TLC's
- * evaluator also repeats a sample of the other behaviours.
+ * evaluator also repeats a sample of the other behaviours. Lockstep's evaluator fails before it
+ * would cause a side effect, so each side effect happens only once.
  */
 public abstract class RandomSimulation implements ModelChecker.Run {
 
@@ -69,14 +83,16 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   private final Search.Simulation plan;
   private final int workers;
   private final PrintBuffer printed;
+  private final SimulationControl control;
   private final StepChecker steps;
   private final ActionCoverage coverage;
   private final WalkStrategy<?> walk;
   private final SimulatorAdapter simulator;
   private final List<TLCState> initial = new ArrayList<>();
-  private final AtomicLong begun = new AtomicLong();
+  private final CheckSettings settings = CheckSettings.current();
+  private final AtomicLong numbers = new AtomicLong();
   private final LongAdder ended = new LongAdder();
-  private final LongAdder generated = new LongAdder();
+  private final LongAdder generated;
   private final AtomicInteger depth = new AtomicInteger();
   private final Engine engine;
   private final EvaluatorAttempts attempts = new EvaluatorAttempts();
@@ -85,26 +101,35 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   private volatile @Nullable FailedBehaviour found;
   private volatile boolean cancelled;
 
+  /** Whether Lockstep's evaluator has completed a behaviour. */
+  private volatile boolean hasCompiledBehaviour;
+
+  /** The result for the first violation after which the simulation has continued. */
+  private volatile @Nullable Result firstPassed;
+
   /** Loads the model. */
   protected RandomSimulation(SpecSource source, Search search, int workers, Engine engine)
       throws SpecException {
-    this.printed = new PrintBuffer(CheckSettings.current().listener());
+    this.printed = new PrintBuffer(settings.listener());
     TlcCompatibility.redirectOutput(printed);
     this.spec = LoadedSpec.forSearch(source);
     new TlcDescriptions(spec).modelLoaded();
-    checkSupportedFeatures(spec);
+    boolean isLikeTlc = settings.has(Flag.TLC_SIMULATION);
+    warnOfUncheckedProperties(spec, isLikeTlc);
     this.plan =
         search instanceof Search.Swarm swarm ? swarm.simulation() : (Search.Simulation) search;
-    // TLCSet registers belong to one worker, and only the first worker evaluates the formulas that
-    // initialize them.
-    this.workers = new SideEffects(spec).writes().isPresent() ? 1 : workers;
-    TlcSimulationModel model = new TlcSimulationModel(spec);
+    // Each worker has its own registers, so the result would depend on the number of workers.
+    this.workers = !isLikeTlc && new SideEffects(spec).writes().isPresent() ? 1 : workers;
+    this.control = new SimulationControl(spec, plan, this.workers, printed);
+    this.generated = control.generated;
+    control.start();
+    TlcSimulationModel model = new TlcSimulationModel(spec, control);
     this.steps = model.steps();
     this.coverage = model.coverage();
     this.walk =
         search instanceof Search.Swarm swarm
             ? new SwarmWalk(model, initial, swarm)
-            : new UniformWalk(model, initial);
+            : isLikeTlc ? new ActionWalk(model, initial) : new UniformWalk(model, initial);
     this.simulator = SimulatorAdapter.install(spec.tool(), plan, this.workers);
     this.engine = engine;
     this.compiled = engine == Engine.TLC ? null : compile(spec, plan, attempts);
@@ -113,15 +138,19 @@ public abstract class RandomSimulation implements ModelChecker.Run {
 
   private static @Nullable CompiledSimulationModel compile(
       LoadedSpec spec, Search.Simulation plan, EvaluatorAttempts attempts) {
+    CheckSettings settings = CheckSettings.current();
+    boolean isLikeTlc = settings.has(Flag.TLC_SIMULATION);
     SideEffects uses = new SideEffects(spec);
     Optional<SideEffects.Use> effect = uses.writes().or(uses::reads).or(uses::draws);
     if (plan.coverage()) {
       attempts.giveUp("only TLC counts the steps of each action");
-    } else if (effect.isPresent()) {
+    } else if (settings.has(Flag.GENERATE)) {
+      attempts.giveUp("only TLC generates a successor without listing all");
+    } else if (effect.isPresent() && !isLikeTlc) {
       attempts.giveUp("the spec uses " + effect.get().name());
     } else {
       try {
-        return new CompiledSimulationModel(spec);
+        return new CompiledSimulationModel(spec, isLikeTlc);
       } catch (EvaluationException e) {
         attempts.giveUp(String.valueOf(e.getMessage()));
       }
@@ -139,29 +168,18 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   /** Creates a thread of the subclass whose name TLC recognizes. */
   protected abstract BehaviourThread newThread(Runnable work, int number);
 
-  /**
-   * Rejects features that a simulation would evaluate incorrectly, and warns about properties that
-   * it does not check.
-   */
-  private static void checkSupportedFeatures(LoadedSpec spec) throws SpecException {
-    if (!TlcCompatibility.hasSimulatorControl()) {
-      SideEffects uses = new SideEffects(spec);
-      uses.rejectIfPresent(
-          uses.exits(),
-          "which does not end a simulation in TLC 1.7: take it out, or "
-              + InstallationHints.NEWER_TLC);
+  private static void warnOfUncheckedProperties(LoadedSpec spec, boolean isLikeTlc) {
+    if (!isLikeTlc) {
+      new ViolatedProperties(spec.tool())
+          .temporalNames().stream()
+              .map(name -> "a simulation does not check the temporal property " + name)
+              .forEach(spec.diagnostics()::warn);
     }
-    new ViolatedProperties(spec.tool())
-        .temporalNames().stream()
-            .map(name -> "a simulation does not check the temporal property " + name)
-            .forEach(spec.diagnostics()::warn);
-    spec.postconditionNames()
-        .forEach(
-            name ->
-                spec.diagnostics()
-                    .warn(
-                        "a simulation does not check %s, which is about all states"
-                            .formatted(name)));
+    // The names of the postconditions that Lockstep evaluates come first.
+    spec.postconditionNames().stream()
+        .skip(spec.postconditions().size())
+        .map("a simulation does not check %s, which is about all states"::formatted)
+        .forEach(spec.diagnostics()::warn);
     TlcCompatibility.configuredNames(spec.tool().getModelConfig(), "getPeriodic")
         .forEach(name -> spec.diagnostics().warn("a simulation does not check _PERIODIC " + name));
   }
@@ -198,39 +216,49 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   private Result simulate() throws SpecException, InterruptedException, ExecutionException {
     RandomEnumerableValues.setSeed(plan.seed());
     try {
-      steps.checkAssumptionsAndInitialStates(
-          (state, inside) -> {
-            generated.increment();
-            depth.set(1);
-            if (inside) {
-              initial.add(spec.materialize(state).state());
-            }
-          });
+      steps.checkAssumptionsAndGenerate(this::checkInitialState);
     } catch (CheckFailure finding) {
-      return result(finding, null);
+      return conclude(finding, null);
     }
+    settings.listener().initialStatesComputed(generated.sum(), initial.size());
     if (initial.isEmpty()) {
       return StepChecker.noViolation(progress())
           .inconclusive("there is no initial state within the constraints");
     }
     walk.prepare();
+    settings.listener().simulationStarted(control);
+    control.setWalking(true);
     long initialStates = generated.sum();
     List<Future<Boolean>> others = new ArrayList<>();
     for (int number = 1; number < workers; number++) {
-      others.add(start(number, this::work));
+      int worker = number;
+      others.add(start(worker, () -> work(worker)));
     }
-    boolean all = work();
+    boolean all = work(0);
     for (Future<Boolean> other : others) {
       all &= other.get();
     }
     walk.counts().ifPresent(counts -> rewind(counts, initialStates));
     FailedBehaviour first = found;
     if (first != null) {
-      TlcCompatibility.redirectOutput(new PrintBuffer());
-      TlcRun run = first.shorter().get().orElse(first.run());
-      return result(run.finding().orElseThrow(), run);
+      BehaviourThread.begin(first.number());
+      TlcRun run = shortest(first);
+      return conclude(run.finding().orElseThrow(), run);
     }
-    if (simulator.isStopped()) {
+    control.setWalking(false);
+    control.setRun(null);
+    Optional<Violation> postcondition = new PostconditionCheck(spec, printed).firstFalse();
+    if (postcondition.isPresent()) {
+      return StepChecker.violated(postcondition.get(), List.of(), OptionalInt.empty(), progress());
+    }
+    Result passed = firstPassed;
+    if (passed != null) {
+      return passed
+          .violation()
+          .map(each -> StepChecker.violated(each, passed.trace(), passed.loopsBackTo(), progress()))
+          .orElse(passed);
+    }
+    if (hasExited() && !control.isLikeTlc) {
       spec.diagnostics().warn("the spec ended the simulation with TLCSet(\"exit\", TRUE)");
     }
     return StepChecker.noViolation(progress())
@@ -242,6 +270,26 @@ public abstract class RandomSimulation implements ModelChecker.Run {
                     ended.sum(),
                     ended.sum() == 1 ? "" : "s")
                 : "it was ended early");
+  }
+
+  private void checkInitialState(TLCState state) {
+    BiConsumer<TLCState, Boolean> keep =
+        (checked, isInside) -> {
+          if (isInside) {
+            initial.add(spec.materialize(checked).state());
+          }
+        };
+    generated.increment();
+    depth.set(1);
+    if (control.isLikeTlc) {
+      keep.accept(state, steps.checkSimulatedInitialState(state));
+    } else {
+      steps.checkInitialState(state, keep);
+    }
+  }
+
+  private boolean hasExited() {
+    return control.hasExited() || simulator.isStopped();
   }
 
   /**
@@ -257,34 +305,86 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     }
   }
 
+  /** Returns the shortest known run to the finding of a behaviour. */
+  private TlcRun shortest(FailedBehaviour failed) {
+    if (!control.isLikeTlc) {
+      // Shrinking evaluates steps again, which would write to the registers and files again.
+      SideEffects uses = new SideEffects(spec);
+      if (uses.writes().or(uses::output).isPresent()) {
+        return failed.run();
+      }
+    }
+    return control.explain(failed.shorter()).orElse(failed.run());
+  }
+
+  /** Returns the result for the finding that ends the simulation. */
+  private Result conclude(CheckFailure finding, @Nullable TlcRun behaviour) throws SpecException {
+    Result result = result(finding, behaviour);
+    control.setWalking(false);
+    // A postcondition may write the counterexample to a file.
+    if (result
+        .violation()
+        .filter(each -> each.kind() != Kind.ASSUMPTION && each.kind() != Kind.ASSERTION)
+        .isPresent()) {
+      List<TLCState> run = finding.extendRun(behaviour == null ? List.of() : behaviour.states());
+      control.setCounterexample(
+          new RunningCheck.Counterexample(
+              run.stream().map(TLCStateInfo::new).toList(), loopsBackTo(behaviour)));
+      new PostconditionCheck(spec, printed).warnIfFalse();
+    }
+    return result;
+  }
+
+  private static OptionalInt loopsBackTo(@Nullable TlcRun behaviour) {
+    return Stream.ofNullable(behaviour)
+        .flatMap(run -> run.loop().stream())
+        .mapToInt(RunLoops.Loop::loopsBackTo)
+        .findFirst();
+  }
+
   private Result result(CheckFailure finding, @Nullable TlcRun behaviour) throws SpecException {
-    List<TLCState> run = behaviour == null ? List.of() : behaviour.states();
-    // From now on TLC evaluates only to explain the result, so discard what the spec prints.
-    TlcCompatibility.redirectOutput(new PrintBuffer());
-    depth.accumulateAndGet(finding.extendRun(run).size(), Math::max);
-    Result unreviewed =
-        steps.result(
-            finding,
-            run,
-            index -> Optional.ofNullable(behaviour).map(known -> known.action(index)),
-            progress(),
-            printed());
-    return CounterexampleReview.ofSimulation(spec, () -> cancelled)
-        .review(unreviewed, finding.extendRun(run), progress());
+    control.setRun(behaviour);
+    control.beginExplaining();
+    try {
+      List<TLCState> run = behaviour == null ? List.of() : behaviour.states();
+      depth.accumulateAndGet(finding.extendRun(run).size(), Math::max);
+      IntFunction<Optional<ActionCall>> calls =
+          index ->
+              Optional.ofNullable(behaviour)
+                  .flatMap(known -> known.step(index))
+                  .map(step -> step.call().get());
+      OptionalInt loop = loopsBackTo(behaviour);
+      if (loop.isPresent()) {
+        return steps.result(finding.violation().orElseThrow(), run, loop.getAsInt(), calls, progress());
+      }
+      Result unreviewed = steps.result(finding, run, calls, progress(), printed());
+      // The review may replace the run with another one.
+      control.setRun(null);
+      return CounterexampleReview.ofSimulation(spec, () -> cancelled)
+          .review(unreviewed, finding.extendRun(run), progress());
+    } finally {
+      control.setRun(null);
+      control.endExplaining();
+    }
   }
 
   /**
    * Runs behaviours in a loop, and returns whether the loop ended because there were no more to
    * run.
    */
-  private boolean work() throws SpecException, InterruptedException {
+  private boolean work(int worker) throws SpecException, InterruptedException {
     try {
-      while (true) {
-        long number = begun.incrementAndGet();
-        if (number > plan.behaviours().orElse(Long.MAX_VALUE) || simulator.isStopped()) {
+      for (long round = 0; ; round++) {
+        // As in TLC, each worker runs the same number of behaviours, which its registers may count.
+        long number = control.isLikeTlc ? round * workers + worker + 1 : numbers.incrementAndGet();
+        if (number > plan.behaviours().orElse(Long.MAX_VALUE) || hasExited()) {
           return true;
         }
-        if (!walk.await(number, () -> isNeedless(number)) || !runBehaviour(walk, number)) {
+        if (!walk.await(number, () -> isNeedless(number))) {
+          return false;
+        }
+        control.begun.increment();
+        if (!runBehaviour(walk, number)) {
           return false;
         }
         ended.increment();
@@ -309,6 +409,9 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       ours = runCompiled(walk, number, compiled).orElse(null);
     } catch (EvaluationException | StackOverflowError e) {
       if (!finish(walk, number, runWithTlc(walk, number, null))) {
+        if (e instanceof EvaluationException failure && failure.isUnsupported() && control.isLikeTlc) {
+          attempts.recordFailure(e);
+        }
         return false;
       }
       attempts.recordFailure(e);
@@ -316,6 +419,9 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       return true;
     }
     long end = System.nanoTime();
+    if (ours != null && !hasCompiledBehaviour) {
+ hasCompiledBehaviour = true;
+}
     if (ours == null
         || (engine == Engine.AUTO && timings.isSlow(end - start) && !isNeedless(number))) {
       B repeated = runWithTlc(walk, number, ours);
@@ -358,7 +464,10 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       throws SpecException {
     boolean continues = true;
     while (continues && behaviour.length() < plan.depth()) {
-      continues = !isNeedless(number) && !simulator.isStopped() && behaviour.grow(count);
+      continues = !isNeedless(number) && !hasExited() && behaviour.grow(count);
+    }
+    if (!isNeedless(number) && !hasExited()) {
+      behaviour.end();
     }
     return behaviour;
   }
@@ -395,6 +504,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     if (ours != null
         && !run.hasError()
         && !isNeedless(number)
+        && !hasExited()
         && !ours.outcome().equals(behaviour.outcome())) {
       throw EngineErrors.disagreement(
           spec.module(), "behaviour %d of the seed %d".formatted(number, plan.seed()));
@@ -406,34 +516,62 @@ public abstract class RandomSimulation implements ModelChecker.Run {
    * Records a finished behaviour, and returns whether it completed without a violation or error.
    */
   private <B extends RandomBehaviour> boolean finish(
-      WalkStrategy<B> walk, long number, B behaviour) {
+      WalkStrategy<B> walk, long number, B behaviour) throws SpecException {
     depth.accumulateAndGet(behaviour.length(), Math::max);
     Optional<CheckFailure> finding = behaviour.run().flatMap(TlcRun::finding);
+    boolean goesOn = finding.isEmpty();
     if (finding.isPresent()) {
       CompiledSimulationModel model =
           attempts.isGivenUp() || timings.prefersTlc() ? null : compiled;
-      recordFailure(
+      FailedBehaviour failed =
           new FailedBehaviour(
               number,
               behaviour.run().orElseThrow(),
               finding.get(),
-              () -> walk.shorten(behaviour, model, () -> cancelled)));
+              () -> walk.shorten(behaviour, model, () -> cancelled));
+      goesOn = settings.has(Flag.CONTINUE) && !failed.run().hasError() && failed.run().loop().isEmpty();
+      if (goesOn) {
+        pass(failed);
+      } else {
+        recordFailure(failed);
+      }
     }
     if (isNeedless(number)) {
       return false;
     }
     walk.onFinished(number, behaviour, finding.isPresent());
-    return finding.isEmpty();
+    if (finding.isEmpty()) {
+      control.addCompleted(behaviour.length());
+    }
+    return goesOn;
+  }
+
+  /** Reports a violation after which the simulation continues. */
+  private synchronized void pass(FailedBehaviour failed) throws SpecException {
+    Result result = result(failed.finding(), shortest(failed));
+    Result earlier = firstPassed;
+    if (earlier == null || (earlier.violation().isEmpty() && result.violation().isPresent())) {
+      firstPassed = result;
+    }
+    if (result.violation().isPresent()) {
+      settings.listener().violated(result);
+    }
+  }
+
+  /** Returns whether Lockstep's evaluator has left all behaviours, or all further ones, to TLC. */
+  private boolean hasFallenBack() {
+    return attempts.isGivenUp()
+        || (control.isLikeTlc && !hasCompiledBehaviour && attempts.fallback().isPresent());
   }
 
   @Override
   public Engine engine() {
-    return compiled == null || attempts.isGivenUp() ? Engine.TLC : Engine.LOCKSTEP;
+    return compiled == null || hasFallenBack() ? Engine.TLC : Engine.LOCKSTEP;
   }
 
   @Override
   public Optional<String> fallback() {
-    return attempts.isGivenUp() ? attempts.fallback() : Optional.empty();
+    return hasFallenBack() ? attempts.fallback() : Optional.empty();
   }
 
   @Override

@@ -170,10 +170,13 @@ final class TlcCursor implements StepCursor {
     return check(disjunct, target);
   }
 
-  private Supplier<ActionCall> action(Disjunct disjunct) {
+  private TlcRun.Step action(Disjunct disjunct) {
     Context[] chosen = bound.clone();
     TLCState from = run.last();
-    return () -> calls(disjunct, chosen, from).getLast();
+    return TlcRun.Step.of(
+        () -> calls(disjunct, chosen, from).getLast(),
+        disjunct.leaf(),
+        context(disjunct, chosen, disjunct.quantifiers().size(), disjunct.above().size()));
   }
 
   @Override

@@ -1,5 +1,13 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import tlc2.tool.Action;
+import tlc2.util.Context;
+import tlc2.tool.impl.FastTool;
+import java.util.IdentityHashMap;
+import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
+import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
+import dev.lockstep.tlc.engine.internal.checking.TlcLasso;
+import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker.CheckFailure;
@@ -18,14 +26,28 @@ import tlc2.util.IdThread;
  */
 final class TlcRun {
 
+  /** The action of a step, under Lockstep's name and as TLC's object. Both are rarely needed. */
+  record Step(Supplier<ActionCall> call, Supplier<Action> action) {
+
+    /** Returns the step of a leaf of the next-state relation in a context. */
+    static Step of(Supplier<ActionCall> call, NextRelation.Leaf leaf, Context context) {
+      return new Step(call, () -> new Action(leaf.formula(), context, leaf.action().getOpDef()));
+    }
+  }
+
   private final TlcSimulationModel model;
   private final List<TLCState> states = new ArrayList<>();
 
-  /**
-   * For each state, the action of the step that was taken from it, or of the step whose check
-   * failed.
-   */
-  private final List<Supplier<ActionCall>> actions = new ArrayList<>();
+  /** The steps between the states. */
+  private final List<Step> steps = new ArrayList<>();
+
+  /** The evaluations of {@code TLCDefer}, by the successor that they belong to. */
+  private final IdentityHashMap<TLCState, Runnable> deferred = new IdentityHashMap<>();
+
+  /** The step from the last state that was checked last. */
+  private @Nullable Step checked;
+
+  private RunLoops.@Nullable Loop loop;
 
   private final Method setPredecessor = TlcInternals.setPredecessorMethod();
   private @Nullable CheckFailure finding;
@@ -34,6 +56,7 @@ final class TlcRun {
     this.model = model;
     states.add(initial);
     IdThread.setCurrentState(initial);
+    model.control().setRun(this);
   }
 
   List<TLCState> states() {
@@ -44,9 +67,46 @@ final class TlcRun {
     return states.getLast();
   }
 
-  /** Returns the action that led to the state with that index. */
-  ActionCall action(int index) {
-    return actions.get(index - 1).get();
+  /**
+   * Returns the step that led to the state with an index. The index after the last state stands for
+   * the successor that was checked last.
+   */
+  Optional<Step> step(int index) {
+    return index < states.size()
+        ? Optional.of(steps.get(index - 1))
+        : Optional.ofNullable(index == states.size() ? checked : null);
+  }
+
+  /** Returns the behaviour that violates a temporal property, if one was found. */
+  Optional<RunLoops.Loop> loop() {
+    return Optional.ofNullable(loop);
+  }
+
+  /** Records a behaviour that consists of steps of this run and violates a temporal property. */
+  void recordLoop(RunLoops.Loop found) {
+    FastTool tool = model.spec().tool();
+    List<TLCState> run = found.indices().stream().map(states::get).toList();
+    TlcLasso lasso = new TlcLasso(tool, run, found.loopsBackTo(), run.get(found.loopsBackTo()));
+    finding = CheckFailure.of(model.control().explain(() -> new ViolatedProperties(tool).ofRun(lasso)));
+    loop = found;
+  }
+
+  /** Returns a run with the same finding that has only the states with the given indices. */
+  TlcRun select(List<Integer> indices) {
+    TlcRun part = new TlcRun(model, states.getFirst());
+    for (int index : indices.subList(1, indices.size())) {
+      part.states.add(states.get(index));
+      part.steps.add(steps.get(index - 1));
+    }
+    part.checked = checked;
+    part.finding = finding;
+    part.loop = loop;
+    return part;
+  }
+
+  /** Arranges for {@code evaluation} to run if the step to {@code target} is taken. */
+  void defer(TLCState target, Runnable evaluation) {
+    deferred.put(target, evaluation);
   }
 
   Optional<CheckFailure> finding() {
@@ -62,14 +122,16 @@ final class TlcRun {
    * Checks a step from the last state. An evaluation error counts as a violation, because both end
    * the search.
    */
-  StepStatus check(Supplier<ActionCall> action, TLCState target) {
+  StepStatus check(Step step, TLCState target) {
+    checked = step;
     TlcInternals.call(setPredecessor, target, last());
     try {
-      return model.steps().checkStep(last(), target, /* invariants= */ true)
-          ? StepStatus.INSIDE
-          : StepStatus.OUTSIDE;
+      boolean isInside =
+          model.control().isLikeTlc
+              ? model.steps().checkSimulatedStep(last(), target)
+              : model.steps().checkStep(last(), target, /* invariants= */ true);
+      return isInside ? StepStatus.INSIDE : StepStatus.OUTSIDE;
     } catch (CheckFailure found) {
-      actions.add(action);
       finding = found;
       return StepStatus.VIOLATED;
     }
@@ -92,9 +154,17 @@ final class TlcRun {
   }
 
   /** Appends a step that has been checked. */
-  void add(Supplier<ActionCall> action, TLCState target) {
-    states.add(model.spec().materialize(target).state());
-    actions.add(action);
+  void add(Step step, TLCState target) {
+    checked = step;
+    if (!deferred.isEmpty()) {
+      Runnable evaluation = deferred.get(target);
+      if (evaluation != null) {
+        evaluation.run();
+      }
+      deferred.clear();
+    }
+    states.add(model.spec().materialize(target, last()).state());
+    steps.add(step);
     IdThread.setCurrentState(target);
   }
 }

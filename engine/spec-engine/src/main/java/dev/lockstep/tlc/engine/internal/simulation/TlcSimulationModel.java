@@ -7,9 +7,13 @@ import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 
 /** The objects with which TLC simulates behaviours. This class is thread-safe. */
 record TlcSimulationModel(
-    LoadedSpec spec, StepChecker steps, ActionCoverage coverage, LenientConverter converter) {
+    LoadedSpec spec,
+    SimulationControl control,
+    StepChecker steps,
+    ActionCoverage coverage,
+    LenientConverter converter) {
 
-  TlcSimulationModel(LoadedSpec spec) {
-    this(spec, new StepChecker(spec), new ActionCoverage(spec), new LenientConverter());
+  TlcSimulationModel(LoadedSpec spec, SimulationControl control) {
+    this(spec, control, new StepChecker(spec, control), new ActionCoverage(spec), new LenientConverter());
   }
 }

@@ -17,7 +17,11 @@ import tlc2.util.Context;
 final class UniformTlcBehaviour implements RandomBehaviour {
 
   /** An action with its arguments. */
-  private record Choice(NextRelation.Leaf leaf, Context context, NextRelation.Path path) {}
+  private record Choice(NextRelation.Leaf leaf, Context context, NextRelation.Path path) {
+    TlcRun.Step step() {
+      return TlcRun.Step.of(path::action, leaf, context);
+    }
+  }
 
   private final TlcSimulationModel model;
   private final RandomGenerator random;
@@ -60,7 +64,7 @@ final class UniformTlcBehaviour implements RandomBehaviour {
   private boolean takeOneOf(Choice choice, StateVec targets) {
     List<TLCState> inside = new ArrayList<>();
     for (int i = 0; i < targets.size(); i++) {
-      switch (run.check(choice.path()::action, targets.elementAt(i))) {
+      switch (run.check(choice.step(), targets.elementAt(i))) {
         case INSIDE -> inside.add(targets.elementAt(i));
         case OUTSIDE -> model.coverage().countOutsideConstraints(choice.leaf());
         case VIOLATED -> {
@@ -69,7 +73,7 @@ final class UniformTlcBehaviour implements RandomBehaviour {
       }
     }
     if (!inside.isEmpty()) {
-      run.add(choice.path()::action, inside.get(random.nextInt(inside.size())));
+      run.add(choice.step(), inside.get(random.nextInt(inside.size())));
     }
     return !inside.isEmpty();
   }

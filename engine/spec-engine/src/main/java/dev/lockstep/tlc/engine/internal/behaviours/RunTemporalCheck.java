@@ -1,0 +1,67 @@
+package dev.lockstep.tlc.engine.internal.behaviours;
+
+import java.util.BitSet;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker.CheckFailure;
+import tlc2.util.IdThread;
+import java.util.function.IntToLongFunction;
+import java.util.List;
+import dev.lockstep.evaluator.internal.liveness.LtlFormula;
+import java.util.Optional;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
+/**
+ * Checks the temporal properties on the graph of one run, with TLC's evaluator. A counterexample
+ * satisfies the temporal conjuncts of the specification. This class is not thread-safe.
+ */
+public final class RunTemporalCheck {
+
+  private final StepLabels labels;
+  private final LtlFormula counterexample;
+
+  public RunTemporalCheck(Tool tool) {
+    this.labels = new StepLabels(tool);
+    this.counterexample =
+        LtlFormula.and(
+            List.of(
+                labels.add(tool.getTemporals(), /* isNegated= */ false),
+                labels.add(tool.getImpliedTemporals(), /* isNegated= */ true)));
+  }
+
+  /**
+   * Returns a behaviour that violates a property, if the run has one.
+   *
+   * @param keys returns a hash of the state with an index
+   * @throws CheckFailure if a predicate cannot be evaluated
+   */
+  public Optional<RunLoops.Loop> find(List<TLCState> states, IntToLongFunction keys) {
+    RunLoops.LabelledRun run =
+        new RunLoops.LabelledRun() {
+          @Override
+          public int length() {
+            return states.size();
+          }
+
+          @Override
+          public long key(int index) {
+            return keys.applyAsLong(index);
+          }
+
+          @Override
+          public BitSet ofState(int index) {
+            IdThread.setCurrentState(states.get(index));
+            return labels.ofState(states.get(index));
+          }
+
+          @Override
+          public BitSet ofStep(BitSet source, int from, int to) {
+            IdThread.setCurrentState(states.get(from));
+            return labels.ofStep(source, states.get(from), states.get(to));
+          }
+        };
+    Optional<RunLoops.Loop> found = RunLoops.find(run, counterexample, labels.size());
+    if (found.isEmpty() && labels.failure().isPresent()) {
+      throw CheckFailure.of(labels.failure().get());
+    }
+    return found;
+  }
+}

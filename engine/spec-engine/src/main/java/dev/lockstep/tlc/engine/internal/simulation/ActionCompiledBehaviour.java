@@ -1,0 +1,145 @@
+package dev.lockstep.tlc.engine.internal.simulation;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import dev.lockstep.tlc.engine.internal.temporal.CompiledTemporalFormula;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
+import dev.lockstep.evaluator.internal.search.SearchPosition;
+import tlc2.tool.TLCState;
+import dev.lockstep.evaluator.internal.value.Value;
+/**
+ * A behaviour of an {@link ActionWalk} that uses Lockstep's evaluator. It has no side effects, so
+ * that TLC can repeat it. If it reaches an impure operator other than {@code TLCGet("level")}, it
+ * throws an {@code EvaluationException}, and TLC runs the behaviour instead.
+ */
+final class ActionCompiledBehaviour extends ActionBehaviour<Value[]>
+    implements RunLoops.LabelledRun {
+
+  private static final class Position extends SearchPosition {
+    int expandedLevel;
+
+    @Override
+    public int worker() {
+      return 0;
+    }
+
+    @Override
+    public int level() {
+      return levelFrom(expandedLevel);
+    }
+
+    @Override
+    public List<Value[]> trace() {
+      throw EvaluationException.unsupported("Trace in a simulation");
+    }
+
+    @Override
+    public void beforeImpureCall(String operator) {
+      throw EvaluationException.unsupported(operator + " in a simulation");
+    }
+  }
+
+  private final CompiledSimulationModel model;
+  private final EvaluatorSession session;
+  private final Position position = new Position();
+  private final List<Value[]> states = new ArrayList<>();
+
+  ActionCompiledBehaviour(
+      ActionWalk walk,
+      RandomGenerator random,
+      CompiledSimulationModel model,
+      EvaluatorSession session,
+      TLCState initial) {
+    super(walk, random);
+    this.model = model;
+    this.session = session;
+    states.add(model.state(initial).vector());
+  }
+
+  @Override
+  public boolean grow(LongConsumer count) {
+    EvaluationException.throwIfInterrupted();
+    SearchPosition.setCurrent(position);
+    try {
+      moveTo(states.size() - 1);
+      return super.grow(count);
+    } finally {
+      SearchPosition.setCurrent(null);
+    }
+  }
+
+  private void moveTo(int index) {
+    position.expandedLevel = index + 1;
+    session.setState(states.get(index));
+  }
+
+  @Override
+  void generate(int action) {
+    for (Value[] target : session.targets(model.action(action))) {
+      record(action, target, model.check(session, states.getLast(), target, position));
+      if (isViolated) {
+        return;
+      }
+    }
+  }
+
+  @Override
+  void take(int action, Value[] target) {
+    states.add(target);
+  }
+
+  @Override
+  boolean recordDeadlock(boolean hasSuccessors) {
+    return model.checksDeadlock();
+  }
+
+  @Override
+  public void end() {
+    if (isViolated || !walk.hasTemporalProperties) {
+      return;
+    }
+    CompiledTemporalFormula temporal = model.temporal();
+    SearchPosition.setCurrent(position);
+    try {
+      isViolated = RunLoops.find(this, temporal.formula(), temporal.size()).isPresent();
+    } finally {
+      SearchPosition.setCurrent(null);
+    }
+  }
+
+  @Override
+  public long key(int index) {
+    return StepCursor.hash(states.get(index));
+  }
+
+  @Override
+  public BitSet ofState(int index) {
+    moveTo(index);
+    return model.temporal().ofState(session);
+  }
+
+  @Override
+  public BitSet ofStep(BitSet source, int from, int to) {
+    moveTo(from);
+    session.setNext(states.get(to));
+    return model.temporal().ofStep(source, session);
+  }
+
+  @Override
+  List<TLCState> tlcStates() {
+    return states.stream()
+        .map(state -> model.program().states().of(state).toInterpreted().state())
+        .toList();
+  }
+
+  @Override
+  public Optional<TlcRun> run() {
+    return Optional.empty();
+  }
+}
