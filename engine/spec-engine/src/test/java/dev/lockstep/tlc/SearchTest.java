@@ -1,8 +1,5 @@
 package dev.lockstep.tlc;
 
-import java.nio.file.Files;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -10,9 +7,12 @@ import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SearchResult.ActionCount;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,7 +97,9 @@ class SearchTest {
     Search.Simulation plan = new Search.Simulation(1, 10, OptionalLong.of(1), false);
 
     ModelChecker.Result result =
-        ModelChecker.search(source, Options.deterministic(), isSwarm ? new Search.Swarm(plan) : plan).result();
+        ModelChecker.search(
+                source, Options.deterministic(), isSwarm ? new Search.Swarm(plan) : plan)
+            .result();
 
     assertThat(result.violation().orElseThrow().property()).isEqualTo("Small");
     assertThat(result.printed().texts()).containsExactly("1", "2", "<<3, 4>>");

@@ -1190,7 +1190,10 @@ class TlcFaultsTest extends SmallModelTestBase {
             .with(CheckSettings.Flag.TLC_SIMULATION)
             .with(CheckSettings.Flag.GENERATE)
             .<Long, Exception, Exception>during(
-                () -> ModelChecker.search(source, Options.deterministic(), plan).result().generated());
+                () ->
+                    ModelChecker.search(source, Options.deterministic(), plan)
+                        .result()
+                        .generated());
 
     assertThat(generated).isEqualTo(2);
   }

@@ -1,12 +1,12 @@
 package dev.lockstep.cli.internal.tlc;
 
-import dev.lockstep.tlc.internal.settings.SimulationStatistics;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.internal.settings.CheckListener;
 import dev.lockstep.tlc.internal.settings.ErrorDescription;
 import dev.lockstep.tlc.internal.settings.ModelDescription;
+import dev.lockstep.tlc.internal.settings.SimulationStatistics;
 import dev.lockstep.tlc.internal.settings.TlcCoverage;
 import dev.lockstep.tlc.internal.settings.TraceDescription;
 import dev.lockstep.tlc.internal.settings.TraceDescription.Binding;
@@ -49,7 +49,11 @@ final class RunListener implements CheckListener {
 
   /** Creates a listener that passes the output of {@code Print} to {@code userOutput}. */
   RunListener(
-      Messages messages, TracePrinter traces, Statistics statistics, Optional<SimulationReport> simulation, Consumer<String> userOutput) {
+      Messages messages,
+      TracePrinter traces,
+      Statistics statistics,
+      Optional<SimulationReport> simulation,
+      Consumer<String> userOutput) {
     this.simulation = simulation;
     this.statistics = statistics;
     this.messages = messages;
@@ -69,8 +73,8 @@ final class RunListener implements CheckListener {
     loaded.files().keySet().forEach(name -> messages.line("Semantic processing of module " + name));
     endParsing();
     if (simulation.isEmpty()) {
-    messages.information(Code.COMPUTING_INITIAL_STATES, "Computing initial states...");
-}
+      messages.information(Code.COMPUTING_INITIAL_STATES, "Computing initial states...");
+    }
   }
 
   /** Ends the parser's output, which an editor does not search for other text. */

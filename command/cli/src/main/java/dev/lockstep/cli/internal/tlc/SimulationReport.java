@@ -1,20 +1,21 @@
 package dev.lockstep.cli.internal.tlc;
 
+import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
+import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.internal.settings.ErrorDescription;
+import dev.lockstep.tlc.internal.settings.SimulationStatistics;
+import dev.lockstep.tlc.internal.settings.TraceDescription;
+import dev.lockstep.trace.WholeFile;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.nio.file.Path;
-import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.Search;
-import dev.lockstep.tlc.internal.settings.SimulationStatistics;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
-import dev.lockstep.tlc.internal.settings.TraceDescription;
-import dev.lockstep.trace.WholeFile;
+
 /**
  * The part of TLC's command line that is specific to {@code -simulate} and {@code -generate}: the
  * plan, the messages and the files. This class is thread-safe.
@@ -35,7 +36,9 @@ final class SimulationReport {
   Search plan(long seed) {
     // TLC's depth counts steps, and its number of behaviours applies to each worker.
     int states =
-        options.depth < 0 ? Integer.MAX_VALUE : (int) Math.min(options.depth + 1L, Integer.MAX_VALUE);
+        options.depth < 0
+            ? Integer.MAX_VALUE
+            : (int) Math.min(options.depth + 1L, Integer.MAX_VALUE);
     long each = options.behaviours.orElse(Long.MAX_VALUE);
     OptionalLong behaviours =
         each >= Long.MAX_VALUE / options.workers
@@ -120,7 +123,8 @@ final class SimulationReport {
     }
     return String.format(
         Locale.ROOT,
-        "Progress: %d states checked, %d traces generated (trace length: mean=%d, var(x)=%d, sd=%d)",
+        "Progress: %d states checked, %d traces generated (trace length: mean=%d, var(x)=%d,"
+            + " sd=%d)",
         generated,
         counts.behaviours(),
         Math.round(counts.meanLength()),

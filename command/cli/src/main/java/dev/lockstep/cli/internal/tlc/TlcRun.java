@@ -77,7 +77,13 @@ final class TlcRun {
     TracePrinter traces = new TracePrinter(messages, options);
     this.simulation = new SimulationReport(options, messages);
     this.statistics = new Statistics(messages, options, simulation);
-    this.events = new RunListener(messages, traces, statistics, options.simulation ? Optional.of(simulation) : Optional.empty(), userOutput);
+    this.events =
+        new RunListener(
+            messages,
+            traces,
+            statistics,
+            options.simulation ? Optional.of(simulation) : Optional.empty(),
+            userOutput);
     this.errors = new ErrorPrinter(messages, traces);
   }
 
@@ -204,7 +210,10 @@ final class TlcRun {
 
   private EngineResult search(SpecSource source) throws SpecException, InterruptedException {
     Options unlimited =
-        Options.deterministic().withWorkers(options.workers).withProgress(statistics::update).withStop(simulation::hasFailed);
+        Options.deterministic()
+            .withWorkers(options.workers)
+            .withProgress(statistics::update)
+            .withStop(simulation::hasFailed);
     Options limits = options.stopAfter.map(unlimited::withBudget).orElse(unlimited);
     boolean needsTlc = engine == Engine.AUTO && hasLowSetLimit();
     EngineResult found =
@@ -314,7 +323,8 @@ final class TlcRun {
   private boolean endedAsRequested(Result result) {
     String reason = result.reason();
     return (options.stopAfter.isPresent() && reason.matches("the time of \\d+ s ran out"))
-        || (options.simulation && (reason.startsWith("no violation in ") || simulation.hasFailed()));
+        || (options.simulation
+            && (reason.startsWith("no violation in ") || simulation.hasFailed()));
   }
 
   private int printInconclusive(Result result) {

@@ -35,7 +35,8 @@ final class TracePrinter {
       State state = states.get(i);
       List<Binding> unchanged =
           i > 0 && options.differencesOnly ? states.get(i - 1).bindings() : List.of();
-      String label = i == 0 && state.action().isEmpty() ? "<Initial predicate>" : label(state.action());
+      String label =
+          i == 0 && state.action().isEmpty() ? "<Initial predicate>" : label(state.action());
       messages.state(Code.STATE, (i + 1) + ": " + label + "\n" + text(state, unchanged));
     }
     if (loop.isEmpty()) {

@@ -132,8 +132,7 @@ class TlcSimulationTest {
 
   @Test
   void generate_chooses_a_disjunct_before_an_element() throws IOException {
-    assertExits(
-        0, "INIT Init NEXT Nested CONSTRAINT Ones POSTCONDITION Half", "-generate num=10");
+    assertExits(0, "INIT Init NEXT Nested CONSTRAINT Ones POSTCONDITION Half", "-generate num=10");
   }
 
   @Test
@@ -162,7 +161,8 @@ class TlcSimulationTest {
     assertThat(folder.resolve("run_1_1"))
         .content()
         .startsWith("---------------- MODULE run_1_1 -")
-        .contains("\\* <Inc(1) line 5, col 11 to line 5, col 29 of module M>\nSTATE_4 == \nx = 3\n");
+        .contains(
+            "\\* <Inc(1) line 5, col 11 to line 5, col 29 of module M>\nSTATE_4 == \nx = 3\n");
     assertThat(folder.resolve("M_actions.dot"))
         .content()
         .contains("1 [shape=box,label=\"Inc(1)\"]", "1 -> 1[penwidth=0.95,tooltip=\"8\"]");

@@ -1,13 +1,14 @@
 package dev.lockstep.tlc.engine.patch;
 
-import tlc2.tool.Action;
-import tlc2.util.Context;
-import tlc2.tool.INextStateFunctor;
+import dev.lockstep.tlc.engine.internal.simulation.SuccessorGenerator;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.OpApplNode;
+import tlc2.tool.Action;
+import tlc2.tool.INextStateFunctor;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
-import dev.lockstep.tlc.engine.internal.simulation.SuccessorGenerator;
+import tlc2.util.Context;
+
 /** Lets a simulation produce one random successor without listing all, for {@code -generate}. */
 @Only17
 final class RandomChoices {

@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine.patch;
 
-import dev.lockstep.tlc.engine.internal.operators.CheckerOperators;
 import dev.lockstep.tlc.engine.internal.compiler.EffectGate;
+import dev.lockstep.tlc.engine.internal.operators.CheckerOperators;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

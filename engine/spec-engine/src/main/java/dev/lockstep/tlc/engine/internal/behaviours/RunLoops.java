@@ -1,16 +1,17 @@
 package dev.lockstep.tlc.engine.internal.behaviours;
 
+import dev.lockstep.evaluator.internal.liveness.LabeledGraph;
+import dev.lockstep.evaluator.internal.liveness.LabeledGraph.Edge;
+import dev.lockstep.evaluator.internal.liveness.LtlFormula;
 import java.util.ArrayList;
 import java.util.BitSet;
-import dev.lockstep.evaluator.internal.liveness.LabeledGraph.Edge;
 import java.util.HashMap;
-import dev.lockstep.evaluator.internal.liveness.LabeledGraph;
 import java.util.LinkedHashMap;
 import java.util.List;
-import dev.lockstep.evaluator.internal.liveness.LtlFormula;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+
 /**
  * Searches for an infinite behaviour that consists only of the steps of one finite run, and of
  * stuttering steps. A run has loops wherever it visits a state twice.

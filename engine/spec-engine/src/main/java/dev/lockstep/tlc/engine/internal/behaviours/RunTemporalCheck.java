@@ -1,14 +1,15 @@
 package dev.lockstep.tlc.engine.internal.behaviours;
 
-import java.util.BitSet;
-import dev.lockstep.tlc.engine.internal.checking.StepChecker.CheckFailure;
-import tlc2.util.IdThread;
-import java.util.function.IntToLongFunction;
-import java.util.List;
 import dev.lockstep.evaluator.internal.liveness.LtlFormula;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker.CheckFailure;
+import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntToLongFunction;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
+import tlc2.util.IdThread;
+
 /**
  * Checks the temporal properties on the graph of one run, with TLC's evaluator. A counterexample
  * satisfies the temporal conjuncts of the specification. This class is not thread-safe.

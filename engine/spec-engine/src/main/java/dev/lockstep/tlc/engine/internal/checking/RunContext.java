@@ -1,8 +1,9 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import tlc2.tool.Action;
 import java.util.Optional;
 import java.util.function.Supplier;
+import tlc2.tool.Action;
+
 /** The knowledge that a simulation has about the run that a {@link StepChecker} checks. */
 public interface RunContext {
 

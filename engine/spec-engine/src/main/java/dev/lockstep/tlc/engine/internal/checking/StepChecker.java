@@ -171,7 +171,9 @@ public final class StepChecker {
       if (index >= 0) {
         String name = tool.getImpliedInitNames()[index];
         throw new CheckFailure(
-            context.explain(() -> new ViolatedProperties(tool).ofInitialState(name, state)), state, null);
+            context.explain(() -> new ViolatedProperties(tool).ofInitialState(name, state)),
+            state,
+            null);
       }
     } catch (RuntimeException | StackOverflowError e) {
       throw failureIn(state, e);
@@ -188,7 +190,10 @@ public final class StepChecker {
       int index = firstFalse(tool, tool.getInvariants(), state, TLCState.Empty);
       if (index >= 0) {
         String name = tool.getInvNames()[index];
-        throw new CheckFailure(context.explain(() -> new ViolatedProperties(tool).ofInvariant(name, state)), state, null);
+        throw new CheckFailure(
+            context.explain(() -> new ViolatedProperties(tool).ofInvariant(name, state)),
+            state,
+            null);
       }
     } catch (RuntimeException | StackOverflowError e) {
       throw failureIn(state, e);
@@ -215,7 +220,8 @@ public final class StepChecker {
       int index = firstFalse(tool, tool.getImpliedActions(), from, to);
       if (index >= 0) {
         String name = tool.getImpliedActNames()[index];
-        throw new CheckFailure(context.explain(() -> new ViolatedProperties(tool).ofStep(name, from, to)), to, null);
+        throw new CheckFailure(
+            context.explain(() -> new ViolatedProperties(tool).ofStep(name, from, to)), to, null);
       }
       return inside;
     } catch (RuntimeException | StackOverflowError e) {
@@ -258,8 +264,8 @@ public final class StepChecker {
   }
 
   /**
-   * Checks a step in the order of TLC's simulator, which evaluates the constraints last, and returns
-   * whether the step satisfies them.
+   * Checks a step in the order of TLC's simulator, which evaluates the constraints last, and
+   * returns whether the step satisfies them.
    *
    * @throws CheckFailure if a property is false
    */

@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.compiled;
 
-import java.util.function.BiFunction;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -15,6 +14,7 @@ import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import dev.lockstep.tlc.internal.sessions.LazyTerm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.Action;

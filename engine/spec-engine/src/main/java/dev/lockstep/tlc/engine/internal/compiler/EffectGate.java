@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.compiler;
 
-import java.util.LinkedHashMap;
 import dev.lockstep.evaluator.internal.search.ReplayPosition;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
 import dev.lockstep.evaluator.internal.term.Purity;
@@ -14,10 +13,9 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -54,7 +52,7 @@ public final class EffectGate {
 
   private final BooleanSupplier isExplaining;
   private final LinkedHashMap<List<Object>, Calls> external =
- new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+      new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
   private EffectGate(BooleanSupplier isExplaining) {
     this.isExplaining = isExplaining;

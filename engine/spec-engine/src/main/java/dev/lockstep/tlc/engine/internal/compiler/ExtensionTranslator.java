@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.compiler;
 
-import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
 import dev.lockstep.evaluator.internal.search.ReplayPosition;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
 import dev.lockstep.evaluator.internal.term.ForeignOperator;
@@ -9,9 +8,11 @@ import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.operators.ExtensionOperators;
+import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
 import dev.lockstep.tlc.engine.internal.operators.TraceValues;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.OpDefNode;
 
@@ -31,7 +32,9 @@ final class ExtensionTranslator {
     }
     return switch (method.getName()) {
       case "defer" ->
-          RunningCheck.current() instanceof RunningCheck check && check.defersEvaluations()
+          Optional.ofNullable(RunningCheck.current())
+                  .filter(RunningCheck::defersEvaluations)
+                  .isPresent()
               ? translator.terms.unsupported("TLCDefer in a simulation")
               : translator.terms.constant(Value.TRUE);
       case "canonical" -> args[0];

@@ -1,7 +1,5 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -9,6 +7,8 @@ import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
 import dev.lockstep.tlc.engine.internal.operators.TraceValues;
 import dev.lockstep.tlc.internal.TimeLimit;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,7 +83,8 @@ public final class StateAlias {
       if (fields.isEmpty() && (i > 0 || !CheckSettings.current().has(Flag.TLC_SIMULATION))) {
         return trace;
       }
-      aliased.add(new TraceStep(trace.get(i).action(), trace.get(i).state(), fields.orElse(Map.of())));
+      aliased.add(
+          new TraceStep(trace.get(i).action(), trace.get(i).state(), fields.orElse(Map.of())));
     }
     return aliased;
   }

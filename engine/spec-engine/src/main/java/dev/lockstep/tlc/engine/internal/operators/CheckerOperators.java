@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
-import java.util.Optional;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tlc2.module.TLC;
 import tlc2.output.EC;

@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
-import tlc2.tool.TLCState;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.Action;
-import tlc2.value.impl.Value;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.impl.FastTool;
@@ -18,6 +16,7 @@ import tlc2.util.FP64;
 import tlc2.util.IdThread;
 import tlc2.value.RandomEnumerableValues;
 import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.Value;
 
 /**
  * A search or a simulation as the spec sees it through {@code TLCGet} and {@code TLCSet}. A

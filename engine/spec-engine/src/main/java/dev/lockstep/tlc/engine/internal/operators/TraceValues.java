@@ -59,7 +59,8 @@ public final class TraceValues {
     for (int i = 0; i < variables.names.length; i++) {
       fields.put(variables.names[i].toString(), variables.values[i]);
     }
-    fields.put("_action", action.map(CheckerRecords::action).orElseGet(CheckerRecords::unknownAction));
+    fields.put(
+        "_action", action.map(CheckerRecords::action).orElseGet(CheckerRecords::unknownAction));
     return CheckerRecords.value(fields);
   }
 

@@ -1,8 +1,9 @@
 package dev.lockstep.tlc.engine.internal.recording;
 
-import tlc2.tool.Action;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
+import tlc2.tool.Action;
 import tlc2.tool.impl.FastTool;
+
 /**
  * Collects the statistics of TLC's {@code -coverage} for a simulation. As in TLC, the first count
  * of an action is that of its steps within the constraints. This class is thread-safe.

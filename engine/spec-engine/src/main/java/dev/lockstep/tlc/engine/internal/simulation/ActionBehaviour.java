@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import tlc2.tool.TLCState;
+
 /**
  * A behaviour of an {@link ActionWalk}. This class makes the random choices, so that they are the
  * same with both evaluators.

@@ -1,18 +1,19 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.evaluator.internal.search.SearchPosition;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
+import dev.lockstep.tlc.engine.internal.temporal.CompiledTemporalFormula;
+import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import java.util.ArrayList;
 import java.util.BitSet;
-import dev.lockstep.tlc.engine.internal.temporal.CompiledTemporalFormula;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import java.util.List;
-import java.util.function.LongConsumer;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
-import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
-import dev.lockstep.evaluator.internal.search.SearchPosition;
 import tlc2.tool.TLCState;
-import dev.lockstep.evaluator.internal.value.Value;
+
 /**
  * A behaviour of an {@link ActionWalk} that uses Lockstep's evaluator. It has no side effects, so
  * that TLC can repeat it. If it reaches an impure operator other than {@code TLCGet("level")}, it

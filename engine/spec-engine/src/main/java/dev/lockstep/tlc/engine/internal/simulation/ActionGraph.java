@@ -1,15 +1,16 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import tlc2.tool.Action;
+import dev.lockstep.tlc.engine.internal.checking.TlcDescriptions;
+import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.util.HashMap;
 import java.util.List;
-import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import dev.lockstep.tlc.engine.internal.checking.TlcDescriptions;
+import java.util.stream.Collectors;
+import tlc2.tool.Action;
+
 /** Counts how often each of TLC's actions has followed another. This class is thread-safe. */
 final class ActionGraph {
 
@@ -91,7 +92,10 @@ final class ActionGraph {
     return count == 0
         ? "[color=\"green\",style=dotted]"
         : String.format(
-            Locale.ROOT, "[penwidth=%.2f,tooltip=\"%d\"]", (1 + Math.log10((double) count)) / 2, count);
+            Locale.ROOT,
+            "[penwidth=%.2f,tooltip=\"%d\"]",
+            (1 + Math.log10((double) count)) / 2,
+            count);
   }
 
   private static String quoted(String text) {

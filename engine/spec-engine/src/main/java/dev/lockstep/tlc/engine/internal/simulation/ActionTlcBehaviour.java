@@ -1,11 +1,12 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
 import tlc2.tool.TLCState;
+
 /** A behaviour of an {@link ActionWalk} that uses TLC's evaluator. */
 final class ActionTlcBehaviour extends ActionBehaviour<TLCState> {
 

@@ -1,23 +1,24 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import tlc2.tool.Action;
-import java.util.function.BooleanSupplier;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
+import dev.lockstep.tlc.engine.internal.behaviours.RunTemporalCheck;
+import dev.lockstep.tlc.engine.internal.checking.TlcDescriptions;
+import dev.lockstep.tlc.engine.internal.recording.SimulationCoverage;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
-import tlc2.tool.impl.FastTool;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.TraceDescription;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
-import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
-import dev.lockstep.tlc.engine.internal.behaviours.RunTemporalCheck;
-import dev.lockstep.tlc.engine.internal.recording.SimulationCoverage;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.Action;
 import tlc2.tool.TLCState;
-import dev.lockstep.tlc.engine.internal.checking.TlcDescriptions;
-import dev.lockstep.tlc.internal.settings.TraceDescription;
+import tlc2.tool.impl.FastTool;
+
 /**
  * The strategy of TLC's simulator. TLC splits the next-state relation into actions as far as it can
  * without knowing a state. Each step picks one of the actions that have a successor within the
@@ -130,6 +131,8 @@ final class ActionWalk implements WalkStrategy<ActionBehaviour<?>> {
         .map(
             run ->
                 run.select(
-                    run.loop().map(RunLoops.Loop::indices).orElseGet(behaviour::withoutStuttering)));
+                    run.loop()
+                        .map(RunLoops.Loop::indices)
+                        .orElseGet(behaviour::withoutStuttering)));
   }
 }

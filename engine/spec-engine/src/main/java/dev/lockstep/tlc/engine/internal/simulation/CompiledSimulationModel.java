@@ -1,9 +1,6 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import dev.lockstep.tlc.engine.internal.temporal.CompiledTemporalFormula;
-import java.util.Objects;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
-import java.util.stream.Stream;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.compiled.CompiledFormulas;
 import dev.lockstep.tlc.engine.internal.compiled.DualState;
@@ -11,9 +8,12 @@ import dev.lockstep.tlc.engine.internal.compiled.DualStateFactory;
 import dev.lockstep.tlc.engine.internal.compiled.LeafPath;
 import dev.lockstep.tlc.engine.internal.interpreted.InterpretedState;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.temporal.CompiledTemporalFormula;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import dev.lockstep.tlc.internal.sessions.LazyTerm;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
 
@@ -42,9 +42,7 @@ final class CompiledSimulationModel {
     this.invariants = program.conjunction(List.of(spec.tool().getInvariants()));
     this.properties = program.conjunction(List.of(spec.tool().getImpliedActions()));
     this.actions =
-        isLikeTlc
-            ? Stream.of(spec.tool().getActions()).map(program::action).toList()
-            : List.of();
+        isLikeTlc ? Stream.of(spec.tool().getActions()).map(program::action).toList() : List.of();
     this.temporal =
         isLikeTlc && !spec.tool().livenessIsTrue()
             ? program.translate(
@@ -107,7 +105,8 @@ final class CompiledSimulationModel {
   }
 
   /** Checks a step like the other method, and tells {@code position} which state is checked. */
-  StepStatus check(EvaluatorSession session, Value[] from, Value[] target, SearchPosition position) {
+  StepStatus check(
+      EvaluatorSession session, Value[] from, Value[] target, SearchPosition position) {
     position.setSuccessor(0);
     boolean isInside = program.isWithinConstraints(session, target);
     boolean isSafe = session.holds(invariants);

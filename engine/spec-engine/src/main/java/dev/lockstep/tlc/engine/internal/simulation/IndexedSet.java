@@ -2,27 +2,27 @@ package dev.lockstep.tlc.engine.internal.simulation;
 
 import java.math.BigInteger;
 import java.util.Collections;
-import tlc2.value.impl.Enumerable;
-import tlc2.value.impl.FcnRcdValue;
-import java.util.function.Function;
 import java.util.HashMap;
-import java.util.stream.IntStream;
-import tlc2.value.impl.IntValue;
-import tlc2.value.impl.IntervalValue;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.Random;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.SetEnumValue;
-import java.util.stream.Stream;
-import tlc2.value.impl.SubsetValue;
-import tlc2.value.impl.TupleValue;
-import tlc2.value.impl.Value;
 import tlc2.value.impl.SetOfFcnsValue;
 import tlc2.value.impl.SetOfRcdsValue;
 import tlc2.value.impl.SetOfTuplesValue;
+import tlc2.value.impl.SubsetValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
 
 /**
  * A finite set whose elements can be computed from their indices. Intervals, power sets, products

@@ -1,24 +1,14 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import dev.lockstep.tlc.ModelChecker.Kind;
-import dev.lockstep.tlc.ActionCall;
-import java.util.function.BiConsumer;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
-import java.util.function.IntFunction;
-import java.util.OptionalInt;
-import dev.lockstep.tlc.engine.internal.checking.PostconditionCheck;
-import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
-import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
-import java.util.stream.Stream;
-import tlc2.tool.TLCStateInfo;
-import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
@@ -26,7 +16,9 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.tlc.engine.internal.behaviours.MachineClosure;
+import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
 import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
+import dev.lockstep.tlc.engine.internal.checking.PostconditionCheck;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker.CheckFailure;
@@ -34,13 +26,14 @@ import dev.lockstep.tlc.engine.internal.checking.TlcDescriptions;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
-import dev.lockstep.tlc.engine.internal.loading.InstallationHints;
+import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
 import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.sessions.EvaluatorAttempts;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import dev.lockstep.tlc.internal.sessions.EvaluatorTimings;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -48,6 +41,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -56,10 +50,14 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
+import tlc2.tool.TLCStateInfo;
 import tlc2.value.RandomEnumerableValues;
 
 /**
@@ -355,7 +353,8 @@ public abstract class RandomSimulation implements ModelChecker.Run {
                   .map(step -> step.call().get());
       OptionalInt loop = loopsBackTo(behaviour);
       if (loop.isPresent()) {
-        return steps.result(finding.violation().orElseThrow(), run, loop.getAsInt(), calls, progress());
+        return steps.result(
+            finding.violation().orElseThrow(), run, loop.getAsInt(), calls, progress());
       }
       Result unreviewed = steps.result(finding, run, calls, progress(), printed());
       // The review may replace the run with another one.
@@ -409,7 +408,9 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       ours = runCompiled(walk, number, compiled).orElse(null);
     } catch (EvaluationException | StackOverflowError e) {
       if (!finish(walk, number, runWithTlc(walk, number, null))) {
-        if (e instanceof EvaluationException failure && failure.isUnsupported() && control.isLikeTlc) {
+        if (e instanceof EvaluationException failure
+            && failure.isUnsupported()
+            && control.isLikeTlc) {
           attempts.recordFailure(e);
         }
         return false;
@@ -420,8 +421,8 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     }
     long end = System.nanoTime();
     if (ours != null && !hasCompiledBehaviour) {
- hasCompiledBehaviour = true;
-}
+      hasCompiledBehaviour = true;
+    }
     if (ours == null
         || (engine == Engine.AUTO && timings.isSlow(end - start) && !isNeedless(number))) {
       B repeated = runWithTlc(walk, number, ours);
@@ -515,8 +516,8 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   /**
    * Records a finished behaviour, and returns whether it completed without a violation or error.
    */
-  private <B extends RandomBehaviour> boolean finish(
-      WalkStrategy<B> walk, long number, B behaviour) throws SpecException {
+  private <B extends RandomBehaviour> boolean finish(WalkStrategy<B> walk, long number, B behaviour)
+      throws SpecException {
     depth.accumulateAndGet(behaviour.length(), Math::max);
     Optional<CheckFailure> finding = behaviour.run().flatMap(TlcRun::finding);
     boolean goesOn = finding.isEmpty();
@@ -529,7 +530,8 @@ public abstract class RandomSimulation implements ModelChecker.Run {
               behaviour.run().orElseThrow(),
               finding.get(),
               () -> walk.shorten(behaviour, model, () -> cancelled));
-      goesOn = settings.has(Flag.CONTINUE) && !failed.run().hasError() && failed.run().loop().isEmpty();
+      goesOn =
+          settings.has(Flag.CONTINUE) && !failed.run().hasError() && failed.run().loop().isEmpty();
       if (goesOn) {
         pass(failed);
       } else {

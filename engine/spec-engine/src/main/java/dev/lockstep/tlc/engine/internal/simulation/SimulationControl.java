@@ -1,34 +1,36 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import tlc2.tool.Action;
-import java.util.ArrayList;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import java.util.concurrent.ConcurrentHashMap;
+import dev.lockstep.tlc.engine.internal.TlcNodes;
+import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.engine.internal.checking.RunContext;
 import dev.lockstep.tlc.engine.internal.compiler.EffectGate;
+import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.operators.Registers;
+import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
+import dev.lockstep.tlc.engine.internal.operators.TraceValues;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
-import tlc2.util.IdThread;
+import dev.lockstep.tlc.internal.settings.SimulationStatistics;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
-import dev.lockstep.tlc.engine.internal.operators.Registers;
-import dev.lockstep.tlc.engine.internal.checking.RunContext;
-import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
-import dev.lockstep.tlc.Search;
 import java.util.Set;
-import dev.lockstep.tlc.internal.settings.SimulationStatistics;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.Action;
 import tlc2.tool.TLCState;
-import dev.lockstep.tlc.engine.internal.TlcNodes;
-import dev.lockstep.tlc.engine.internal.operators.TraceValues;
+import tlc2.util.IdThread;
+import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.Value;
+
 /**
  * A simulation as the spec sees it through {@code TLCGet}, {@code TLCSet}, {@code Trace} and {@code
  * TLCDefer}. It knows the run that each thread is evaluating with TLC. This class is thread-safe.
@@ -48,6 +50,7 @@ final class SimulationControl extends RunningCheck implements RunContext, Simula
   final LongAdder begun = new LongAdder();
 
   private final CheckSettings options = CheckSettings.current();
+  private final LoadedSpec spec;
   private final Search.Simulation plan;
   private final int workers;
   private final PrintBuffer printed;
@@ -65,6 +68,7 @@ final class SimulationControl extends RunningCheck implements RunContext, Simula
   SimulationControl(LoadedSpec spec, Search.Simulation plan, int workers, PrintBuffer printed) {
     super(spec.tool(), workers);
     this.isLikeTlc = options.has(Flag.TLC_SIMULATION);
+    this.spec = spec;
     this.plan = plan;
     this.workers = workers;
     this.printed = printed;
@@ -199,7 +203,8 @@ final class SimulationControl extends RunningCheck implements RunContext, Simula
   protected Map<String, Object> statistics() {
     Map<String, Integer> steps = new LinkedHashMap<>();
     for (int level = 2; level <= currentLevel(); level++) {
-      actionAtLevel(level).ifPresent(each -> steps.merge(each.getName().toString(), 1, Integer::sum));
+      actionAtLevel(level)
+          .ifPresent(each -> steps.merge(each.getName().toString(), 1, Integer::sum));
     }
     Map<String, Object> behaviour = new LinkedHashMap<>();
     behaviour.put("id", currentNumber());
@@ -255,11 +260,13 @@ final class SimulationControl extends RunningCheck implements RunContext, Simula
   /** Returns the run to a state without its stuttering steps, as TLC's simulator does. */
   @Override
   protected Optional<Value> trace(TLCState state) {
-    if (run().isEmpty() && isExplaining()) {
+    // Outside a behaviour, only an alias has a longer trace, which its caller supplies.
+    if (run().isEmpty() && (isExplaining() || counterexample().isPresent())) {
       return Optional.empty();
     }
     List<TLCState> known = run().map(TlcRun::states).orElse(List.of());
-    List<TLCState> states = new ArrayList<>(known.subList(0, Math.min(known.size(), currentLevel())));
+    List<TLCState> states =
+        new ArrayList<>(known.subList(0, Math.min(known.size(), currentLevel())));
     states.add(state);
     List<Value> records = new ArrayList<>();
     for (int i = 0; i < states.size(); i++) {
@@ -268,6 +275,11 @@ final class SimulationControl extends RunningCheck implements RunContext, Simula
       }
     }
     return Optional.of(new TupleValue(records.toArray(Value[]::new)));
+  }
+
+  @Override
+  protected RecordValue shown(List<TLCState> run, TLCState next) {
+    return spec.aliasRecord(run, next).orElseGet(() -> super.shown(run, next));
   }
 
   @Override

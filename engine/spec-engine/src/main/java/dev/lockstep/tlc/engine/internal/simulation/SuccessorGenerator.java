@@ -1,37 +1,37 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import tlc2.tool.Action;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.function.BiFunction;
-import java.util.Collections;
-import tlc2.util.Context;
-import tlc2.tool.impl.ContextEnumerator;
-import tlc2.tool.coverage.CostModel;
-import tlc2.value.impl.Enumerable;
-import tlc2.tool.EvalControl;
-import tla2sany.semantic.ExprOrOpArgNode;
-import tlc2.tool.impl.FastTool;
-import tla2sany.semantic.FormalParamNode;
-import tlc2.tool.INextStateFunctor;
-import java.util.List;
-import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import tla2sany.semantic.OpApplNode;
-import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
-import tla2sany.semantic.SemanticNode;
-import tlc2.value.impl.SetEnumValue;
-import tlc2.value.impl.SubsetValue;
-import tla2sany.semantic.SymbolNode;
-import tlc2.tool.TLCState;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
-import tlc2.tool.impl.Tool;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.Action;
+import tlc2.tool.EvalControl;
+import tlc2.tool.INextStateFunctor;
+import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
-import tlc2.value.impl.ValueEnumeration;
+import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.ContextEnumerator;
+import tlc2.tool.impl.FastTool;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SubsetValue;
 import tlc2.value.impl.Value;
+import tlc2.value.impl.ValueEnumeration;
 
 /**
  * Generates the successors of a state with TLC's evaluator, and passes each one on as soon as it is
@@ -106,7 +106,16 @@ public final class SuccessorGenerator {
       return (TLCState)
           Objects.requireNonNull(
               TlcInternals.call(
-                  evaluateFormula, tool, action, formula, rest, context, from, next, this, action.cm));
+                  evaluateFormula,
+                  tool,
+                  action,
+                  formula,
+                  rest,
+                  context,
+                  from,
+                  next,
+                  this,
+                  action.cm));
     }
 
     @Override
@@ -205,12 +214,14 @@ public final class SuccessorGenerator {
         return null;
       }
       return tryEach(
-          IndexedSet.of(TlcNodes.opcode(formula) == ToolGlobals.OPCODE_in ? set : new SubsetValue(set)),
+          IndexedSet.of(
+              TlcNodes.opcode(formula) == ToolGlobals.OPCODE_in ? set : new SubsetValue(set)),
           next,
           (element, state) -> {
             state.bind(variable.getName(), element);
             Object after =
-                TlcInternals.call(evaluatePending, tool, action, rest, from, state, this, action.cm);
+                TlcInternals.call(
+                    evaluatePending, tool, action, rest, from, state, this, action.cm);
             return ((TLCState) Objects.requireNonNull(after)).unbind(variable.getName());
           });
     }

@@ -11,7 +11,6 @@ import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import tla2sany.semantic.FormalParamNode;
 import tlc2.tool.EvalControl;
 import tlc2.tool.StateVec;

@@ -1,23 +1,23 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
-import tlc2.tool.Action;
-import tlc2.util.Context;
-import tlc2.tool.impl.FastTool;
-import java.util.IdentityHashMap;
-import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
-import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
-import dev.lockstep.tlc.engine.internal.checking.TlcLasso;
-import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker.CheckFailure;
+import dev.lockstep.tlc.engine.internal.checking.TlcLasso;
+import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
+import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tlc2.tool.Action;
 import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
 import tlc2.util.IdThread;
 
 /**
@@ -87,7 +87,8 @@ final class TlcRun {
     FastTool tool = model.spec().tool();
     List<TLCState> run = found.indices().stream().map(states::get).toList();
     TlcLasso lasso = new TlcLasso(tool, run, found.loopsBackTo(), run.get(found.loopsBackTo()));
-    finding = CheckFailure.of(model.control().explain(() -> new ViolatedProperties(tool).ofRun(lasso)));
+    finding =
+        CheckFailure.of(model.control().explain(() -> new ViolatedProperties(tool).ofRun(lasso)));
     loop = found;
   }
 

@@ -14,6 +14,11 @@ record TlcSimulationModel(
     LenientConverter converter) {
 
   TlcSimulationModel(LoadedSpec spec, SimulationControl control) {
-    this(spec, control, new StepChecker(spec, control), new ActionCoverage(spec), new LenientConverter());
+    this(
+        spec,
+        control,
+        new StepChecker(spec, control),
+        new ActionCoverage(spec),
+        new LenientConverter());
   }
 }

@@ -1,16 +1,18 @@
 package dev.lockstep.tlc.engine.internal.temporal;
 
-import java.util.ArrayList;
-import java.util.BitSet;
-import dev.lockstep.tlc.internal.sessions.EvaluatorPool;
-import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
-import tlc2.tool.ITool;
-import dev.lockstep.tlc.internal.sessions.LazyTerm;
-import java.util.List;
 import dev.lockstep.evaluator.internal.liveness.LtlFormula;
 import dev.lockstep.evaluator.internal.liveness.Propositions;
 import dev.lockstep.evaluator.internal.term.Term;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
+import dev.lockstep.tlc.internal.sessions.EvaluatorPool;
+import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
+import dev.lockstep.tlc.internal.sessions.LazyTerm;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import tlc2.tool.ITool;
+
 /**
  * The formula that a counterexample to the temporal properties satisfies, for callers that label
  * single states and steps with Lockstep's evaluator. Instances are immutable.
