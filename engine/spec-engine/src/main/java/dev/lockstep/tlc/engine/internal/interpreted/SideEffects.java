@@ -31,7 +31,6 @@ public final class SideEffects {
   private final LoadedSpec spec;
   private final ReachabilityWalk walk = new ReachabilityWalk();
   private @Nullable Use writes;
-  private @Nullable Use exits;
   private @Nullable Use reads;
   private @Nullable Use readsOtherThanLevel;
   private @Nullable Use draws;
@@ -80,11 +79,6 @@ public final class SideEffects {
     return Optional.ofNullable(writes);
   }
 
-  /** Returns a use of {@code TLCSet("exit", …)}, which stops the checker. */
-  public Optional<Use> exits() {
-    return Optional.ofNullable(exits);
-  }
-
   /** Returns a use of {@code TLCGet}, which reads a register or a statistic of the checker. */
   public Optional<Use> reads() {
     return Optional.ofNullable(reads);
@@ -97,7 +91,7 @@ public final class SideEffects {
 
   /** Returns whether the model uses an operator that is meaningful only during a search by TLC. */
   public boolean needsChecker() {
-    return writes != null || exits != null || reads != null || draws != null;
+    return writes != null || reads != null || draws != null;
   }
 
   /** Returns a use of an operator that draws a random value. */
@@ -134,9 +128,6 @@ public final class SideEffects {
     Use use = new Use(name, at.getLocation());
     if (name.startsWith("TLCSet") || name.equals("TLCGetAndSet")) {
       writes = writes == null ? use : writes;
-      if (exits == null && hasFirstArgument(at, "exit")) {
-        exits = new Use("TLCSet(\"exit\", …)", at.getLocation());
-      }
     } else if (name.startsWith("TLCGet")) {
       reads = reads == null ? use : reads;
       if (readsOtherThanLevel == null && !hasFirstArgument(at, "level")) {

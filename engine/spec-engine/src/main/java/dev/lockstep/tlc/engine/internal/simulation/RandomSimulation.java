@@ -256,7 +256,9 @@ public abstract class RandomSimulation implements ModelChecker.Run {
           .map(each -> StepChecker.violated(each, passed.trace(), passed.loopsBackTo(), progress()))
           .orElse(passed);
     }
-    if (hasExited() && !control.isLikeTlc) {
+    if (hasExited() && ended.sum() == 0) {
+      spec.diagnostics().warn("the spec ended the simulation before its first behaviour");
+    } else if (hasExited() && !control.isLikeTlc) {
       spec.diagnostics().warn("the spec ended the simulation with TLCSet(\"exit\", TRUE)");
     }
     return StepChecker.noViolation(progress())
