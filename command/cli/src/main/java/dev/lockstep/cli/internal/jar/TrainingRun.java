@@ -27,20 +27,23 @@ public final class TrainingRun {
   private static final String MODULE =
       """
       ---- MODULE Training ----
-      EXTENDS Integers, Sequences, FiniteSets, TLC, Json, SequencesExt
+      EXTENDS Integers, Sequences, FiniteSets, TLC, Json, IOUtils, SequencesExt
       CONSTANT Node
-      ASSUME ndJsonDeserialize("log.ndjson")[1].from = "a"
+      Lines == TLCEval(SelectSeq(ndJsonDeserialize("log.ndjson"), LAMBDA l : "to" \\in DOMAIN l))
+      ASSUME FoldSeq(LAMBDA l, all : all \\cup {l.from}, {}, Lines) = {"a"}
+      ASSUME TLCGet("config").mode = "bfs" /\\ IsFiniteSet(DOMAIN IOEnv)
       VARIABLES phase, log
       vars == <<phase, log>>
       Init == phase = [n \\in Node |-> "idle"] /\\ log = <<>>
       Send(n) == /\\ phase[n] = "idle" /\\ Len(log) < Cardinality(Node)
                  /\\ phase' = [phase EXCEPT ![n] = "sent"]
-                 /\\ log' = Append(log, [from |-> n])
+                 /\\ log' = Append(log, [from |-> n, lines |-> Lines \\o Lines \\o Lines])
+                 /\\ TLCGet("queue") >= 0 /\\ PrintT(<<"sent", n>>)
       Reset == log # <<>> /\\ log' = Tail(log) /\\ phase' = [phase EXCEPT ![Head(log).from] = "idle"]
       Next == Reset \\/ \\E n \\in Node : Send(n)
       Spec == Init /\\ [][Next]_vars /\\ WF_vars(Next)
       TypeOK == /\\ phase \\in [Node -> {"idle", "sent"}]
-                /\\ \\A i \\in 1 .. Len(log) : log[i] \\in [from : Node]
+                /\\ \\A i \\in 1 .. Len(log) : log[i] \\in [from : Node, lines : Seq(ToSet(Lines))]
                 /\\ {n \\in Node : phase[n] = "sent"} \\subseteq {m.from : m \\in ToSet(log)}
       Drains == <>[](log = <<>>)
       ====

@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import java.io.BufferedWriter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -43,6 +45,9 @@ public final class TlcCompatibility {
    * The code of TLC's message that a {@code POSTCONDITION} is false. TLC 1.7 has no such message.
    */
   public static final int POSTCONDITION_FALSE = 2404;
+
+  /** The methods by class and name. Looking up a missing method is slow, because it throws. */
+  private static final Map<List<Object>, Optional<Method>> METHODS = new ConcurrentHashMap<>();
 
   /** Receives each message of TLC as a message code with arguments. */
   public interface Listener {
@@ -224,7 +229,7 @@ public final class TlcCompatibility {
    * of the CommunityModules. TLC 1.7 cannot.
    */
   public static boolean hasExtensionModules() {
-    return method(Evaluation.class, "silent").isPresent();
+    return methodWithoutParameters(Evaluation.class, "silent").isPresent();
   }
 
   /** Returns whether TLC has the bug that {@code NodeTablePatch} corrects. TLC 1.8 does not. */
@@ -238,7 +243,13 @@ public final class TlcCompatibility {
    * method.
    */
   private static @Nullable Object callIfPresent(Object object, String name) {
-    return method(object.getClass(), name).map(method -> call(method, object)).orElse(null);
+    return methodWithoutParameters(object.getClass(), name)
+        .map(method -> call(method, object))
+        .orElse(null);
+  }
+
+  private static Optional<Method> methodWithoutParameters(Class<?> type, String name) {
+    return METHODS.computeIfAbsent(List.of(type, name), unknown -> method(type, name));
   }
 
   private static Optional<Method> method(Class<?> type, String name, Class<?>... parameters) {

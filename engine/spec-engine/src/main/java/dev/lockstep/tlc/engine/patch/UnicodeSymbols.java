@@ -33,7 +33,7 @@ final class UnicodeSymbols {
       text = new String(module.readAllBytes(), StandardCharsets.UTF_8);
     }
     // For TLC 1.8, a module has to define these three symbols. Blank out such definitions.
-    if (text.chars().anyMatch(character -> "ℕℤℝ".indexOf(character) >= 0)) {
+    if (text.contains("ℕ") || text.contains("ℤ") || text.contains("ℝ")) {
       text = NUMBER_SET.matcher(text).replaceAll(found -> found.group().replaceAll("\\S", " "));
     }
     SimpleCharStream characters = UnicodeText.forLexer(text);

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import tlc2.tool.Action;
 
-/** The knowledge that a simulation has about the run that a {@link StepChecker} checks. */
+/** The knowledge that a simulation or a replay has about a run that is checked or described. */
 public interface RunContext {
 
   /** The context of a search that records no actions. */

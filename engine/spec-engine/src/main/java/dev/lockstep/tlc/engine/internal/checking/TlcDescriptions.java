@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
+import java.util.concurrent.ConcurrentHashMap;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -55,6 +56,9 @@ public final class TlcDescriptions {
   private final FastTool tool;
   private final CheckSettings settings = CheckSettings.current();
 
+  /** The latest binding of each name. Most steps leave most variables unchanged. */
+  private final Map<String, Binding> latestBindings = new ConcurrentHashMap<>();
+
   /** Creates a describer for the check that this thread works for. */
   public TlcDescriptions(LoadedSpec spec) {
     this.spec = spec;
@@ -109,16 +113,11 @@ public final class TlcDescriptions {
   }
 
   /**
-   * Describes a counterexample, and returns {@code trace}.
+   * Describes a counterexample whose actions may have been recorded, and returns {@code trace}.
    *
    * @param states the states of {@code trace} in TLC's representation
    */
-  public List<TraceStep> trace(List<TraceStep> trace, List<TLCState> states, OptionalInt loop) {
-    return trace(trace, states, loop, RunContext.NONE);
-  }
-
-  /** Describes a counterexample whose actions may have been recorded, and returns {@code trace}. */
-  List<TraceStep> trace(
+  public List<TraceStep> trace(
       List<TraceStep> trace, List<TLCState> states, OptionalInt loop, RunContext context) {
     if (!settings.has(Flag.DESCRIBE) || trace.isEmpty()) {
       return trace;
@@ -175,9 +174,14 @@ public final class TlcDescriptions {
     return bindings;
   }
 
-  private static Binding binding(String name, TlaValue value, IValue original) {
+  private Binding binding(String name, TlaValue value, IValue original) {
     String line = original.toString();
-    return new Binding(name, value, line, format(line));
+    Binding before = latestBindings.get(name);
+    if (before == null || !before.line().equals(line) || !before.value().equals(value)) {
+      before = new Binding(name, value, line, format(line));
+      latestBindings.put(name, before);
+    }
+    return before;
   }
 
   private static String format(String line) {

@@ -1,5 +1,8 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.engine.internal.checking.RunContext;
+import tlc2.tool.Action;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.CheckException.Place;
@@ -180,11 +183,20 @@ final class CounterexampleReporter {
    */
   private List<TraceStep> withActionCalls(
       List<TraceStep> plain, List<TLCStateInfo> printed, OptionalInt loop) {
+    RunContext generated =
+        new RunContext() {
+          @Override
+          public Optional<Action> actionOf(int index) {
+            return GeneratedStep.actionOf(printed.get(index));
+          }
+        };
+    // TLC's format shows only TLC's own action, and finding Lockstep's name for it is expensive.
+    boolean isDescribed = CheckSettings.current().has(Flag.DESCRIBE);
     ActionCallFinder names = new ActionCallFinder(spec);
     List<TraceStep> trace = new ArrayList<>();
     for (TraceStep step : plain) {
       Optional<ActionCall> action =
-          trace.isEmpty()
+          trace.isEmpty() || (isDescribed && generated.actionOf(trace.size()).isPresent())
               ? Optional.empty()
               : names.find(
                   spec.state(trace.getLast().state()), to -> to.values().equals(step.state()));
@@ -194,7 +206,7 @@ final class CounterexampleReporter {
         TlcCompatibility.keywords().contains("ALIAS")
             ? trace
             : spec.withAliases(trace, states(printed), loop);
-    return new TlcDescriptions(spec).trace(aliased, states(printed), loop);
+    return new TlcDescriptions(spec).trace(aliased, states(printed), loop, generated);
   }
 
   private Map<String, TlaValue> values(TLCStateInfo info) {

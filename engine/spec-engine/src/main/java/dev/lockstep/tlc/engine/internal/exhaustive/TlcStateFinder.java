@@ -72,7 +72,7 @@ final class TlcStateFinder implements INextStateFunctor {
     }
     if (accepts.test(state)) {
       accepted =
-          action == null ? new TLCStateInfo(state) : new TLCStateInfo(state, action.getLocation());
+          action == null ? new TLCStateInfo(state) : new GeneratedStep(state, action);
       throw new StopEnumeration();
     }
     return this;

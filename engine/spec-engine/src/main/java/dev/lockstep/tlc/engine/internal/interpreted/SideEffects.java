@@ -125,6 +125,10 @@ public final class SideEffects {
     Object replaced = spec.tool().lookup(operator, Context.Empty, false);
     SymbolNode meant = replaced instanceof OpDefNode definition ? definition : operator;
     String name = nameInTlc(meant);
+    if (name.isEmpty()) {
+      enter(meant);
+      return;
+    }
     Use use = new Use(name, at.getLocation());
     if (name.startsWith("TLCSet") || name.equals("TLCGetAndSet")) {
       writes = writes == null ? use : writes;
@@ -140,7 +144,13 @@ public final class SideEffects {
       if (output == null && name.matches("IO.*Exec.*|CSVWrite.*|.*Serialize")) {
         output = use;
       }
-    } else if (meant instanceof OpDefNode definition) {
+    } else {
+      enter(meant);
+    }
+  }
+
+  private void enter(SymbolNode operator) {
+    if (operator instanceof OpDefNode definition) {
       walk.add(definition.getBody());
     }
   }

@@ -27,8 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import tla2sany.drivers.FrontEndException;
 import tla2sany.drivers.SANY;
@@ -60,6 +58,7 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
 
   private final Set<String> resolved = ConcurrentHashMap.newKeySet();
   private final BundledModules bundled = new BundledModules();
+  private final OpenJars jars = new OpenJars();
   private final ModuleOverrides overrides;
   private final Map<String, Path> redirected = new ConcurrentHashMap<>();
   private final Map<String, Path> bundledCopies = new ConcurrentHashMap<>();
@@ -100,7 +99,7 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
             "%s:%d: a string is not in UTF-8 and was read as Windows-1252: save the file as UTF-8"
                 .formatted(file, parts.line(guessed)));
       }
-    } else if (!StandardCharsets.US_ASCII.newEncoder().canEncode(SpecSource.text(file))) {
+    } else if (!UnicodeText.isAscii(SpecSource.text(file))) {
       hasUnicode = true;
     }
   }
@@ -434,14 +433,9 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
     if (!fileName.endsWith(MODULE_SUFFIX) || Files.exists(file)) {
       return Files.exists(file) ? file : null;
     }
-    try (ZipFile zip = new ZipFile(jar.toFile())) {
-      ZipEntry entry = zip.getEntry(fileName);
-      if (entry == null) {
-        return null;
-      }
-      try (InputStream stream = zip.getInputStream(entry)) {
-        return copy(stream, file);
-      }
+    try {
+      Optional<byte[]> module = jars.read(jar, fileName);
+      return module.isEmpty() ? null : copy(new ByteArrayInputStream(module.get()), file);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + jar + ": " + e.getMessage(), e);
     }
@@ -505,6 +499,8 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
   /** Deletes the unpacked files. TLC must already have read them. */
   @Override
   public void close() throws IOException {
-    temporary.close();
+    try (temporary) {
+      jars.close();
+    }
   }
 }

@@ -53,6 +53,10 @@ final class ModuleText {
         .collect(Collectors.toSet());
   }
 
+  boolean is(String otherText) {
+    return text.equals(otherText);
+  }
+
   boolean defines(String name) {
     return heads.containsKey(name);
   }

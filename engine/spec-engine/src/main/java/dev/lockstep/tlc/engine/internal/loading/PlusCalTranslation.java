@@ -61,7 +61,7 @@ final class PlusCalTranslation {
   /** Returns the offset of the algorithm if the module has one that is not translated. */
   static Optional<Integer> findUntranslated(String text) {
     Matcher algorithm = ALGORITHM.matcher(text);
-    return algorithm.find() && !isTranslated(text)
+    return text.contains("algorithm") && algorithm.find() && !isTranslated(text)
         ? Optional.of(algorithm.start())
         : Optional.empty();
   }

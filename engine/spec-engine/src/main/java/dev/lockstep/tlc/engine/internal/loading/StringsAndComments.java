@@ -17,16 +17,19 @@ final class StringsAndComments {
     this.text = text;
     int at = 0;
     while (at < text.length()) {
-      if (text.charAt(at) == '"') {
+      char character = text.charAt(at);
+      if (character == '"') {
         at = skipString(at);
-      } else if (text.startsWith("(*", at)) {
+      } else if (character == '(' && text.startsWith("(*", at)) {
         int start = at;
         at = skipComment(at);
         inComment.set(start, at);
-      } else if (text.startsWith("\\*", at)) {
+      } else if (character == '\\' && text.startsWith("\\*", at)) {
+        int start = at;
         while (!endsLine(at)) {
-          inComment.set(at++);
+          at++;
         }
+        inComment.set(start, at);
       } else {
         at++;
       }
@@ -36,7 +39,15 @@ final class StringsAndComments {
   /** Returns the text with spaces instead of comments. Everything else keeps its position. */
   String withBlankComments() {
     char[] blanked = text.toCharArray();
-    inComment.stream().filter(at -> !endsLine(at)).forEach(at -> blanked[at] = ' ');
+    for (int start = inComment.nextSetBit(0); start >= 0; ) {
+      int end = inComment.nextClearBit(start);
+      for (int at = start; at < end; at++) {
+        if (blanked[at] != '\n' && blanked[at] != '\r') {
+          blanked[at] = ' ';
+        }
+      }
+      start = inComment.nextSetBit(end);
+    }
     return new String(blanked);
   }
 
@@ -76,7 +87,9 @@ final class StringsAndComments {
     int at = from + 2;
     int open = 1;
     while (open > 0 && at < text.length()) {
-      int change = text.startsWith("(*", at) ? 1 : text.startsWith("*)", at) ? -1 : 0;
+      char first = text.charAt(at);
+      char second = at + 1 < text.length() ? text.charAt(at + 1) : ' ';
+      int change = first == '(' && second == '*' ? 1 : first == '*' && second == ')' ? -1 : 0;
       open += change;
       at += change == 0 ? 1 : 2;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
+import java.nio.charset.StandardCharsets;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.BitSet;
@@ -60,7 +61,12 @@ public final class UnicodeText {
   /** Returns the characters of a text, with each ASCII form in the column of its symbol. */
   public static SimpleCharStream forLexer(String text) {
     BitSet added = new BitSet();
-    return new Columns(ascii(text, added), added);
+    return new Columns(isAscii(text) ? text : ascii(text, added), added);
+  }
+
+  /** Returns whether a text has only ASCII characters, each of which is one byte in UTF-8. */
+  static boolean isAscii(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length == text.length();
   }
 
   /**
