@@ -1,7 +1,5 @@
 package dev.lockstep.tlc.engine.internal;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import java.io.BufferedWriter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -9,8 +7,10 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tla2sany.modanalyzer.SpecObj;
 import tla2sany.parser.TLAplusParserConstants;

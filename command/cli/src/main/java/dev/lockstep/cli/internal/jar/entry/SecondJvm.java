@@ -24,6 +24,16 @@ final class SecondJvm implements Runnable {
           + " -XX:InlineSmallCode=800 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -Xss16m"
           + " -Xlog:disable -Xlog:all=error,cds=off:stderr";
 
+  /**
+   * Further options for a check with one worker, such as that of a trace spec. They delay the
+   * optimising compiler for all code except the evaluator. Decision 9 explains them.
+   */
+  private static final String ONE_WORKER_TUNING =
+      "-XX:Tier4InvocationThreshold=600000 -XX:Tier4MinInvocationThreshold=60000"
+          + " -XX:Tier4CompileThreshold=1500000 -XX:Tier4BackEdgeThreshold=5000000"
+          + " -XX:CompileCommand=quiet"
+          + " -XX:CompileCommand=CompileThresholdScaling,dev.lockstep.evaluator.*::*,0.1";
+
   private static final long SIGNAL_DELAY_MILLIS = 200;
   private static final long EXIT_TIMEOUT_SECONDS = 20;
 
@@ -88,6 +98,10 @@ final class SecondJvm implements Runnable {
     // The user's options may be ones that only an older JVM knows.
     line.add("-XX:+IgnoreUnrecognizedVMOptions");
     line.addAll(Arrays.asList(TUNING.split(" ", -1)));
+    int workers = words.lastIndexOf("-workers");
+    if (workers < 0 || (workers + 1 < words.size() && words.get(workers + 1).equals("1"))) {
+      line.addAll(Arrays.asList(ONE_WORKER_TUNING.split(" ", -1)));
+    }
     if (new File("/sys/kernel/mm/transparent_hugepage").isDirectory()) {
       line.add("-XX:+UseTransparentHugePages");
     }

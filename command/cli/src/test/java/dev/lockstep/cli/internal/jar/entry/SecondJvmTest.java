@@ -31,4 +31,19 @@ class SecondJvmTest {
     assertThat(options).hasSizeGreaterThan(10);
     assertThat(command).containsAll(options).containsSubsequence("-Xss16m", "-Xss64m", "my.jar");
   }
+
+  @Test
+  void only_a_check_with_one_worker_delays_the_optimising_compiler() {
+    String delay = "-XX:Tier4InvocationThreshold=600000";
+
+    assertThat(command("tlc2.TLC", "Trace")).contains(delay);
+    assertThat(command("tlc2.TLC", "-workers", "1", "Trace")).contains(delay);
+    assertThat(command("tlc2.TLC", "-workers", "auto", "MC")).doesNotContain(delay);
+    assertThat(command("tlc2.TLC", "-workers")).doesNotContain(delay);
+  }
+
+  private static List<String> command(String... words) {
+    return SecondJvm.command(Jdk.running(), new File("my.jar"), List.of(), List.of(words))
+        .command();
+  }
 }

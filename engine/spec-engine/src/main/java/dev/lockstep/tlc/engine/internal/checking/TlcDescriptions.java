@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import java.util.concurrent.ConcurrentHashMap;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -71,8 +71,7 @@ final class TlcStateFinder implements INextStateFunctor {
       throw EvaluationException.error("a state gives no value to a variable");
     }
     if (accepts.test(state)) {
-      accepted =
-          action == null ? new TLCStateInfo(state) : new GeneratedStep(state, action);
+      accepted = action == null ? new TLCStateInfo(state) : new GeneratedStep(state, action);
       throw new StopEnumeration();
     }
     return this;

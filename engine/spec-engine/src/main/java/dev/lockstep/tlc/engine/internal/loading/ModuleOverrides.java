@@ -77,7 +77,9 @@ public final class ModuleOverrides {
   private static boolean isCopy(String module, ModuleText theirs, CommunityJar jar)
       throws IOException {
     return jar.text(module)
-        .filter(released -> theirs.is(released) || isMostlyIn(new ModuleText(released), theirs.exported()))
+        .filter(
+            released ->
+                theirs.is(released) || isMostlyIn(new ModuleText(released), theirs.exported()))
         .isPresent();
   }
 

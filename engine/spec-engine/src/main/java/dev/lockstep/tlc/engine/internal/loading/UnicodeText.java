@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
-import java.nio.charset.StandardCharsets;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.Optional;
 import tla2sany.parser.SimpleCharStream;
