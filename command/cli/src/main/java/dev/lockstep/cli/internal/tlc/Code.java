@@ -52,6 +52,7 @@ final class Code {
   static final int STUTTERING = 2218;
   static final int PARSER_END = 2219;
   static final int PARSER_START = 2220;
+  static final int UNDEFINED_NAME = 2229;
   static final int MISSING_NEXT = 2232;
   static final int NO_INITIAL_STATE_IN_CONSTRAINTS = 2256;
   static final int NO_SPECIFICATION = 2257;

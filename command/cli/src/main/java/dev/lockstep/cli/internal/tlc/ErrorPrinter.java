@@ -32,8 +32,13 @@ final class ErrorPrinter {
               + " (\\S+)\\s+)\\S+AbortException\\s+\\*{3} Abort messages: \\d+(.*)");
   private static final Pattern IMPORTER = Pattern.compile("imported in module (\\w+)");
 
+  /** Matches Lockstep's messages about the sections of a configuration that it reads itself. */
+  private static final Pattern UNDEFINED = Pattern.compile(", but module \\w+ has no such ");
+
   /** The first line of TLC's message about an error that has no code. Editors look for it. */
   private static final String UNEXPECTED = "TLC threw an unexpected exception.";
+
+  private static final String SET_OVERFLOW = "Overflow when computing the number of elements";
 
   private final Messages messages;
   private final TracePrinter traces;
@@ -61,8 +66,11 @@ final class ErrorPrinter {
     if (error.isPresent()) {
       return messages.error(error.get().code(), String.join("\n", error.get().messages()));
     }
-    boolean lacksNext = String.valueOf(failure.getMessage()).contains("no next-state relation");
-    return messages.error(lacksNext ? Code.NO_NEXT_ACTION : Code.GENERAL, text(failure));
+    String text = text(failure);
+    if (text.contains("no next-state relation")) {
+      return messages.error(Code.NO_NEXT_ACTION, text);
+    }
+    return messages.error(UNDEFINED.matcher(text).find() ? Code.UNDEFINED_NAME : Code.GENERAL, text);
   }
 
   /** Rewrites the fatal errors of the bundled parser in the form that TLC 1.8 gives them. */
@@ -109,9 +117,10 @@ final class ErrorPrinter {
    * Prints an evaluation error with the states that lead to it, and returns the exit code.
    *
    * @param fallback the text to print if TLC has not described the error
+   * @param hasInitialStates whether all initial states have been computed and checked
    */
   int printEvaluationError(
-      Optional<ErrorDescription> described, String fallback, TraceDescription trace) {
+      Optional<ErrorDescription> described, String fallback, TraceDescription trace, boolean hasInitialStates) {
     ErrorDescription error =
         described.orElse(new ErrorDescription(Code.GENERAL, false, List.of(), ""));
     String text = mainMessage(error.messages()).orElse(fallback);
@@ -126,10 +135,12 @@ final class ErrorPrinter {
       return status;
     }
     traces.printBehaviour(trace);
-    if (error.positions().isBlank()
-        || code == Code.STACK_OVERFLOW
-        || code == Code.INCOMPLETE_SUCCESSOR) {
+    if (code == Code.STACK_OVERFLOW || code == Code.INCOMPLETE_SUCCESSOR) {
       return status;
+    }
+    if (error.positions().isBlank()) {
+      // There are no positions if a state contains a set that is too large to be enumerated.
+      return text.contains(SET_OVERFLOW) ? ExitStatus.EVALUATION : status;
     }
     int nested =
         messages.error(
@@ -137,6 +148,12 @@ final class ErrorPrinter {
             "The error occurred when TLC was evaluating the nested\n"
                 + "expressions at the following positions:\n"
                 + error.positions());
+    if (!hasInitialStates && trace.states().size() <= 1) {
+      return nested;
+    }
+    if (code == Code.INVARIANT_FAILED) {
+      return status;
+    }
     return error.isInOperator() && !trace.states().isEmpty() ? ExitStatus.of(error.code()) : nested;
   }
 
@@ -162,6 +179,10 @@ final class ErrorPrinter {
 
   /** Returns Lockstep's own message with its position. */
   static String text(SpecException failure) {
+    if (failure.line() == 0 && String.valueOf(failure.getMessage()).startsWith("this ")) {
+      // The message is about a whole file or directory, which it does not name.
+      return failure.file() + ": " + failure.getMessage();
+    }
     String position =
         failure.line() > 0
             ? failure.file()

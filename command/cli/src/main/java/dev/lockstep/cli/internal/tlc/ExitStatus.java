@@ -34,7 +34,7 @@ final class ExitStatus {
           LIVENESS;
       case Code.ASSERTION_FALSE -> ASSERTION;
       case Code.NESTED_EXPRESSION, Code.INCOMPLETE_SUCCESSOR, Code.NO_NEXT_ACTION -> EVALUATION;
-      case Code.INVARIANT_LEVEL -> SAFETY_EVALUATION;
+      case Code.INVARIANT_FAILED, Code.INVARIANT_LEVEL -> SAFETY_EVALUATION;
       case Code.PARSING_FAILED -> SPEC;
       default -> isAboutConfiguration(code) ? CONFIGURATION : ERROR;
     };

@@ -36,6 +36,7 @@ final class OptionParser {
       List.of(
           "tlc2.tool.impl.ModelConfig.nosymmetry",
           "tlc2.tool.impl.SpecProcessor.allowCyclicRedefinitions",
+          "tlc2.tool.impl.Tool.TLCStateMutExt",
           "tlc2.tool.Simulator.rl",
           "tlc2.tool.Simulator.rlaction",
           "tlc2.tool.Simulator.extendedStatistics");

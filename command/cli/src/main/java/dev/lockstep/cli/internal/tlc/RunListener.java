@@ -222,7 +222,7 @@ final class RunListener implements CheckListener {
   /** Prints the violation of a result, and returns the exit code. */
   synchronized int printViolation(Result result) {
     return new ViolationPrinter(messages, traces, model, isTemporalSafetyViolated)
-        .print(result, description(result.trace()), error);
+        .print(result, description(result.trace()), error, hasInitialStates);
   }
 
   /**
@@ -244,6 +244,11 @@ final class RunListener implements CheckListener {
       states.add(new TraceDescription.State(Optional.empty(), bindings, Optional.empty()));
     }
     return new TraceDescription(states, Optional.empty());
+  }
+
+  /** Returns whether all initial states have been computed and checked. */
+  synchronized boolean hasInitialStates() {
+    return hasInitialStates;
   }
 
   /** Returns whether the model has been loaded. */

@@ -158,7 +158,7 @@ final class Statistics {
             + " distinct states found, "
             + latest.queued()
             + " states left on queue.");
-    messages.information(
-        Code.DEPTH, "The depth of the complete state graph search is " + latest.depth() + ".");
+    long depth = latest.generated() == 0 ? 0 : latest.depth();
+    messages.information(Code.DEPTH, "The depth of the complete state graph search is " + depth + ".");
   }
 }

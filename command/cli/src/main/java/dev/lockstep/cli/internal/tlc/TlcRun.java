@@ -45,6 +45,10 @@ final class TlcRun {
 
   private static final String LOW_SET_LIMIT = "only TLC applies a -maxSetSize below its default";
 
+  private static final String NO_CHECKPOINTS =
+      "This run writes no checkpoints, because only the slower engine can write them. To get"
+          + " checkpoints, set the environment variable LOCKSTEP_ENGINE to tlc.";
+
   private final TlcOptions options;
   private final Messages messages;
   private final Path directory;
@@ -93,6 +97,9 @@ final class TlcRun {
       return messages.error(Code.GENERAL, LOW_SET_LIMIT + ", but the engine lockstep was chosen");
     }
     printMode();
+    if (options.checkpointInterval.isPresent() && !options.simulation && !writesCheckpoints()) {
+      messages.warning(Code.OTHER_WARNING, NO_CHECKPOINTS);
+    }
     ModelFiles.Config config = files.config();
     if (messages.isForTool()) {
       messages.information(Code.PARSER_START, "Starting SANY...");
@@ -232,8 +239,17 @@ final class TlcRun {
     return new Search.Exhaustive(/* coverage= */ false, checkpoints());
   }
 
+  /**
+   * Returns whether the search writes checkpoints. Only the bundled TLC can do that, and an
+   * interval alone does not justify the slower engine.
+   */
+  private boolean writesCheckpoints() {
+    return options.recover.isPresent()
+        || (options.checkpointInterval.isPresent() && engine == Engine.TLC);
+  }
+
   private Optional<Search.Checkpoints> checkpoints() {
-    if (options.recover.isEmpty() && options.checkpointInterval.isEmpty()) {
+    if (!writesCheckpoints()) {
       return Optional.empty();
     }
     Path folder =
@@ -302,7 +318,7 @@ final class TlcRun {
         events.hasFailedPostcondition() && run.isEmpty()
             ? events.printPostconditions()
             : errors.printEvaluationError(
-                events.error(), ErrorPrinter.text(failure), events.description(run));
+                events.error(), ErrorPrinter.text(failure), events.description(run), events.hasInitialStates());
     dumpTrace(run, OptionalInt.empty());
     statistics.printCounts(seed, false);
     return simulation.status(status, events.error(), run);

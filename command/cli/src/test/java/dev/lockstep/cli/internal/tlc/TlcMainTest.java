@@ -48,6 +48,8 @@ class TlcMainTest {
       Few == TLCGet("stats").distinct < 2
       Shown == [twice |-> 2 * x]
       Stays == [](x = 1 => [](x = 1))
+      FailsLater == x < 1 \\/ Head(<<>>) = x
+      FailsFirst == Assert(x > 0, "too small")
       ====
       """;
 
@@ -120,6 +122,8 @@ class TlcMainTest {
           INIT Init NEXT Asserts                 |  14 | 2132 | The first argument of Assert evaluated to FALSE
           INIT Init NEXT Fails                   |  75 | 2103 | The error occurred when TLC was evaluating
           INIT Init NEXT Divides                 | 255 | 2179 | The second argument of
+          INIT Init NEXT Up INVARIANT FailsLater |  76 | 2111 | Evaluating invariant FailsLater failed.
+          INIT Init NEXT Up INVARIANT FailsFirst |  75 | 2103 | The error occurred when TLC was evaluating
           INIT Init NEXT Forgets                 |  75 | 2109 | Successor state is not completely specified
           """)
   void each_outcome_has_the_message_and_the_exit_code_of_tlc(
@@ -206,6 +210,38 @@ class TlcMainTest {
 
     configure("SPECIFICATION Spec INVARIANT Lists");
     assertExits(75, "M -maxSetSize 20");
+  }
+
+  @Test
+  void an_interval_for_checkpoints_keeps_the_fast_engine_and_gets_a_warning() {
+    assertExits(0, "M -checkpoint 30");
+    assertThat(output).contains("Warning: This run writes no checkpoints", "\nEngine: lockstep\n");
+
+    assertExits(255, "M -checkpoint 30 -recover nowhere");
+    assertThat(output).contains("nowhere").doesNotContain("writes no checkpoints");
+  }
+
+  @Test
+  void a_further_invariant_can_be_added_to_a_file_with_several_modules() throws IOException {
+    write("All.tla", "---- MODULE All ----\nEXTENDS In\n====\n" + SPEC.replace("E M ", "E In "));
+
+    assertExits(12, "All -config M -inv x<2");
+  }
+
+  @Test
+  void the_position_in_an_explored_trace_is_the_level_of_the_state() throws IOException {
+    write(
+        "T.tla",
+        """
+        ---- MODULE T ----
+        EXTENDS M, Toolbox
+        Explored == <<0, 1, 2, 3>>
+        InStep == _TEPosition = x + 1
+        ====
+        """);
+    configure("SPECIFICATION Spec INVARIANT InStep CONSTANT _TETrace <- Explored");
+
+    assertExits(0, "T -config M");
   }
 
   @Test
