@@ -3,6 +3,7 @@ package dev.lockstep.tlc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -173,6 +174,29 @@ class OperatorsInJavaTest {
     compile(Map.of("Half", HALF_CLASS));
     try (Spec loaded = load(List.of(jar()))) {
       assertEvaluatedInJava(loaded);
+    }
+  }
+
+  @Test
+  void a_system_property_names_further_indexes() throws Exception {
+    String property = "tlc2.overrides.TLCOverrides";
+    compile(
+        Map.of(
+            "tlc2.overrides.Halves",
+            INDEXED_OVERRIDES.get("tlc2.overrides.Halves"),
+            "shop.Index",
+            """
+            package shop;
+            public class Index implements tlc2.overrides.ITLCOverrides {
+              public Class[] get() { return new Class[] {tlc2.overrides.Halves.class}; }
+            }
+            """));
+    System.setProperty(property, String.join(File.pathSeparator, property, "shop.Index", "Gone"));
+    try (Spec loaded = load(List.of(classes))) {
+      assertEvaluatedInJava(loaded);
+      assertThat(loaded.warnings()).singleElement().asString().contains("names Gone");
+    } finally {
+      System.clearProperty(property);
     }
   }
 

@@ -48,6 +48,9 @@ final class SearchControlTest extends SmallModelTestBase {
       Empty == TLCGet("distinct") = 0
       Asserts == Assert(Empty, "not empty")
       Fails == TLCGet(7)
+      Corner == x = 3 /\\ y = 2
+      Leaps == x' = x + 2
+      Falls == x' < x
       """;
 
   private final List<String> events = new CopyOnWriteArrayList<>();
@@ -86,6 +89,30 @@ final class SearchControlTest extends SmallModelTestBase {
 
     assertThat(result.violation()).contains(new Violation(Kind.POSTCONDITION, "Empty", ""));
     assertThat(events).containsExactly("initial 2 2", "ended 25 12, queue 0, depth 4");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void a_possible_predicate_must_be_true_in_some_state_or_step(Engine engine) throws Exception {
+    Result witnessed = run(engine, "SPECIFICATION Fair PROPERTY Reaches _POSSIBLE Corner Leaps");
+    Result missing = run(engine, STEPS + "_POSSIBLE Corner Falls Leaps");
+
+    assertThat(witnessed.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(witnessed.warnings()).isEmpty();
+    assertThat(missing.violation()).contains(new Violation(Kind.POSTCONDITION, "Falls", ""));
+    assertThat(missing.printed().texts())
+        .singleElement()
+        .asString()
+        .contains("Corner |-> 3", "Falls |-> 0", "Leaps |-> 6");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void a_state_outside_the_constraints_is_no_witness_of_a_possible_predicate(Engine engine)
+      throws Exception {
+    Result result = run(engine, STEPS + "_POSSIBLE Corner CONSTRAINT Small");
+
+    assertThat(result.property()).contains("Corner");
   }
 
   @ParameterizedTest

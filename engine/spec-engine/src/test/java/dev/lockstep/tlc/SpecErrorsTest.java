@@ -90,8 +90,8 @@ class SpecErrorsTest {
             + " Limit as an invariant, but it is false, neither TRUE nor FALSE",
         "SPECIFICATION Spec CONSTANT Limit = 3 INVARIANT Next | 1 | 49 | Next cannot be an"
             + " invariant in Counter.cfg",
-        "SPECIFICATION Spec CONSTANT Limit = 3 INVARIANT Small _POSSIBLE Foo | 1 | 55 | Lockstep"
-            + " does not support _POSSIBLE",
+        "SPECIFICATION Spec CONSTANT Limit = 3 INVARIANT Small _POSSIBLE Foo | 1 | 65 | Counter.cfg"
+            + " names Foo after _POSSIBLE",
         "SPECIFICATION Spec CONSTANT Limit = 3 _PERIODIC Foo | 1 | 39 | Lockstep does not support"
             + " _PERIODIC",
         "SPECIFICATION Spec CONSTANT Limit = 3 POSTCONDITION Foo | 1 | 53 | Counter.cfg names Foo"

@@ -95,7 +95,7 @@ public final class ConfigReader {
     text.alias().ifPresent(name -> putSingleName("ALIAS", name.image));
     section("POSTCONDITION", text.postconditions().stream().map(name -> name.image).toList());
     section("_PERIODIC", TlcCompatibility.configuredNames(config, "getPeriodic"));
-    section("_POSSIBLE", TlcCompatibility.configuredNames(config, "getPossible"));
+    section("_POSSIBLE", text.possible().stream().map(name -> name.image).toList());
     text.nameAfter("_RL_REWARD").ifPresent(name -> putSingleName("_RL_REWARD", name.image));
     putNames("CONSTRAINT", config.getConstraints());
     putNames("ACTION_CONSTRAINT", config.getActionConstraints());

@@ -1,9 +1,11 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.loading.BundledModules;
 import dev.lockstep.tlc.engine.internal.loading.IgnoredOperators;
 import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
+import java.io.File;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URL;
@@ -16,14 +18,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.output.EC;
+import tlc2.overrides.ITLCOverrides;
 import tlc2.tool.impl.TLAClass;
 import util.Assert;
 import util.FilenameToStream;
 
 /**
  * Finds the classes that implement TLA+ operators in Java. Such a class has the same name as its
- * module, or is listed by an index class named {@code tlc2.overrides.TLCOverrides}. The user's
- * directories and jars are searched first, and then TLC's own classes.
+ * module, or is listed by an index class. The index class is {@code tlc2.overrides.TLCOverrides},
+ * unless the system property of that name lists others. The user's directories and jars are
+ * searched first, and then TLC's own classes.
  *
  * <p>This class replaces TLC's own lookup, which would link the user's classes against the copy of
  * TLC on the JVM's class path. The spec is evaluated by a different copy of TLC, and the value
@@ -122,8 +126,36 @@ public final class OperatorClasses extends TLAClass {
     }
   }
 
-  /** Returns the index classes of TLC and of the user, except that of the CommunityModules. */
+  /** Returns the names of the index classes. TLC 1.8 reads the system property itself. */
+  private static List<String> indexNames() {
+    return TlcCompatibility.hasExtensionModules()
+        ? List.of(INDEX)
+        : List.of(System.getProperty(INDEX, INDEX).split(File.pathSeparator, -1));
+  }
+
+  /** Returns the index classes in the order of their names. */
   private List<Class<?>> indexes() throws IOException {
+    List<Class<?>> indexes = new ArrayList<>();
+    for (String name : indexNames()) {
+      if (name.equals(INDEX)) {
+        indexes.addAll(defaultIndexes());
+        continue;
+      }
+      Class<?> type = find(name, userClasses);
+      if (type != null && ITLCOverrides.class.isAssignableFrom(type)) {
+        indexes.add(type);
+      } else if (modules != null && !name.isEmpty()) {
+        modules.warn(
+            "the system property %s names %s, but there is no such class that implements"
+                    .formatted(INDEX, name)
+                + " ITLCOverrides, so its operators are evaluated from their definitions");
+      }
+    }
+    return indexes;
+  }
+
+  /** Returns the index classes of TLC and of the user, except that of the CommunityModules. */
+  private List<Class<?>> defaultIndexes() throws IOException {
     Set<Class<?>> indexes = new LinkedHashSet<>();
     for (ClassLoader loader : List.of(OperatorClasses.class.getClassLoader(), userClasses)) {
       URL file =
@@ -159,7 +191,8 @@ public final class OperatorClasses extends TLAClass {
    * Returns whether the user has an index class, which can list classes of any name and package.
    */
   private boolean hasOwnIndex() {
-    return userClasses instanceof UserClassLoader own && own.hasIndex();
+    return !indexNames().equals(List.of(INDEX))
+        || (userClasses instanceof UserClassLoader own && own.hasIndex());
   }
 
   private @Nullable Class<?> find(String name, ClassLoader loader) {

@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.internal;
 
+import java.util.List;
+
 /**
  * Tells a patch of TLC why a spec is being loaded. The module resolver implements this interface.
  */
@@ -10,4 +12,7 @@ public interface LoadingPurpose {
    * actions.
    */
   boolean isForSearch();
+
+  /** Returns the modules that the postconditions need, even if the spec does not import them. */
+  List<String> postconditionModules();
 }

@@ -70,7 +70,8 @@ final class ErrorPrinter {
     if (text.contains("no next-state relation")) {
       return messages.error(Code.NO_NEXT_ACTION, text);
     }
-    return messages.error(UNDEFINED.matcher(text).find() ? Code.UNDEFINED_NAME : Code.GENERAL, text);
+    return messages.error(
+        UNDEFINED.matcher(text).find() ? Code.UNDEFINED_NAME : Code.GENERAL, text);
   }
 
   /** Rewrites the fatal errors of the bundled parser in the form that TLC 1.8 gives them. */
@@ -120,7 +121,10 @@ final class ErrorPrinter {
    * @param hasInitialStates whether all initial states have been computed and checked
    */
   int printEvaluationError(
-      Optional<ErrorDescription> described, String fallback, TraceDescription trace, boolean hasInitialStates) {
+      Optional<ErrorDescription> described,
+      String fallback,
+      TraceDescription trace,
+      boolean hasInitialStates) {
     ErrorDescription error =
         described.orElse(new ErrorDescription(Code.GENERAL, false, List.of(), ""));
     String text = mainMessage(error.messages()).orElse(fallback);

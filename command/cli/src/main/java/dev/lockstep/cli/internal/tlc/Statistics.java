@@ -159,6 +159,7 @@ final class Statistics {
             + latest.queued()
             + " states left on queue.");
     long depth = latest.generated() == 0 ? 0 : latest.depth();
-    messages.information(Code.DEPTH, "The depth of the complete state graph search is " + depth + ".");
+    messages.information(
+        Code.DEPTH, "The depth of the complete state graph search is " + depth + ".");
   }
 }

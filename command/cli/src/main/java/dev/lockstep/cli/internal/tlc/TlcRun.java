@@ -318,7 +318,10 @@ final class TlcRun {
         events.hasFailedPostcondition() && run.isEmpty()
             ? events.printPostconditions()
             : errors.printEvaluationError(
-                events.error(), ErrorPrinter.text(failure), events.description(run), events.hasInitialStates());
+                events.error(),
+                ErrorPrinter.text(failure),
+                events.description(run),
+                events.hasInitialStates());
     dumpTrace(run, OptionalInt.empty());
     statistics.printCounts(seed, false);
     return simulation.status(status, events.error(), run);

@@ -35,7 +35,11 @@ final class ViolationPrinter {
    * @param error the last evaluation error, which describes a false assertion
    * @param hasInitialStates whether all initial states have been computed and checked
    */
-  int print(Result result, TraceDescription trace, Optional<ErrorDescription> error, boolean hasInitialStates) {
+  int print(
+      Result result,
+      TraceDescription trace,
+      Optional<ErrorDescription> error,
+      boolean hasInitialStates) {
     Violation violation = result.violation().orElseThrow();
     Kind kind = kind(violation, result);
     String name = label(kind, violation.property());
@@ -62,7 +66,8 @@ final class ViolationPrinter {
                               new ErrorDescription(Code.ASSERTION_FALSE, true, List.of(), ""))),
                   "The first argument of Assert evaluated to FALSE; the second argument was:\n"
                       + violation.detail(),
-                  trace, hasInitialStates);
+                  trace,
+                  hasInitialStates);
     };
   }
 

@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine.patch;
 
 import dev.lockstep.tlc.engine.internal.TlcInternals;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.LoadingPurpose;
 import tla2sany.modanalyzer.ModulePointer;
 import tla2sany.modanalyzer.ParseUnit;
 import tla2sany.modanalyzer.SpecObj;
@@ -9,8 +9,9 @@ import tla2sany.semantic.Errors;
 import tla2sany.utilities.Vector;
 
 /**
- * Makes the parser load the modules of the postconditions that the command line names. The root
- * module need not import them, and does not see their definitions.
+ * Makes the parser load the modules of the postconditions that the command line names, and the
+ * module for {@code _POSSIBLE}. The root module need not import them, and does not see their
+ * definitions.
  */
 @Only17
 final class PostconditionModules {
@@ -21,15 +22,14 @@ final class PostconditionModules {
   @SuppressWarnings("unchecked") // The vector holds the names of modules.
   static ParseUnit parsed(
       ParseUnit unit, SpecObj spec, String name, Errors errors, boolean isRoot) {
-    if (isRoot) {
-      for (String postcondition : CheckSettings.current().postconditions()) {
-        String module = postcondition.substring(0, Math.max(0, postcondition.indexOf('!')));
+    if (isRoot && spec.getResolver() instanceof LoadingPurpose loading) {
+      for (String module : loading.postconditionModules()) {
         Vector<String> extended =
             (Vector<String>)
                 TlcInternals.call(
                     TlcInternals.method(ModulePointer.class, "getNamesOfModulesExtended"),
                     unit.getRootModule());
-        if (extended != null && !module.isEmpty() && !module.equals(unit.getName())) {
+        if (extended != null && !module.equals(unit.getName()) && !extended.contains(module)) {
           extended.addElement(module);
         }
       }

@@ -4,7 +4,6 @@ import dev.lockstep.tlc.Search.Checkpoints;
 import dev.lockstep.tlc.SearchResult.Kept;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
 import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
@@ -12,6 +11,7 @@ import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.exhaustive.CheckpointFolder.UnusableFolderException;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
+import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
 import dev.lockstep.tlc.internal.BackgroundWork;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -133,11 +133,7 @@ final class Checkpointer {
       int workers,
       Optional<ActionCoverage> coverage)
       throws SpecException {
-    SideEffects uses = new SideEffects(spec);
-    uses.rejectIfPresent(
-        uses.writes(),
-        "whose registers cannot be saved in a checkpoint: check without checkpoints");
-    if (!TlcCompatibility.configuredNames(spec.tool().getModelConfig(), "getPossible").isEmpty()) {
+    if (!new ConfigTokens(source.config()).possible().isEmpty()) {
       throw new SpecException(
           source.configName(),
           0,
@@ -146,6 +142,10 @@ final class Checkpointer {
               + " without checkpoints",
           null);
     }
+    SideEffects uses = new SideEffects(spec);
+    uses.rejectIfPresent(
+        uses.writes(),
+        "whose registers cannot be saved in a checkpoint: check without checkpoints");
     // The check must not be abandoned: it has to release the directory, and each recovered run has
     // to get further than the previous one.
     BackgroundWork.preventAbandoning();

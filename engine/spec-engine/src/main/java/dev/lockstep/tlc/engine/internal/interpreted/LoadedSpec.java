@@ -83,7 +83,7 @@ public final class LoadedSpec {
   private final Optional<StateAlias> alias;
   private final List<OpDefNode> postconditions;
 
-  private LoadedSpec(SpecSource source, FastTool tool, Diagnostics diagnostics)
+  private LoadedSpec(SpecSource source, FastTool tool, Diagnostics diagnostics, boolean isForSearch)
       throws SpecException {
     this.source = source;
     this.tool = tool;
@@ -106,7 +106,7 @@ public final class LoadedSpec {
     this.comparesWholeStates = tool.getViewSpec() == null && !tool.hasSymmetry();
     this.next = new NextRelation(tool, values, diagnostics);
     this.alias = StateAlias.of(this, source);
-    this.postconditions = Postconditions.of(tool, source);
+    this.postconditions = Postconditions.of(tool, source, isForSearch);
   }
 
   /**
@@ -171,7 +171,7 @@ public final class LoadedSpec {
       if (CheckSettings.current().has(CheckSettings.Flag.NO_DEADLOCK)) {
         allowDeadlock(tool.getModelConfig());
       }
-      LoadedSpec spec = new LoadedSpec(source, tool, diagnostics);
+      LoadedSpec spec = new LoadedSpec(source, tool, diagnostics, isForSearch);
       diagnostics.checkNext(tool);
       CommunityModuleCopies.warn(spec, resolver.overrides());
       warnings.forEach(diagnostics::warn);

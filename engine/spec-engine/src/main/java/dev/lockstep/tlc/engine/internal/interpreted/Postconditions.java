@@ -25,9 +25,11 @@ final class Postconditions {
   /**
    * Returns the definitions of the postconditions, in the order in which they are evaluated.
    *
+   * @param isForSearch whether to add the constraints that {@code _POSSIBLE} needs to the model
    * @throws SpecException if a name is not that of a definition without parameters
    */
-  static List<OpDefNode> of(FastTool tool, SpecSource source) throws SpecException {
+  static List<OpDefNode> of(FastTool tool, SpecSource source, boolean isForSearch)
+      throws SpecException {
     List<OpDefNode> definitions = new ArrayList<>();
     for (String name : CheckSettings.current().postconditions()) {
       String[] parts = name.split("!", 2);
@@ -62,6 +64,7 @@ final class Postconditions {
         definitions.add(definition);
       }
     }
+    definitions.addAll(PossibleConditions.install(tool, source, isForSearch));
     return List.copyOf(definitions);
   }
 

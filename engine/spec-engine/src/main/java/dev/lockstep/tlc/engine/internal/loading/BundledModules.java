@@ -68,8 +68,11 @@ public final class BundledModules {
           "UndirectedGraphs",
           "VectorClocks");
 
-  /** The {@link #COMMUNITY_MODULES} that are now part of TLC 1.8. */
-  public static final Set<String> TLC_MODULES = Set.of("Json", "TLCExt");
+  /** The module that implements the section {@code _POSSIBLE} of a configuration. */
+  public static final String POSSIBLE = "_Possible";
+
+  /** The standard modules of TLC 1.8 that release 1.7 lacks or defines differently. */
+  public static final Set<String> TLC_MODULES = Set.of("Json", "TLCExt", "Toolbox", POSSIBLE);
 
   /**
    * The modules on which the {@link #COMMUNITY_MODULES} modules are built, with the Java classes
@@ -208,6 +211,7 @@ public final class BundledModules {
 
   private static boolean hasOperators(String module) {
     return COMMUNITY_MODULES.contains(module)
+        || TLC_MODULES.contains(module)
         || JAVA_OPERATOR_CLASSES.containsKey(module)
         || module.startsWith(PRIVATE)
         || module.equals(APALACHE)

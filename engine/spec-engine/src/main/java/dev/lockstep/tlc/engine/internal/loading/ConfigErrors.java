@@ -30,8 +30,7 @@ final class ConfigErrors {
   private static final Pattern AT_LINE = Pattern.compile("at line (\\d+)");
 
   /** The keywords of TLC 1.8 that can reach the parser of release 1.7, which rejects them. */
-  private static final Set<String> NEWER_KEYWORDS =
-      Set.of("ALIAS", "_PERIODIC", "_POSSIBLE", "_RL_REWARD");
+  private static final Set<String> NEWER_KEYWORDS = Set.of("ALIAS", "_PERIODIC", "_RL_REWARD");
 
   private final SpecSource source;
   private final ConfigTokens text;

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -211,17 +212,36 @@ public final class ConfigTokens {
 
   /** Returns the names of all postconditions. */
   public List<Token> postconditions() {
-    return postconditionSections().stream().filter(token -> !isKeyword(token.image)).toList();
+    return names("POSTCONDITION");
   }
 
-  /** Returns the tokens of all sections of postconditions, including their keywords. */
-  private List<Token> postconditionSections() {
+  /** Returns the names that follow {@code _POSSIBLE}. */
+  public List<Token> possible() {
+    return names("_POSSIBLE");
+  }
+
+  /** Returns the distinct names that follow {@code _POSSIBLE}, unless TLC checks them itself. */
+  public static List<Token> possibleForLockstep(String config) {
+    if (!config.contains("_POSSIBLE") || TlcCompatibility.keywords().contains("_POSSIBLE")) {
+      return List.of();
+    }
+    Map<String, Token> byName = new LinkedHashMap<>();
+    new ConfigTokens(config).possible().forEach(name -> byName.putIfAbsent(name.image, name));
+    return List.copyOf(byName.values());
+  }
+
+  private List<Token> names(String keyword) {
+    return sections(keyword).stream().filter(token -> !isKeyword(token.image)).toList();
+  }
+
+  /** Returns the tokens of all sections with a keyword or its plural, including the keywords. */
+  private List<Token> sections(String keyword) {
     List<Token> found = new ArrayList<>();
     boolean isInside = false;
     for (int i = 0; i < tokens.size(); i++) {
       String word = tokens.get(i).image;
       if (isKeyword(word)) {
-        isInside = word.startsWith("POSTCONDITION") && !isUsedAsName(i);
+        isInside = word.startsWith(keyword) && !isUsedAsName(i);
       }
       if (isInside) {
         found.add(tokens.get(i));
@@ -245,14 +265,16 @@ public final class ConfigTokens {
    */
   static String forTlc(String config) {
     Set<String> known = TlcCompatibility.keywords();
-    if (Stream.of("ALIAS", "POSTCONDITION", "_RL_REWARD")
+    if (Stream.of("ALIAS", "POSTCONDITION", "_POSSIBLE", "_RL_REWARD")
         .allMatch(keyword -> known.contains(keyword) || !config.contains(keyword))) {
       return config;
     }
     ConfigTokens text = new ConfigTokens(config);
     List<Token> hidden = new ArrayList<>();
-    if (!known.contains("POSTCONDITION")) {
-      hidden.addAll(text.postconditionSections());
+    for (String keyword : List.of("POSTCONDITION", "_POSSIBLE")) {
+      if (!known.contains(keyword)) {
+        hidden.addAll(text.sections(keyword));
+      }
     }
     for (String keyword : List.of("ALIAS", "_RL_REWARD")) {
       Optional<Token> name = text.nameAfter(keyword);

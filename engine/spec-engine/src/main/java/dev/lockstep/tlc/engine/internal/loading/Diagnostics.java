@@ -100,7 +100,10 @@ public final class Diagnostics {
 
   /** Records a warning about a spec or configuration that TLC accepts. */
   public void warn(String warning) {
-    warnings.add(warning);
+    // The constraints that implement _POSSIBLE exclude no state, so they need no warning.
+    if (!warning.equals(TlcWarnings.WITHIN_CONSTRAINTS) || source.config().contains("CONSTRAINT")) {
+      warnings.add(warning);
+    }
   }
 
   /** Returns the recorded warnings, without duplicates. */

@@ -38,7 +38,7 @@ public final class ModuleOverrides {
 
   /** Returns the text to parse for the user's copy of a module, unless that is the copy itself. */
   Optional<String> redirect(String module, Path copy) throws IOException {
-    boolean isOfTlc = BundledModules.TLC_MODULES.contains(module);
+    boolean isOfTlc = BundledModules.TLC_MODULES.contains(module) && isBundled(module);
     if (TlcCompatibility.hasExtensionModules()
         || !(isOfTlc || (community.isPresent() && isBundled(module)))) {
       return Optional.empty();

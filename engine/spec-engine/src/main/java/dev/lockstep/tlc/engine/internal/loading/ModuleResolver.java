@@ -7,6 +7,7 @@ import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.internal.LoadingPurpose;
 import dev.lockstep.tlc.internal.ModulePath;
 import dev.lockstep.tlc.internal.SourceEncoding;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -19,6 +20,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +54,7 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
   private final Path scratch;
   private final Path config;
   private final boolean isForSearch;
+  private final boolean hasPossible;
   private final ConcurrentMap<String, Path> originalFiles = new ConcurrentHashMap<>();
   private final ConcurrentMap<String, Path> read = new ConcurrentHashMap<>();
   private final Map<Path, PlusCalTranslation.Translation> translated = new ConcurrentHashMap<>();
@@ -71,6 +74,7 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
 
   public ModuleResolver(SpecSource source, boolean isForSearch) throws IOException {
     this.isForSearch = isForSearch;
+    this.hasPossible = !ConfigTokens.possibleForLockstep(source.config()).isEmpty();
     this.path = source.directories();
     this.rootFile = source.module() + MODULE_SUFFIX;
     this.overrides = new ModuleOverrides(path);
@@ -105,7 +109,7 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
   }
 
   /** Records a warning that a file is not used in the way that its author may expect. */
-  void warn(String warning) {
+  public void warn(String warning) {
     warnings.add(warning);
   }
 
@@ -119,6 +123,20 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
   @Override
   public boolean isForSearch() {
     return isForSearch;
+  }
+
+  @Override
+  public List<String> postconditionModules() {
+    List<String> modules = new ArrayList<>();
+    for (String name : CheckSettings.current().postconditions()) {
+      if (name.indexOf('!') > 0) {
+        modules.add(name.substring(0, name.indexOf('!')));
+      }
+    }
+    if (hasPossible) {
+      modules.add(BundledModules.POSSIBLE);
+    }
+    return modules;
   }
 
   /** Returns the name of the configuration to pass to TLC, which appends {@code .cfg} to it. */
@@ -323,23 +341,26 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
     return copy == null ? null : new TLAFile(copy.toString(), false, this);
   }
 
+  /**
+   * Returns a copy of a module that is appended to the root module, or to another module that has
+   * been read. The latter is needed if a generated root module extends the user's.
+   */
   private @Nullable Path appendedModule(String fileName) {
-    Optional<Path> root =
-        path.stream()
-            .map(folder -> folder.resolve(rootFile))
-            .filter(Files::isRegularFile)
-            .findFirst();
-    if (root.isEmpty()) {
-      return null;
+    Stream<Path> root =
+        path.stream().map(folder -> folder.resolve(rootFile)).filter(Files::isRegularFile).limit(1);
+    for (Path file :
+        Stream.concat(root, originalFiles.values().stream().sorted()).distinct().toList()) {
+      try {
+        Optional<String> text = AppendedModules.find(moduleName(fileName), SpecSource.text(file));
+        if (text.isPresent()) {
+          originalFiles.put(fileName, file);
+          return lastingCopy(Path.of(fileName), text.get());
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
+      }
     }
-    try {
-      String module = fileName.substring(0, fileName.length() - MODULE_SUFFIX.length());
-      Optional<String> text = AppendedModules.find(module, SpecSource.text(root.get()));
-      text.ifPresent(found -> originalFiles.put(fileName, root.get()));
-      return text.map(found -> lastingCopy(Path.of(fileName), found)).orElse(null);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + root.get() + ": " + e.getMessage(), e);
-    }
+    return null;
   }
 
   /** Leaves the user's modules as they are, for a program that parses but does not evaluate. */
