@@ -1,5 +1,6 @@
 package dev.lockstep.mutation;
 
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.mutation.MutationReport.Control;
 import dev.lockstep.mutation.MutationReport.Fate;
 import dev.lockstep.mutation.MutationReport.PropertyKills;
@@ -320,17 +321,23 @@ public final class MutationRun {
 
   private ModelChecker.Result check(SpecMutant mutant, MutationModel model, SpecSource source)
       throws SpecException, InterruptedException {
-    try {
-      return TrustedReduction.check(
-          source,
-          ModelChecker.Options.deterministic()
-              .withFingerprintBytes(FINGERPRINT_BYTES)
-              .withBudget(options.time())
-              .withMaxStates(stateBudget(model)));
-    } catch (SpecException e) {
-      requireLoadable(mutant, source);
-      throw e;
-    }
+    ModelChecker.Options limits =
+        ModelChecker.Options.deterministic()
+            .withFingerprintBytes(FINGERPRINT_BYTES)
+            .withBudget(options.time())
+            .withMaxStates(stateBudget(model));
+    // The user's files must not receive the output of a spec that is wrong on purpose.
+    return CheckSettings.current()
+        .with(CheckSettings.Flag.SKIP_FILE_WRITES)
+        .<ModelChecker.Result, SpecException, InterruptedException>during(
+            () -> {
+              try {
+                return TrustedReduction.check(source, limits);
+              } catch (SpecException e) {
+                requireLoadable(mutant, source);
+                throw e;
+              }
+            });
   }
 
   private long stateBudget(MutationModel model) {

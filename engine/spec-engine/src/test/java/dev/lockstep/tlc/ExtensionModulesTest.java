@@ -85,7 +85,7 @@ class ExtensionModulesTest {
 
   private SpecSource assuming(String formula) {
     return source(
-        "EXTENDS Integers, Sequences, TLC, Json, IOUtils\n"
+        "EXTENDS Integers, Sequences, TLC, Json, IOUtils, CSV\n"
             + "VARIABLE v\n"
             + "Init == v = 0\n"
             + "Next == UNCHANGED v\n"
@@ -187,6 +187,28 @@ class ExtensionModulesTest {
 
     assertThat(TestSpecs.loadError(assuming("ndJsonDeserialize(File(\"log\")) # <<>>")))
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void a_table_may_be_joined_from_several_files_but_must_be_text() throws Exception {
+    SpecSource source = assuming("CSVRead(<<\"k\">>, \",\", File(\"t\"))[2].k = \"a\"");
+    Path table = Files.writeString(directory.resolve("t"), "\uFEFFa\r\n".repeat(2));
+    assertThat(TestSpecs.check(source).verdict()).isEqualTo(Verdict.HOLDS);
+
+    Files.write(table, new byte[] {0x1f, (byte) 0x8b, 8});
+    assertThat(TestSpecs.loadError(source)).hasMessageContaining("t is compressed with gzip");
+
+    Files.writeString(table, "a\nb\0");
+    assertThat(TestSpecs.loadError(source)).hasMessageContaining("t:2: the line contains a zero");
+  }
+
+  @Test
+  void the_settings_of_a_mutant_keep_a_spec_from_writing_files() throws Exception {
+    SpecSource source = assuming("JsonSerialize(File(\"out\"), <<1>>)");
+    CheckSettings skipping = CheckSettings.DEFAULT.with(CheckSettings.Flag.SKIP_FILE_WRITES);
+
+    assertThat(skipping.during(() -> TestSpecs.check(source).verdict())).isEqualTo(Verdict.HOLDS);
+    assertThat(directory.resolve("out")).doesNotExist();
   }
 
   @Test

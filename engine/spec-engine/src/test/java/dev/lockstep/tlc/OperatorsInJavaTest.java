@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.File;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -178,35 +179,43 @@ class OperatorsInJavaTest {
   }
 
   @Test
-  void a_system_property_names_further_indexes() throws Exception {
-    String property = "tlc2.overrides.TLCOverrides";
-    compile(
-        Map.of(
-            "tlc2.overrides.Halves",
-            INDEXED_OVERRIDES.get("tlc2.overrides.Halves"),
-            "shop.Index",
-            """
-            package shop;
-            public class Index implements tlc2.overrides.ITLCOverrides {
-              public Class[] get() { return new Class[] {tlc2.overrides.Halves.class}; }
-            }
-            """));
-    System.setProperty(property, String.join(File.pathSeparator, property, "shop.Index", "Gone"));
-    try (Spec loaded = load(List.of(classes))) {
-      assertEvaluatedInJava(loaded);
-      assertThat(loaded.warnings()).singleElement().asString().contains("names Gone");
-    } finally {
-      System.clearProperty(property);
-    }
-  }
-
-  @Test
   void overrides_are_found_through_an_index_even_if_some_need_another_tlc() throws Exception {
 
     compile(INDEXED_OVERRIDES);
     Files.delete(classes.resolve("tlc2/value/impl/LaterValue.class"));
     try (Spec loaded = load(List.of(jar()))) {
       assertEvaluatedInJava(loaded);
+    }
+  }
+
+  @Test
+  void an_indexed_class_that_needs_another_tlc_is_reported_whatever_its_name() throws Exception {
+    compile(INDEXED_OVERRIDES);
+    Files.delete(classes.resolve("tlc2/value/impl/LaterValue.class"));
+    CheckSettings strict = CheckSettings.DEFAULT.with(CheckSettings.Flag.REQUIRE_JAVA_OPERATORS);
+
+    assertThat(warnings()).singleElement().asString().contains("operators of Half");
+    assertThat(catchThrowableOfType(SpecException.class, () -> strict.during(this::warnings)))
+        .hasMessageContaining("tlc2.overrides.Newer needs tlc2.value.impl.LaterValue");
+  }
+
+  @Test
+  void a_system_property_names_further_indexes() throws Exception {
+    String index = "tlc2.overrides.TLCOverrides";
+    compile(
+        Map.of(
+            "tlc2.overrides.Halves",
+            INDEXED_OVERRIDES.get("tlc2.overrides.Halves"),
+            "tlc2.overrides.Mine",
+            INDEXED_OVERRIDES
+                .get(index)
+                .replace("class TLCOverrides", "class Mine")
+                .replace(", Newer.class", "")));
+    System.setProperty(index, "tlc2.overrides.Mine" + File.pathSeparator + index);
+    try (Spec loaded = load(List.of(classes))) {
+      assertEvaluatedInJava(loaded);
+    } finally {
+      System.clearProperty(index);
     }
   }
 

@@ -1,5 +1,11 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.loading.BundledModules;
+import util.Assert;
+import tlc2.output.EC;
+import dev.lockstep.tlc.engine.internal.loading.DeclaredOverride;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import java.util.Optional;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
@@ -16,6 +22,7 @@ import tlc2.overrides.ITLCOverrides;
  * An index of all classes that implement TLA+ operators in Java. The classes come from three
  * sources: Lockstep's own modules, the user's index, and the index in TLC's jars. Classes that need
  * another version of TLC are left out, so their operators are evaluated from the TLA+ definitions.
+ * Under TLC's command line, such a class of the user is an error.
  */
 public final class OperatorIndex implements ITLCOverrides {
 
@@ -67,15 +74,37 @@ public final class OperatorIndex implements ITLCOverrides {
         }
       }
       for (Class<?> type : types) {
-        if (LinkageCheck.findMissing(type).isEmpty()) {
+        Optional<String> missing = LinkageCheck.findMissing(type);
+        if (missing.isEmpty()) {
           fitting.add(type);
         } else {
-          Objects.requireNonNull(modules).notInJava(type.getSimpleName());
+          reportLeftOut(type, missing.get(), Objects.requireNonNull(modules));
         }
       }
     } catch (IOException | ReflectiveOperationException e) {
       throw new IllegalStateException("the index of operators in Java cannot be read: " + e, e);
     }
     return fitting.toArray(Class[]::new);
+  }
+
+  /** Warns or fails if a class that cannot be used implements operators of the spec's modules. */
+  private static void reportLeftOut(Class<?> type, String missing, ModuleResolver resolver)
+      throws IOException {
+    // The operators of the CommunityModules have usable definitions, wherever their classes are.
+    boolean isRequired =
+        CheckSettings.current().has(CheckSettings.Flag.REQUIRE_JAVA_OPERATORS)
+            && !unlisted.contains(type)
+            && !BundledModules.COMMUNITY_MODULES.contains(type.getSimpleName())
+            && !BundledModules.TLC_MODULES.contains(type.getSimpleName());
+    for (DeclaredOverride declared : DeclaredOverride.in(type)) {
+      if (isRequired && resolver.moduleNames().contains(declared.module())) {
+        Assert.fail(
+            EC.TLC_ERROR_REPLACING_MODULES,
+            new String[] {
+              declared.module(), type.getName() + " needs " + missing + ", which is not there"
+            });
+      }
+      resolver.notInJava(declared.module());
+    }
   }
 }

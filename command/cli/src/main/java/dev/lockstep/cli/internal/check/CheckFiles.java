@@ -69,6 +69,10 @@ final class CheckFiles {
     OutputFile.check(itf);
     OutputFile.check(dot);
     OutputFile.check(junit);
+    if (junit.filter(file -> file.toString().matches(".*\\.(tla|cfg)")).isPresent()) {
+      throw InputException.in(junit.get(), "--junit would overwrite this file with XML")
+          .hint("Name the report, as in --junit junit.xml.");
+    }
   }
 
   private static void rejectIfSame(Optional<Path> one, Optional<Path> other, String options)

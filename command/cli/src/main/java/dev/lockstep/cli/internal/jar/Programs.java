@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.jar;
 
+import dev.lockstep.tlc.internal.UserProcess;
 import dev.lockstep.cli.internal.jar.entry.Entry;
 import dev.lockstep.cli.internal.tlc.TlcMain;
 import java.io.File;
@@ -36,6 +37,9 @@ public final class Programs {
     // The programs look for modules and operators on the class path that the user has given.
     System.setProperty("java.class.path", System.getProperty(Entry.CLASS_PATH, ""));
     String[] arguments = Arrays.copyOfRange(words, 1, words.length);
+    for (int i = 0; i < arguments.length; i++) {
+      arguments[i] = UserProcess.fileName(arguments[i]);
+    }
     switch (words[0]) {
       case "tlc2.TLC" -> TlcMain.main(arguments);
       case "tla2sany.SANY" -> runInEngine("SanyProgram", arguments);

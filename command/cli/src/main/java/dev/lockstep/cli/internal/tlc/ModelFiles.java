@@ -72,7 +72,7 @@ final class ModelFiles implements AutoCloseable {
           entries.add(path);
         }
       } catch (InvalidPathException e) {
-        // An entry that is no path contains no modules, like one that does not exist.
+        // An invalid path is skipped, like one that does not exist.
       }
     }
     return entries;

@@ -83,7 +83,7 @@ final class Statistics {
     messages.information(code, row.label() + ": " + row.distinct() + ":" + row.generated());
   }
 
-  /** Replaces the counts with those of the result, which has no length of the queue. */
+  /** Replaces the counts with those of the result. A result does not include the queue's length. */
   void update(Result result) {
     latest =
         new Progress(

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
  */
 final class TraceDump {
 
-  /** A step between the states with two indices. */
+  /** A step of the trace, given by the indices of its two states. */
   private record Edge(int from, Step action, int to) {}
 
   private static final Step UNKNOWN =

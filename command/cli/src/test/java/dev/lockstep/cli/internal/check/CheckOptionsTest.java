@@ -76,6 +76,15 @@ class CheckOptionsTest {
   }
 
   @Test
+  void junit_does_not_overwrite_a_module() throws IOException {
+    Path module = directory.resolve("Steps.tla");
+
+    check("x' = x", "--junit", module.toString()).assertBadInput();
+
+    assertThat(module).content().contains("MODULE Steps");
+  }
+
+  @Test
   void junit_reports_an_expected_violation_of_the_catalog_as_a_success() throws IOException {
     CommandRun.of("check", "two-phase-commit", "--junit", xmlFile()).assertSucceeded();
 

@@ -69,6 +69,13 @@ public record CheckSettings(
     NESTED_INVARIANTS,
     /** Allow the operators of {@code IOUtils} that start programs. */
     RUN_PROGRAMS,
+    /** Let the operators that write files succeed without writing. */
+    SKIP_FILE_WRITES,
+    /**
+     * Fail if a class in the user's index of Java operators needs another TLC. Otherwise, the TLA+
+     * definitions are used with a warning.
+     */
+    REQUIRE_JAVA_OPERATORS,
     /** Simulate by the rules of TLC's simulator, which also checks temporal properties. */
     TLC_SIMULATION,
     /** Count the pairs of consecutive actions, for {@link SimulationStatistics#actionGraph}. */

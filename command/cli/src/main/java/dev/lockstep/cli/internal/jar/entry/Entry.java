@@ -27,11 +27,16 @@ public final class Entry {
   /** The system property with the id of the process that waits for this one. */
   public static final String PARENT = "lockstep.parent";
 
+  /** The prefix with which the second JVM receives the variables that contain JVM options. */
+  static final String RENAMED = "LOCKSTEP_INHERITED_";
+
   /** The jars that the manifest names, separated by spaces. They are in the folder of this jar. */
   public static final String NEIGHBOURS = "CommunityModules-deps.jar CommunityModules.jar";
 
   /** The entry that holds the digest of all other entries of the jar. */
   public static final String DIGEST = "META-INF/lockstep/digest";
+
+  static final String TEMPORARY_FOLDER = "java.io.tmpdir";
 
   static final String PROGRAMS = "dev.lockstep.cli.internal.jar.Programs";
 
@@ -47,11 +52,12 @@ public final class Entry {
    */
   public static void run(String program, String[] arguments) throws Throwable {
     File jar = ownJar();
+    applyTemporaryFolder();
     List<String> words = new ArrayList<>();
     words.add(program);
     words.addAll(Arrays.asList(arguments));
     boolean isNewEnough = Jdk.running().isNewEnough();
-    if (isNewEnough && !gainsFromSecondJvm(program, jar)) {
+    if (isNewEnough && (!gainsFromSecondJvm(program, jar) || namesDescriptor(words))) {
       runHere(jar, words);
       return;
     }
@@ -68,6 +74,16 @@ public final class Entry {
     }
   }
 
+  /** Makes Java follow {@code TMPDIR} if it would otherwise use its default, {@code /tmp}. */
+  private static void applyTemporaryFolder() {
+    String folder = System.getenv("TMPDIR");
+    if (folder != null
+        && new File(folder).isDirectory()
+        && "/tmp".equals(System.getProperty(TEMPORARY_FOLDER))) {
+      System.setProperty(TEMPORARY_FOLDER, folder);
+    }
+  }
+
   private static File ownJar() throws URISyntaxException {
     String path =
         Entry.class
@@ -80,8 +96,8 @@ public final class Entry {
   }
 
   /**
-   * Returns whether the program is a check, and nothing ties it to this JVM. An agent must observe
-   * the check, and a Java program that calls TLC may have redirected its output.
+   * Returns whether the program is a check that can run in another JVM. It cannot if an agent has to
+   * observe it, or if a Java program calls it, because that program may have redirected the output.
    */
   private static boolean gainsFromSecondJvm(String program, File jar) {
     String command = System.getProperty("sun.java.command", "");
@@ -100,6 +116,21 @@ public final class Entry {
       }
     }
     return true;
+  }
+
+  /**
+   * Returns whether an argument or a variable names a file descriptor, as the result of a shell's
+   * process substitution does. A second JVM can reach such a file only on Linux.
+   */
+  private static boolean namesDescriptor(List<String> words) {
+    List<String> values = new ArrayList<>(words);
+    values.addAll(System.getenv().values());
+    for (String value : values) {
+      if (value.startsWith("/dev/fd/")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the user's class path, followed by the jars that the manifest adds to it. */

@@ -109,13 +109,18 @@ final class SecondJvm implements Runnable {
       line.add("--sun-misc-unsafe-memory-access=allow");
     }
     line.addAll(options);
+    line.add("-D" + Entry.TEMPORARY_FOLDER + "=" + System.getProperty(Entry.TEMPORARY_FOLDER));
     line.addAll(
         Arrays.asList("-D" + Entry.PARENT + "=" + pid(), "-cp", jar.getPath(), Entry.PROGRAMS));
     line.addAll(words);
     ProcessBuilder command = new ProcessBuilder(line);
-    // The options in these variables are among the options of this JVM already.
+    // The options in these variables are among the options of this JVM already. The second JVM
+    // must not apply them again, but the spec and the programs that it starts must see them.
     for (String name : new String[] {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"}) {
-      command.environment().remove(name);
+      String value = command.environment().remove(name);
+      if (value != null) {
+        command.environment().put(Entry.RENAMED + name, value);
+      }
     }
     return command;
   }

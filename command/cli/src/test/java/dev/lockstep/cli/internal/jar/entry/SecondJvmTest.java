@@ -2,6 +2,9 @@ package dev.lockstep.cli.internal.jar.entry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
+import java.util.Map;
+import dev.lockstep.tlc.internal.UserProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,5 +48,21 @@ class SecondJvmTest {
   private static List<String> command(String... words) {
     return SecondJvm.command(Jdk.running(), new File("my.jar"), List.of(), List.of(words))
         .command();
+  }
+
+  @Test
+  void a_spec_sees_the_descriptors_and_variables_of_the_first_jvm() {
+    Map<String, String> environment = new HashMap<>(Map.of(Entry.RENAMED + "_JAVA_OPTIONS", "-ea"));
+    UserProcess.restoreVariables(environment);
+    assertThat(environment).isEqualTo(Map.of("_JAVA_OPTIONS", "-ea"));
+
+    assertThat(UserProcess.fileName("/dev/fd/3")).isEqualTo("/dev/fd/3");
+    System.setProperty(Entry.PARENT, "77");
+    try {
+      assertThat(UserProcess.fileName("/dev/fd/63")).isEqualTo("/proc/77/fd/63");
+      assertThat(UserProcess.fileName("/dev/fd/1")).isEqualTo("/dev/fd/1");
+    } finally {
+      System.clearProperty(Entry.PARENT);
+    }
   }
 }

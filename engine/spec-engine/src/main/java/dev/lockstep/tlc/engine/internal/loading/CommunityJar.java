@@ -53,7 +53,7 @@ final class CommunityJar {
       for (ZipEntry entry : Collections.list(zip.entries())) {
         if (entry.getName().startsWith(PACKAGE) && entry.getName().endsWith(".class")) {
           try (InputStream bytes = zip.getInputStream(entry)) {
-            jar.readAnnotations(bytes.readAllBytes());
+            jar.readAnnotations(entry.getName(), bytes.readAllBytes());
           }
         }
       }
@@ -95,54 +95,13 @@ final class CommunityJar {
     }
   }
 
-  private void readAnnotations(byte[] classFile) {
-    // ASM rejects the class files of a later Java, although their annotations have the same format.
-    ByteBuffer.wrap(classFile).putInt(Integer.BYTES, Opcodes.V17);
-    ClassReader type = new ClassReader(classFile);
-    MethodVisitor annotations =
-        new MethodVisitor(Opcodes.ASM9) {
-          @Override
-          public @Nullable AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
-            return descriptor.startsWith("L" + PACKAGE)
-                ? new OverrideAnnotation(type.getClassName().replace('/', '.'))
-                : null;
-          }
-        };
-    type.accept(
-        new ClassVisitor(Opcodes.ASM9) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String name, String descriptor, String signature, String[] exceptions) {
-            return annotations;
-          }
-        },
-        ClassReader.SKIP_CODE);
-  }
-
-  /** Records the operator that one of TLC's annotations names. */
-  private final class OverrideAnnotation extends AnnotationVisitor {
-    private final String type;
-    private String module = "";
-    private String operator = "";
-
-    OverrideAnnotation(String type) {
-      super(Opcodes.ASM9);
-      this.type = type;
-    }
-
-    @Override
-    public void visit(String element, Object value) {
-      if (element.equals("module")) {
-        module = value.toString();
-      } else if (element.equals("identifier") || element.equals("definition")) {
-        operator = value.toString();
-      }
-    }
-
-    @Override
-    public void visitEnd() {
-      overriddenByModule.computeIfAbsent(module, absent -> new HashSet<>()).add(operator);
-      classesByModule.computeIfAbsent(module, absent -> new TreeSet<>()).add(type);
+  private void readAnnotations(String entry, byte[] classFile) {
+    String type = entry.substring(0, entry.lastIndexOf('.')).replace('/', '.');
+    for (DeclaredOverride declared : DeclaredOverride.in(classFile)) {
+      overriddenByModule
+          .computeIfAbsent(declared.module(), absent -> new HashSet<>())
+          .add(declared.operator());
+      classesByModule.computeIfAbsent(declared.module(), absent -> new TreeSet<>()).add(type);
     }
   }
 }

@@ -32,7 +32,7 @@ public final class BinaryValueReader {
 
   private final DataInputStream in;
 
-  /** The strings and the composite values so far, to which later parts may refer by position. */
+  /** The strings and composite values read so far. Later values may refer to them by position. */
   private final List<@Nullable Value> earlier = new ArrayList<>();
 
   private BinaryValueReader(InputStream in) {

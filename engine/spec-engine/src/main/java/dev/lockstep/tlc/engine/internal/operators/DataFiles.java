@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.UserProcess;
 import dev.lockstep.tlc.internal.SourceEncoding;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -20,7 +22,7 @@ final class DataFiles {
 
   static Path path(Value file) {
     try {
-      return Path.of(OperandValues.string(file));
+      return Path.of(UserProcess.fileName(OperandValues.string(file)));
     } catch (InvalidPathException e) {
       throw OperandValues.expected("the name of a file", file);
     }
@@ -34,15 +36,29 @@ final class DataFiles {
     }
   }
 
-  /** Returns the text of a file in any of the usual encodings, without a byte-order mark. */
+  /** Returns the text of a file in any of the usual encodings, without byte-order marks. */
   static String readText(Path file) {
-    String text = SourceEncoding.decode(read(file));
+    byte[] bytes = read(file);
+    if (bytes.length >= 2 && bytes[0] == 0x1f && bytes[1] == (byte) 0x8b) {
+      throw OperandValues.error("%s is compressed with gzip: unpack it first".formatted(file));
+    }
+    // Each part of a file that was joined from several files may begin with a byte-order mark.
+    String text = SourceEncoding.decode(bytes).replace("\n\uFEFF", "\n");
+    int zero = text.indexOf(0);
+    if (zero >= 0) {
+      throw OperandValues.error(
+          "%s:%d: the line contains a zero byte: the file is binary, is damaged, or mixes encodings"
+              .formatted(file, text.substring(0, zero + 1).lines().count()));
+    }
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
   /** Writes a file. Workers take turns, so that their lines are not mixed. */
   static synchronized void write(Path file, byte[] content, OpenOption... options)
       throws IOException {
+    if (CheckSettings.current().has(CheckSettings.Flag.SKIP_FILE_WRITES)) {
+      return;
+    }
     try {
       Files.write(file, content, options);
     } finally {

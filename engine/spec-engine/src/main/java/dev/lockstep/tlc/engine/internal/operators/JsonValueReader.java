@@ -36,6 +36,11 @@ final class JsonValueReader {
   /** The number of distinct strings that share one value object for all their occurrences. */
   private static final int MAX_SHARED_STRINGS = 100_000;
 
+  /** The parts of Jackson's messages that refer to its API or list the tokens of its dialect. */
+  private static final String JACKSON_DETAILS =
+      " \\([^(]*\\[Source: .*| \\(consider enabling .*|(: was expecting)? \\(JSON String, .*"
+          + "|, from `[^`]*`";
+
   private final JsonParser parser;
   private final Map<String, StringValue> strings = new HashMap<>();
 
@@ -45,9 +50,7 @@ final class JsonValueReader {
 
   /** Reads a file that holds either one JSON value or one on each line that is not blank. */
   static Value read(Path file, boolean hasLines) {
-    // Each part of a log that was joined from several files may begin with a byte-order mark.
-    String text = DataFiles.readText(file).replace("\n\uFEFF", "\n");
-    try (JsonParser parser = lenientFactory().createParser(text)) {
+    try (JsonParser parser = lenientFactory().createParser(DataFiles.readText(file))) {
       JsonValueReader reader = new JsonValueReader(parser);
       try {
         return hasLines ? reader.lines() : reader.document();
@@ -56,7 +59,7 @@ final class JsonValueReader {
         String reason =
             e instanceof JsonEOFException || e.getOriginalMessage().contains("end-of-input")
                 ? "the file ends inside a value"
-                : e.getOriginalMessage().replaceFirst(" \\([^(]*\\[Source: .*", "");
+                : e.getOriginalMessage().replaceFirst(JACKSON_DETAILS, "");
         throw OperandValues.error(
             "%s:%d:%d: cannot read JSON: %s"
                 .formatted(file, at.getLineNr(), at.getColumnNr(), reason));

@@ -1,5 +1,9 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
+import java.util.Objects;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import dev.lockstep.tlc.internal.UserProcess;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +34,9 @@ public final class ProgramOperators {
   public static Value environment() {
     List<UniqueString> names = new ArrayList<>();
     List<Value> values = new ArrayList<>();
-    System.getenv()
+    Map<String, String> variables = new LinkedHashMap<>(System.getenv());
+    UserProcess.restoreVariables(variables);
+    variables
         .forEach(
             (name, value) -> {
               names.add(UniqueString.uniqueStringOf(name));
@@ -79,6 +85,7 @@ public final class ProgramOperators {
               .formatted(command.getFirst()));
     }
     ProcessBuilder builder = new ProcessBuilder(command);
+    UserProcess.restoreVariables(builder.environment());
     RecordValue added = OperandValues.record(variables);
     try {
       for (int i = 0; i < added.names.length; i++) {
@@ -86,7 +93,9 @@ public final class ProgramOperators {
       }
       return await(builder.start());
     } catch (IOException | ExecutionException | IllegalArgumentException e) {
-      throw OperandValues.error("cannot run %s: %s".formatted(command.getFirst(), e.getMessage()));
+      // The message of a failed start repeats the name of the program, and its cause does not.
+      Throwable reason = Objects.requireNonNullElse(e.getCause(), e);
+      throw OperandValues.error("cannot run %s: %s".formatted(command.getFirst(), reason.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw OperandValues.error("the program %s was interrupted".formatted(command.getFirst()));
@@ -97,14 +106,28 @@ public final class ProgramOperators {
 
   private static Value await(Process process)
       throws IOException, InterruptedException, ExecutionException {
+    Thread atExit = new Thread(() -> end(process), "lockstep-end-program");
     try {
+      Runtime.getRuntime().addShutdownHook(atExit);
       process.getOutputStream().close();
       FutureTask<String> output = drain(process.getInputStream());
       FutureTask<String> errors = drain(process.getErrorStream());
       return result(process.waitFor(), output.get(), errors.get());
     } finally {
-      process.destroy();
+      end(process);
+      try {
+        Runtime.getRuntime().removeShutdownHook(atExit);
+      } catch (IllegalStateException shuttingDown) {
+        // The hook finds the program ended.
+      }
     }
+  }
+
+  /** Ends a program that is still running, and the programs that it has started. */
+  private static void end(Process process) {
+    List<ProcessHandle> started = process.isAlive() ? process.descendants().toList() : List.of();
+    process.destroy();
+    started.forEach(ProcessHandle::destroy);
   }
 
   /** Reads a stream in its own thread, so that a full pipe cannot block the program. */
