@@ -1,6 +1,5 @@
 package dev.lockstep.mutation;
 
-import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.mutation.MutationReport.Control;
 import dev.lockstep.mutation.MutationReport.Fate;
 import dev.lockstep.mutation.MutationReport.PropertyKills;
@@ -12,6 +11,7 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.sessions.TrustedReduction;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package dev.lockstep.tlc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import java.io.File;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -207,8 +207,7 @@ class OperatorsInJavaTest {
             "tlc2.overrides.Halves",
             INDEXED_OVERRIDES.get("tlc2.overrides.Halves"),
             "tlc2.overrides.Mine",
-            INDEXED_OVERRIDES
-                .get(index)
+            INDEXED_OVERRIDES.getOrDefault(index, "")
                 .replace("class TLCOverrides", "class Mine")
                 .replace(", Newer.class", "")));
     System.setProperty(index, "tlc2.overrides.Mine" + File.pathSeparator + index);

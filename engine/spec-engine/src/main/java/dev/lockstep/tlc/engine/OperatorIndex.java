@@ -1,22 +1,22 @@
 package dev.lockstep.tlc.engine;
 
-import dev.lockstep.tlc.engine.internal.loading.BundledModules;
-import util.Assert;
-import tlc2.output.EC;
-import dev.lockstep.tlc.engine.internal.loading.DeclaredOverride;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import java.util.Optional;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.loading.BundledModules;
+import dev.lockstep.tlc.engine.internal.loading.DeclaredOverride;
 import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tlc2.output.EC;
 import tlc2.overrides.ITLCOverrides;
+import util.Assert;
 
 /**
  * An index of all classes that implement TLA+ operators in Java. The classes come from three

@@ -1,8 +1,8 @@
 package dev.lockstep.cli.internal.jar;
 
-import dev.lockstep.tlc.internal.UserProcess;
 import dev.lockstep.cli.internal.jar.entry.Entry;
 import dev.lockstep.cli.internal.tlc.TlcMain;
+import dev.lockstep.tlc.internal.UserProcess;
 import java.io.File;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;

@@ -35,7 +35,11 @@ final class TlcOptions {
 
   final Set<Flag> flags =
       EnumSet.of(
-          Flag.DESCRIBE, Flag.RUN_PROGRAMS, Flag.REQUIRE_JAVA_OPERATORS, Flag.SYMMETRY_WITH_LIVENESS, Flag.NESTED_INVARIANTS);
+          Flag.DESCRIBE,
+          Flag.RUN_PROGRAMS,
+          Flag.REQUIRE_JAVA_OPERATORS,
+          Flag.SYMMETRY_WITH_LIVENESS,
+          Flag.NESTED_INVARIANTS);
   int workers = 1;
   int fingerprintIndex;
 

@@ -51,6 +51,12 @@ public final class Entry {
    * @param program the name of the program's main class in TLC's jar
    */
   public static void run(String program, String[] arguments) throws Throwable {
+    if (program.equals("tlc2.TLC")) {
+      requireDecoded(System.getProperty("user.dir", ""));
+      for (String argument : arguments) {
+        requireDecoded(argument);
+      }
+    }
     File jar = ownJar();
     applyTemporaryFolder();
     List<String> words = new ArrayList<>();
@@ -71,6 +77,17 @@ public final class Entry {
         System.err.println("lockstep: " + e.getMessage());
         System.exit(CANNOT_START);
       }
+    }
+  }
+
+  /** Exits if Java has replaced characters of a name, as it does in the POSIX locale. */
+  private static void requireDecoded(String name) {
+    if (name.indexOf('\uFFFD') >= 0) {
+      System.err.println(
+          "lockstep: Java cannot represent "
+              + name
+              + " in the current locale. Choose a locale that can, such as LC_ALL=C.UTF-8.");
+      System.exit(CANNOT_START);
     }
   }
 
@@ -96,8 +113,9 @@ public final class Entry {
   }
 
   /**
-   * Returns whether the program is a check that can run in another JVM. It cannot if an agent has to
-   * observe it, or if a Java program calls it, because that program may have redirected the output.
+   * Returns whether the program is a check that can run in another JVM. It cannot if an agent has
+   * to observe it, or if a Java program calls it, because that program may have redirected the
+   * output.
    */
   private static boolean gainsFromSecondJvm(String program, File jar) {
     String command = System.getProperty("sun.java.command", "");

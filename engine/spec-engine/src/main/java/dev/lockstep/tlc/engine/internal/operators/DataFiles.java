@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.UserProcess;
 import dev.lockstep.tlc.internal.SourceEncoding;
+import dev.lockstep.tlc.internal.UserProcess;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;

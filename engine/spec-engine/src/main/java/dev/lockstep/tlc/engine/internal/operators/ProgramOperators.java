@@ -1,8 +1,5 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
-import java.util.Objects;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import dev.lockstep.tlc.internal.UserProcess;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
@@ -10,7 +7,10 @@ import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -36,12 +36,11 @@ public final class ProgramOperators {
     List<Value> values = new ArrayList<>();
     Map<String, String> variables = new LinkedHashMap<>(System.getenv());
     UserProcess.restoreVariables(variables);
-    variables
-        .forEach(
-            (name, value) -> {
-              names.add(UniqueString.uniqueStringOf(name));
-              values.add(new StringValue(value));
-            });
+    variables.forEach(
+        (name, value) -> {
+          names.add(UniqueString.uniqueStringOf(name));
+          values.add(new StringValue(value));
+        });
     return new RecordValue(names.toArray(UniqueString[]::new), values.toArray(Value[]::new), false)
         .normalize();
   }
@@ -95,7 +94,8 @@ public final class ProgramOperators {
     } catch (IOException | ExecutionException | IllegalArgumentException e) {
       // The message of a failed start repeats the name of the program, and its cause does not.
       Throwable reason = Objects.requireNonNullElse(e.getCause(), e);
-      throw OperandValues.error("cannot run %s: %s".formatted(command.getFirst(), reason.getMessage()));
+      throw OperandValues.error(
+          "cannot run %s: %s".formatted(command.getFirst(), reason.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw OperandValues.error("the program %s was interrupted".formatted(command.getFirst()));

@@ -15,7 +15,10 @@ import tlc2.value.impl.Value;
  */
 public final class Registers {
 
-  /** The number of a caller that is not a worker. Such a caller writes the registers of all workers, and reads those of the first. */
+  /**
+   * The number of a caller that is not a worker. Such a caller writes the registers of all workers,
+   * and reads those of the first.
+   */
   public static final int ALL_WORKERS = -1;
 
   private final List<Map<Object, Value>> byWorker = new ArrayList<>();
