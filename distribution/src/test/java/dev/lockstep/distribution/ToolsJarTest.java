@@ -121,6 +121,16 @@ class ToolsJarTest {
   }
 
   @Test
+  void the_translator_does_not_rewrite_a_module_in_another_encoding() throws Exception {
+    String text =
+        "---- MODULE Old ----\n(* é --algorithm s\nbegin A: skip; end algorithm *)\n====\n";
+    Path module = Files.writeString(folder.resolve("Old.tla"), text, StandardCharsets.ISO_8859_1);
+
+    assertThat(java(255, "-cp", JAR, "pcal.trans", "Old")).contains("is not in UTF-8");
+    assertThat(module).content(StandardCharsets.ISO_8859_1).isEqualTo(text);
+  }
+
+  @Test
   void the_repl_is_refused_by_name() throws Exception {
     assertThat(java(1, "-cp", JAR, "tlc2.REPL")).contains("does not support tlc2.REPL");
   }

@@ -207,7 +207,8 @@ class OperatorsInJavaTest {
             "tlc2.overrides.Halves",
             INDEXED_OVERRIDES.get("tlc2.overrides.Halves"),
             "tlc2.overrides.Mine",
-            INDEXED_OVERRIDES.getOrDefault(index, "")
+            INDEXED_OVERRIDES
+                .getOrDefault(index, "")
                 .replace("class TLCOverrides", "class Mine")
                 .replace(", Newer.class", "")));
     System.setProperty(index, "tlc2.overrides.Mine" + File.pathSeparator + index);

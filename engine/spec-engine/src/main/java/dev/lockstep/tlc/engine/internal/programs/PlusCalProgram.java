@@ -1,6 +1,10 @@
 package dev.lockstep.tlc.engine.internal.programs;
 
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.internal.SourceEncoding;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +33,30 @@ public final class PlusCalProgram {
       System.out.println("Command-line error: -labelRoot takes a name that begins with a letter.");
       return FAILURE;
     }
+    if (!words.isEmpty() && hasOtherEncoding(words.getLast())) {
+      System.out.println(
+          "Unrecoverable error:\n -- "
+              + words.getLast()
+              + " is not in UTF-8. Save it in that encoding.");
+      return FAILURE;
+    }
     Object status =
         TlcInternals.call(
             TlcInternals.method(TlcInternals.type("pcal.trans"), "runMe", String[].class),
             null,
             (Object) words.toArray(String[]::new));
     return (Integer) Objects.requireNonNull(status);
+  }
+
+  /** Returns whether a module is not in UTF-8. Rewriting it would destroy some characters. */
+  private static boolean hasOtherEncoding(String module) {
+    try {
+      Path file = Path.of(module.endsWith(".tla") ? module : module + ".tla");
+      return !SourceEncoding.isUtf8(Files.readAllBytes(file));
+    } catch (IOException | InvalidPathException e) {
+      // The translator reports that it cannot read the file.
+      return false;
+    }
   }
 
   /** Returns whether the translator runs as this program, and not as part of a check. */
