@@ -43,6 +43,7 @@ final class Patches {
           "EmptyPowerSet",
           "EmptyStateCopy",
           "EndlessEvaluation",
+          "ExpensiveDefinition",
           "FunctionAsSequence",
           "FunctionForms",
           "FunctionMode",

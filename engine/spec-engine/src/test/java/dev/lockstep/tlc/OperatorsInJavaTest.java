@@ -15,6 +15,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tlc2.TLC;
@@ -270,6 +271,52 @@ class OperatorsInJavaTest {
     compile(Map.of("Half", HALF_CLASS));
     SpecSource source = source("INIT Init NEXT Next CHECK_DEADLOCK FALSE");
     assertThat(TestSpecs.check(source).distinct()).isEqualTo(7);
+  }
+
+  @Test
+  @Tag("ci")
+  void the_compiled_engine_calls_an_override_with_atoms() throws Exception {
+    compile(Map.of("Half", HALF_CLASS));
+    TestSpecs.writeModule(spec, "Uses", SPEC + "Large == Halve(n) > 2");
+
+    ModelChecker.Result result =
+        TestSpecs.search(
+                source("INIT Init NEXT Next INVARIANT Large"), Search.PLAIN, Engine.LOCKSTEP)
+            .result();
+
+    assertThat(result.violation().orElseThrow().property()).isEqualTo("Large");
+    assertThat(result.trace()).hasSize(5);
+  }
+
+  @Test
+  @Tag("ci")
+  void a_fallback_does_not_repeat_the_calls_of_an_override() throws Exception {
+    String counter =
+        """
+        import tlc2.value.impl.*;
+        public class Half {
+          static int calls;
+          public static Value Halve(Value any) {
+            return any instanceof IntValue ? IntValue.gen(++calls) : new StringValue(any.toString());
+          }
+        }
+        """;
+    compile(Map.of("Half", counter));
+    String model =
+        """
+        EXTENDS Naturals, Half
+        VARIABLE n
+        Init == n = 0
+        Next == n < 5 /\\ n' = Halve(0) /\\ n' = n + 1 /\\ (n = 3 => Halve(1 .. n) = "1..3")
+        """;
+    TestSpecs.writeModule(spec, "Uses", model);
+
+    EngineResult found =
+        TestSpecs.search(
+            source("INIT Init NEXT Next CHECK_DEADLOCK FALSE"), Search.PLAIN, Engine.AUTO);
+
+    assertThat(found.fallback().orElseThrow()).endsWith("gets a set or a function");
+    assertThat(found.result().distinct()).isEqualTo(6);
   }
 
   private Path jar() throws IOException {

@@ -1199,6 +1199,17 @@ class TlcFaultsTest extends SmallModelTestBase {
   }
 
   @Test
+  @Patch("ExpensiveDefinition")
+  @Tag("ci")
+  void an_expensive_definition_that_no_assumption_uses_is_not_evaluated() throws Exception {
+    String model = "All == \\A a, b, c \\in 0 .. 99999 : a + b + c >= 0\nASSUME TRUE";
+
+    EngineResult found = TestSpecs.search(source(model, ""), Search.PLAIN, Engine.LOCKSTEP);
+
+    assertThat(found.result().verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
   @Patch("EndlessEvaluation")
   @Tag("ci")
   void a_budget_ends_the_evaluation_of_a_constant() throws Exception {

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.internal;
 
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -32,6 +33,11 @@ public final class TimeLimit {
 
   private static volatile boolean isPolled;
   private static volatile boolean anyIsExpired;
+
+  static {
+    // Lockstep's evaluator obeys the same limits.
+    EvaluationException.setTimeLimit(TimeLimit::check);
+  }
 
   /**
    * Work that queries a spec.

@@ -3,8 +3,6 @@ package dev.lockstep.tlc.internal.sessions;
 import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.TermFactory;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.tlc.internal.TimeLimit;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -25,10 +23,6 @@ public final class EvaluatorPool {
       Math.min(
           8L << 20,
           Runtime.getRuntime().maxMemory() / 128 / Runtime.getRuntime().availableProcessors());
-
-  static {
-    EvaluationException.setTimeLimit(TimeLimit::check);
-  }
 
   private final TermFactory terms;
   private final int variables;

@@ -38,6 +38,7 @@ import tlc2.value.impl.Value;
  *       operator runs.
  *   <li>The results of the operators that access files and programs are kept. They answer the same
  *       calls again after a fallback, and while a counterexample is being explained.
+ *   <li>The user's own operators in Java get a {@link UserCallLog}.
  * </ul>
  */
 public final class EffectGate {
@@ -51,6 +52,7 @@ public final class EffectGate {
   }
 
   private final BooleanSupplier isExplaining;
+  private final List<UserCallLog> userCalls = new ArrayList<>();
   private final LinkedHashMap<List<Object>, Calls> external =
       new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
@@ -81,6 +83,7 @@ public final class EffectGate {
   /** Notes that the search starts again. Its calls are answered as the earlier ones were. */
   public synchronized void rewind() {
     external.values().forEach(calls -> calls.made = 0);
+    userCalls.forEach(UserCallLog::rewind);
   }
 
   /** Keeps only the last results of the most recent calls, which suffice for an explanation. */
@@ -113,13 +116,19 @@ public final class EffectGate {
       return;
     }
     MethodHandle original = (MethodHandle) TlcInternals.get(MethodValue.class, "mh", operator);
+    Object interceptor;
+    if (!JavaOperatorTranslator.isUsers(method)) {
+      interceptor = new Interceptor(method);
+    } else if (UserOperator.isCallable(operator, method)) {
+      userCalls.add(new UserCallLog(method.getName(), original));
+      interceptor = userCalls.getLast();
+    } else {
+      return;
+    }
     try {
       MethodHandle gated =
           MethodHandles.lookup()
-              .bind(
-                  new Interceptor(method),
-                  "call",
-                  MethodType.methodType(Value.class, Value[].class));
+              .bind(interceptor, "call", MethodType.methodType(Value.class, Value[].class));
       if (method.getParameterCount() == 0) {
         gated = gated.bindTo(new Value[0]);
       }

@@ -37,7 +37,10 @@ final class ExtensionTranslator {
                   .isPresent()
               ? translator.terms.unsupported("TLCDefer in a simulation")
               : translator.terms.constant(Value.TRUE);
-      case "canonical" -> args[0];
+      case "canonical" ->
+          translator.isForAssumptions
+              ? translator.terms.unsupported("JSON or SVG text in an assumption")
+              : args[0];
       case "trace" -> translator.terms.foreign(new Trace(translator.values()), args);
       case "valueOfDefinition" -> {
         Value name = args[0].constant();

@@ -43,8 +43,11 @@ record JavaOperator(
     return owner.equals(OPERATORS_PACKAGE) || owner.startsWith(OPERATORS_PACKAGE + ".");
   }
 
-  /** Returns the purity of a method of Lockstep's modules or TLC's standard modules. */
+  /** Returns the purity of the method that implements an operator. */
   static Purity purityOf(Method method) {
+    if (JavaOperatorTranslator.isUsers(method)) {
+      return Purity.READS;
+    }
     Impure impure = method.getAnnotation(Impure.class);
     if (impure != null && impure.isAlwaysTrue()) {
       return Purity.WRITES;

@@ -65,6 +65,9 @@ final class JavaOperatorTranslator {
       }
     }
     Term[] args = translator.names.values(arguments, scope, mode);
+    if (method != null && isUsers(method)) {
+      return terms.foreign(UserOperator.of(value, method, translator.values()), args);
+    }
     Term extension =
         method == null ? null : ExtensionTranslator.translate(translator, method, args, mode);
     if (extension != null) {
@@ -94,6 +97,14 @@ final class JavaOperatorTranslator {
         leaves.toArray(new Term[0]));
   }
 
+  /** Returns whether a method belongs neither to Lockstep's modules nor to TLC's standard ones. */
+  static boolean isUsers(Method method) {
+    String owner = method.getDeclaringClass().getName();
+    return !JavaOperator.isOurs(method)
+        && !CLASSES_WITH_SPECIAL_CASES.contains(owner)
+        && !owner.equals("tlc2.module.Randomization");
+  }
+
   /** Returns the method that implements an operator, or null for a table in the configuration. */
   private static @Nullable Method supportedMethod(OpValue operator) {
     if (operator instanceof OpRcdValue) {
@@ -102,13 +113,6 @@ final class JavaOperatorTranslator {
     Method method = TlcInternals.javaMethod(operator);
     if (method == null) {
       throw EvaluationException.unsupported("an operator as a value");
-    }
-    String owner = method.getDeclaringClass().getName();
-    if (!JavaOperator.isOurs(method)
-        && !CLASSES_WITH_SPECIAL_CASES.contains(owner)
-        && !owner.equals("tlc2.module.Randomization")) {
-      throw EvaluationException.unsupported(
-          "the operator " + method.getName() + ", which is written in Java");
     }
     return method;
   }

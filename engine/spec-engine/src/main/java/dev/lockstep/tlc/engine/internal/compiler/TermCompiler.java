@@ -59,6 +59,9 @@ public final class TermCompiler {
    */
   boolean hasComposition;
 
+  /** Whether the formulas are assumptions, in which no value comes from a state. */
+  boolean isForAssumptions;
+
   private int nodes;
   private NameScope enabledScope = NameScope.EMPTY;
 
@@ -83,6 +86,13 @@ public final class TermCompiler {
     this.effects = new EffectOrder(this);
     this.names = new NameTranslator(this);
     this.builtIns = new BuiltInTranslator(this);
+  }
+
+  /** Returns a translator for the assumptions of a model. */
+  public static TermCompiler forAssumptions(FastTool tool) {
+    TermCompiler translator = new TermCompiler(tool);
+    translator.isForAssumptions = true;
+    return translator;
   }
 
   public TermFactory terms() {

@@ -16,6 +16,7 @@ import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.compiler.DeferredDefinitions;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
@@ -54,6 +55,8 @@ final class CompiledCheck implements ModelChecker.Run {
   private static final long MIN_MEMORY_BYTES = 2 << 20;
 
   private final LoadedSpec spec;
+  private final DeferredDefinitions deferred;
+  private final PrintBuffer printed;
   private final CounterexampleReporter counterexamples;
   private final SearchRun searchRun;
   private final SearchRecorder recorder;
@@ -76,6 +79,7 @@ final class CompiledCheck implements ModelChecker.Run {
 
   CompiledCheck(
       LoadedSpec spec,
+      DeferredDefinitions deferred,
       PrintBuffer printed,
       SearchRun searchRun,
       SearchRecorder recorder,
@@ -83,6 +87,8 @@ final class CompiledCheck implements ModelChecker.Run {
       int workers,
       long fingerprintBytes) {
     this.spec = spec;
+    this.deferred = deferred;
+    this.printed = printed;
     this.counterexamples = new CounterexampleReporter(spec, printed, () -> cancelled);
     this.searchRun = searchRun;
     this.recorder = recorder;
@@ -106,20 +112,24 @@ final class CompiledCheck implements ModelChecker.Run {
   private Result decide() throws SpecException {
     recorder.begin();
     FastTool tool = spec.tool();
-    if (spec.variables().isEmpty()
-        || tool.getInitStateSpec().size() == 0
-        || tool.getActions().length == 0) {
+    boolean hasOnlyAssumptions = DeferredDefinitions.hasOnlyAssumptions(tool.getModelConfig());
+    if (!hasOnlyAssumptions
+        && (spec.variables().isEmpty()
+            || tool.getInitStateSpec().size() == 0
+            || tool.getActions().length == 0)) {
       throw EvaluationException.error("the model has no steps to search");
     }
     ToolIO.out = new TlcWarnings(spec.diagnostics()::warn);
     RandomEnumerableValues.setSeed(CheckSettings.current().seed().orElse(0));
-    Optional<Violation> assumption = falseAssumption();
+    Optional<Violation> assumption =
+        hasOnlyAssumptions ? falseCompiledAssumption() : falseAssumption();
+    Progress noStates = new Progress(0, 0, 0, 1, false, Duration.ZERO);
     if (assumption.isPresent()) {
-      return StepChecker.violated(
-          assumption.get(),
-          List.of(),
-          OptionalInt.empty(),
-          new Progress(0, 0, 0, 1, false, Duration.ZERO));
+      return StepChecker.violated(assumption.get(), List.of(), OptionalInt.empty(), noStates);
+    } else if (hasOnlyAssumptions) {
+      counts = noStates;
+      LivenessUnderReduction.warnOfNoState(spec, counts);
+      return StepChecker.noViolation(counts);
     }
     registerThread();
     try {
@@ -205,9 +215,24 @@ final class CompiledCheck implements ModelChecker.Run {
     }
   }
 
+  /** Checks the assumptions of a model that has nothing else. */
+  private Optional<Violation> falseCompiledAssumption() {
+    registerThread();
+    try {
+      Optional<Violation> found =
+          new AssumptionCheck(spec.tool(), deferred, printed, memoryBytes).firstFalse();
+      if (found.isEmpty() && !spec.postconditions().isEmpty()) {
+        deferred.complete(spec.tool());
+      }
+      return found;
+    } finally {
+      unregisterThread();
+    }
+  }
+
   /**
-   * Checks the assumptions with TLC. They are evaluated only once, so compiling them would gain
-   * nothing.
+   * Checks the assumptions of a model that has steps. TLC evaluates them, because they are usually
+   * cheap and may set up registers for the search.
    */
   private Optional<Violation> falseAssumption() {
     try {

@@ -22,6 +22,7 @@ import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.TlcDescriptions;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
+import dev.lockstep.tlc.engine.internal.compiler.DeferredDefinitions;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
@@ -68,6 +69,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
   private final SearchRun searchRun;
   private final CounterexampleReporter counterexamples;
   private final MessageRecorder recorder = new MessageRecorder();
+  private final DeferredDefinitions deferred = new DeferredDefinitions();
   private volatile @Nullable CancellableChecker activeChecker;
   private volatile boolean cancelled;
 
@@ -84,7 +86,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     // Constant definitions are evaluated while the spec is loaded, and may be random.
     RandomEnumerableValues.setSeed(CheckSettings.current().seed().orElse(0));
     plan.checkpoints().ifPresent(Checkpointer::prepare);
-    this.spec = LoadedSpec.forSearch(source);
+    this.spec = deferred.during(() -> LoadedSpec.forSearch(source));
     new TlcDescriptions(spec).modelLoaded();
     // A checkpoint belongs to one search, and a loop under a symmetry requires a second search.
     LivenessUnderReduction.prepare(spec, /* mayKeepSymmetry= */ plan.checkpoints().isEmpty());
@@ -116,6 +118,10 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
 
   PrintBuffer printBuffer() {
     return printed;
+  }
+
+  DeferredDefinitions deferredDefinitions() {
+    return deferred;
   }
 
   SearchRun run() {
@@ -155,6 +161,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       int code;
       Progress reduced = null;
       try {
+        deferred.complete(tool);
         extensions.prepareTlc();
         code = checkModel(metaDirectory);
         if (code == EC.TLC_LIVE_FORMULA_TAUTOLOGY) {

@@ -38,6 +38,7 @@ public final class FallbackCheck implements ModelChecker.Run {
     this.compiled =
         new CompiledCheck(
             tlc.spec(),
+            tlc.deferredDefinitions(),
             tlc.printBuffer(),
             tlc.run(),
             tlc.stepRecorder(),

@@ -169,7 +169,8 @@ public final class ExtensionOperators {
   /**
    * Returns its argument in the form that Lockstep's engine would give it. TLC can represent one
    * value in several ways, and these yield different texts. Both engines must get the same text in
-   * a state. Assumptions and constants are evaluated only by TLC, so they keep TLC's text.
+   * a state. In assumptions and constants, only TLC evaluates this operator, so they keep TLC's
+   * text.
    */
   @Evaluation(definition = "javaCanonical", module = MODULE, warn = false)
   @SuppressWarnings("ReferenceEquality") // TLC marks the absence of a state by this one object.

@@ -5,6 +5,7 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
+import dev.lockstep.tlc.engine.internal.compiler.DeferredDefinitions;
 import dev.lockstep.tlc.engine.internal.compiler.NameScope;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
@@ -47,6 +48,7 @@ public final class PlantedFault {
     PrintBuffer printed = new PrintBuffer();
     return new CompiledCheck(
             spec,
+            new DeferredDefinitions(),
             printed,
             new SearchRun(spec, printed, 1),
             new SearchRecorder(spec, Optional.empty()),

@@ -1,0 +1,102 @@
+package dev.lockstep.tlc.engine.internal.compiler;
+
+import dev.lockstep.evaluator.internal.search.ReplayPosition;
+import dev.lockstep.evaluator.internal.search.SearchPosition;
+import dev.lockstep.evaluator.internal.term.ForeignOperator;
+import dev.lockstep.evaluator.internal.term.Purity;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.invoke.MethodHandle;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import tlc2.value.IValue;
+import tlc2.value.impl.MethodValue;
+import tlc2.value.impl.OpValue;
+
+/**
+ * An operator that the user has written in Java, as Lockstep's evaluator calls it. Nothing is known
+ * about its code, so it counts as impure. Its arguments must be atoms, because TLC can represent
+ * any other value in several ways, which the code could distinguish.
+ *
+ * @param code the handle through which TLC calls the method
+ */
+record UserOperator(String name, MethodHandle code, ValueConverter values)
+    implements ForeignOperator {
+
+  /** The classes through which an operator can ask TLC about its search or its current state. */
+  private static final Pattern CHECKER_CLASSES =
+      Pattern.compile(
+          "tlc2/(TLC|module/TLC|tool/(?!EvalException)|util/IdThread|value/RandomEnumerable)");
+
+  /** Returns the operator for a method, if Lockstep's evaluator can call it. */
+  static UserOperator of(OpValue operator, Method method, ValueConverter values) {
+    if (!isCallable(operator, method)) {
+      throw unsupported(method.getName(), "uses TLC's checker or evaluator");
+    }
+    return new UserOperator(
+        method.getName(),
+        (MethodHandle) TlcInternals.get(MethodValue.class, "mh", operator),
+        values);
+  }
+
+  /** Returns whether an operator takes values, and its class does not refer to TLC's checker. */
+  static boolean isCallable(OpValue operator, Method method) {
+    Class<?> owner = method.getDeclaringClass();
+    if (!(operator instanceof MethodValue) || method.getParameterCount() == 0) {
+      return false;
+    }
+    try (InputStream file =
+        owner.getResourceAsStream("/" + owner.getName().replace('.', '/') + ".class")) {
+      return file != null
+          && !CHECKER_CLASSES
+              .matcher(new String(file.readAllBytes(), StandardCharsets.ISO_8859_1))
+              .find();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  static EvaluationException unsupported(String name, String reason) {
+    return EvaluationException.unsupported(
+        "the operator %s, which is written in Java and %s".formatted(name, reason));
+  }
+
+  @Override
+  public Purity purity() {
+    return Purity.READS;
+  }
+
+  @Override
+  public Value apply(Value[] arguments) {
+    SearchPosition position = SearchPosition.current();
+    if (position == null) {
+      throw unsupported(name, "is called outside of a search");
+    }
+    for (Value argument : arguments) {
+      if (!argument.isAtom()) {
+        throw unsupported(name, "gets a set or a function");
+      }
+    }
+    position.beforeImpureCall(name);
+    if (position instanceof ReplayPosition replay) {
+      return replay.recorded();
+    }
+    Value result = values.fromTlc(call(values.allToTlc(arguments)));
+    position.record(result);
+    return result;
+  }
+
+  private IValue call(tlc2.value.impl.Value[] arguments) {
+    try {
+      return (IValue) code.invoke(arguments);
+    } catch (EvaluationException | VirtualMachineError e) {
+      throw e;
+    } catch (Throwable e) {
+      throw unsupported(name, "fails");
+    }
+  }
+}

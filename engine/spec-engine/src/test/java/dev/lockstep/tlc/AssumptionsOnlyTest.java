@@ -1,0 +1,100 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.internal.settings.CheckListener;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests Lockstep's engine on models that have only assumptions. */
+@Tag("ci")
+final class AssumptionsOnlyTest extends SmallModelTestBase {
+
+  /** Definitions on which TLC's evaluator exceeds the work limit. */
+  private static final String EXPENSIVE =
+      """
+      Slow(n) == \\A a, b \\in 1 .. 400 : a + b > n
+      Table == <<Slow(0), Slow(2)>>
+      """;
+
+  private final List<String> printed = new CopyOnWriteArrayList<>();
+
+  private EngineResult listen(String model, String config, Engine engine) throws Exception {
+    SpecSource source = source(EXPENSIVE + model, config);
+    CheckListener listener =
+        new CheckListener() {
+          @Override
+          public void printed(String text) {
+            printed.add(text);
+          }
+        };
+    return SearchSettings.with(listener)
+        .during(() -> TestSpecs.search(source, Search.PLAIN, engine));
+  }
+
+  @Test
+  void each_value_is_printed_once_and_in_order() throws Exception {
+    String model =
+        """
+        Loud == PrintT("loaded") /\\ Table[1]
+        Other == <<Slow(1), 5>>
+        ASSUME PrintT(<<1 .. 3>>)
+        ASSUME PrintT(1) /\\ PrintT(1) /\\ Slow(0) /\\ PrintT(1) /\\ PrintT(Other)
+        ASSUME Loud
+        AXIOM FALSE
+        """;
+
+    Result result = listen(model, "", Engine.LOCKSTEP).result();
+
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(printed).containsExactly("\"loaded\"", "<<1..3>>", "1", "1", "1", "<<TRUE, 5>>");
+    assertThat(result.printed().texts()).isEqualTo(printed);
+  }
+
+  @Test
+  void the_first_false_assumption_is_reported() throws Exception {
+    String model =
+        "ASSUME Table[1]\nASSUME Second == Table[1] /\\ PrintT(7) /\\ Table[2]\nASSUME FALSE";
+
+    Result result = listen(model, "", Engine.LOCKSTEP).result();
+
+    assertThat(result.violation().orElseThrow().kind()).isEqualTo(Kind.ASSUMPTION);
+    assertThat(result.violation().orElseThrow().property()).isEqualTo("Second");
+    assertThat(printed).containsExactly("7");
+  }
+
+  @Test
+  void an_error_is_reported_by_tlc() {
+    String model = "ASSUME PrintT(1) /\\ Slow(0) /\\ PrintT(2) /\\ Table[3]";
+
+    assertThatThrownBy(() -> listen(model, "", Engine.AUTO))
+        .isInstanceOf(SpecException.class)
+        .hasMessageContaining("<<TRUE, FALSE>>");
+    assertThat(printed).containsExactly("1", "2");
+  }
+
+  @Test
+  void other_side_effects_are_left_to_tlc() throws Exception {
+    String model = "ASSUME TLCSet(1, 5)\nASSUME Table[1] /\\ PrintT(TLCGet(1))";
+
+    EngineResult found = listen(model, "", Engine.AUTO);
+
+    assertThat(found.result().verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(found.engine()).isEqualTo(Engine.TLC);
+    assertThat(printed).containsExactly("5");
+  }
+
+  @Test
+  void a_replaced_constant_may_use_an_expensive_definition() throws Exception {
+    String model = "CONSTANT C\nChosen == <<Table, 1>>\nASSUME PrintT(C)";
+
+    listen(model, "CONSTANT C <- Chosen", Engine.LOCKSTEP);
+
+    assertThat(printed).containsExactly("<<<<TRUE, FALSE>>, 1>>");
+  }
+}
