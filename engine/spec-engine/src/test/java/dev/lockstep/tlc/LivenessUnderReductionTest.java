@@ -6,8 +6,11 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests temporal properties under a symmetry that is kept, and under a view that is unsound. */
 @Tag("ci")
@@ -37,6 +40,59 @@ class LivenessUnderReductionTest extends SmallModelTestBase {
       StaysLow == <>[](count < 4)
       Returns == []<>(count < 4)
       """;
+
+  /** The variable {@code past} grows for ever, so no search without the view is complete. */
+  private static final String HISTORY =
+      """
+      VARIABLES bit, past
+      vars == <<bit, past>>
+      Flip == bit' = 1 - bit /\\ past' = Append(past, bit)
+      Safe(next) == bit = 0 /\\ past = <<>> /\\ [][next]_vars
+      Spec == Safe(Flip) /\\ WF_vars(Flip)
+      Tiring == Safe(Flip) /\\ WF_vars(Len(past) < 1000000 /\\ Flip)
+      Bounded == Safe(Len(past) < 9 /\\ Flip) /\\ WF_bit(Len(past) < 9 /\\ Flip)
+      Counting == Safe(TLCGet("distinct") > 0 /\\ Flip) /\\ WF_bit(Flip)
+      View == bit
+      Short == Len(past) < 1000000
+      Goal == bit < 2
+      Returns == []<>(bit = 0)
+      Settles == <>[](bit = 1)
+      StaysShort == <>[](CASE bit = 0 -> Short [] OTHER -> Short)
+      Replaced == <>[]Goal
+      """;
+
+  @ParameterizedTest
+  @CsvSource({
+    "Spec PROPERTY StaysShort, StaysShort reads past",
+    "Counting PROPERTY Replaced CONSTANT Goal <- Short, Replaced reads past",
+    "Tiring PROPERTY Returns, a fairness condition reads past",
+    "Bounded PROPERTY Settles, only up to the VIEW"
+  })
+  void a_verdict_that_depends_on_a_hidden_variable_is_inconclusive(String config, String reason)
+      throws Exception {
+    Result result = check(HISTORY, "VIEW View SPECIFICATION " + config);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.reason()).contains(reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Spec", "Counting"})
+  void a_history_that_is_only_updated_does_not_affect_the_verdict(String spec) throws Exception {
+    assertHolds(HISTORY, "VIEW View PROPERTY Returns SPECIFICATION " + spec);
+  }
+
+  @Test
+  void the_command_line_of_tlc_checks_up_to_the_view() throws Exception {
+    Result result =
+        CheckSettings.DEFAULT
+            .with(Flag.LIVENESS_UP_TO_VIEW)
+            .<Result, Exception, Exception>during(
+                () -> check(HISTORY, "VIEW View SPECIFICATION Spec PROPERTY StaysShort"));
+
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.warnings()).anyMatch(warning -> warning.contains("leaves out past"));
+  }
 
   @ParameterizedTest
   @EnumSource(names = {"LOCKSTEP", "TLC"})

@@ -37,6 +37,8 @@ class TracePropertiesTest extends SmallModelTestBase {
       Deep == <>(TLCGet("level") > 3)
       Drains == (TLCGet("queue") = 0) ~> (l > Len(Log))
       Low == x # 3
+      NotTwo == x # 2
+      Avoids == [](l = 2 => [](x # 2))
       """;
 
   @ParameterizedTest
@@ -74,10 +76,19 @@ class TracePropertiesTest extends SmallModelTestBase {
     assertThat(result.loopsBackTo()).hasValue(1);
   }
 
-  @Test
-  void the_property_takes_precedence_over_an_invariant_that_is_violated_later() throws Exception {
-    String config = "SPECIFICATION Spec PROPERTY Single INVARIANT Low CONSTANT Log <- Branching";
+  @ParameterizedTest
+  @CsvSource({
+    "Spec PROPERTY Single INVARIANT Low, Single",
+    "Spec PROPERTY Avoids INVARIANT Low, Avoids",
+    "Spec PROPERTY Avoids INVARIANT NotTwo, NotTwo",
+    "Fair PROPERTY Avoids INVARIANT Low, Low"
+  })
+  void the_violation_at_which_tlc_stops_is_reported(String config, String property)
+      throws Exception {
+    SpecSource source = source(TRACE, "CONSTANT Log <- Branching SPECIFICATION " + config);
 
-    assertThat(check(source(TRACE, config), Engine.LOCKSTEP).property()).contains("Single");
+    for (Engine engine : List.of(Engine.LOCKSTEP, Engine.TLC)) {
+      assertThat(check(source, engine).property()).as(engine.toString()).contains(property);
+    }
   }
 }

@@ -158,7 +158,9 @@ final class ErrorPrinter {
     if (code == Code.INVARIANT_FAILED) {
       return status;
     }
-    return error.isInOperator() && !trace.states().isEmpty() ? ExitStatus.of(error.code()) : nested;
+    return error.decidesExitCode() && !trace.states().isEmpty()
+        ? ExitStatus.of(error.code())
+        : nested;
   }
 
   /** Returns the text of an error, which is then the same for both engines. */

@@ -39,6 +39,7 @@ final class TlcOptions {
           Flag.RUN_PROGRAMS,
           Flag.REQUIRE_JAVA_OPERATORS,
           Flag.SYMMETRY_WITH_LIVENESS,
+          Flag.LIVENESS_UP_TO_VIEW,
           Flag.NESTED_INVARIANTS);
   int workers = 1;
   int fingerprintIndex;

@@ -50,6 +50,8 @@ class TlcMainTest {
       Stays == [](x = 1 => [](x = 1))
       FailsLater == x < 1 \\/ Head(<<>>) = x
       FailsFirst == Assert(x > 0, "too small")
+      Undefined == <>(x > 0 /\\ who[x] = {})
+      Some == \\E n \\in 1..2 : Init /\\ [][Next]_<<x, who>>
       ====
       """;
 
@@ -115,6 +117,9 @@ class TlcMainTest {
           SPECIFICATION Spec PROPERTY Settles    |  13 | 2116 | Temporal property Settles was violated.
           SPECIFICATION Unfair PROPERTY Stays    |  12 | 2116 | Temporal property Stays was violated.
           SPECIFICATION Spec PROPERTY Stays      |  13 | 2116 | Temporal property Stays was violated.
+          SPECIFICATION Unfair PROPERTY Settles Stays | 12 | 2116 | Temporal property
+          SPECIFICATION Spec PROPERTY Undefined  | 255 | 1000 | TLC threw an unexpected exception.
+          SPECIFICATION Some                     | 151 | 2239 | the specification has [][Next]_vars inside
           SPECIFICATION Spec POSTCONDITION Few   |  10 | 2404 | Postcondition Few at line 23, col 8
           SPECIFICATION Spec INVARIANT Primed    |  76 | 2146 | The invariant Primed is not a state predicate
           SPECIFICATION Missing                  | 151 | 2229 | The name Missing specified

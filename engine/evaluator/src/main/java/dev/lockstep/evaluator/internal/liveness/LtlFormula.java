@@ -133,9 +133,19 @@ public final class LtlFormula {
     return false;
   }
 
-  /** Returns whether every run that satisfies this formula has a finite prefix that shows it. */
-  public boolean hasFiniteWitnesses() {
-    return kind != Kind.ALWAYS && Arrays.stream(parts).allMatch(LtlFormula::hasFiniteWitnesses);
+  /**
+   * Returns the part of this formula that a finite prefix of a run can make true, whatever follows
+   * the prefix. The result implies this formula, and is {@link #FALSE} if there is no such part.
+   */
+  public LtlFormula finitePart() {
+    List<LtlFormula> finite = Arrays.stream(parts).map(LtlFormula::finitePart).toList();
+    return switch (kind) {
+      case PROPOSITION, NEGATION -> this;
+      case ALWAYS -> FALSE;
+      case EVENTUALLY -> finite.contains(FALSE) ? FALSE : finite.getFirst().eventually();
+      case AND -> finite.contains(FALSE) ? FALSE : and(finite);
+      case OR -> or(finite);
+    };
   }
 
   void addPropositionsTo(BitSet propositions) {

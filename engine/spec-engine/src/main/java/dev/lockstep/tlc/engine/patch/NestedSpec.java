@@ -226,7 +226,8 @@ final class NestedSpec {
         };
     if (operator != null
         && formula.operands().stream().anyMatch(part -> hasSteps(part, new HashSet<>()))) {
-      Assert.fail(
+      throw new Assert.TLCRuntimeException(
+          EC.TLC_CANT_HANDLE_CONJUNCT,
           ("the specification has [][Next]_vars inside %s, which cannot be checked. Store"
                   + " the choice in a variable that Init sets and Next leaves unchanged, or make"
                   + " it a constant. %s")

@@ -57,6 +57,11 @@ public record CheckSettings(
     LIVENESS_AT_END,
     /** Apply {@code SYMMETRY} even if there are temporal properties, as TLC does. */
     SYMMETRY_WITH_LIVENESS,
+    /**
+     * Check temporal properties up to a {@code VIEW}, as TLC does. A view that may be unsound then
+     * causes a warning, and makes the check inconclusive only if there is evidence against it.
+     */
+    LIVENESS_UP_TO_VIEW,
     /** Accept states without a successor, whatever the configuration says ({@code -deadlock}). */
     NO_DEADLOCK,
     /** Count the steps of TLC's actions, for {@link CheckListener#coverageStarted}. */

@@ -6,11 +6,11 @@ import java.util.List;
  * An error in loading or evaluating a spec, in TLC's words.
  *
  * @param code the code of TLC's message
- * @param isInOperator whether an operator that is implemented in Java has reported the error. TLC
- *     then derives its exit code from {@code code}
+ * @param decidesExitCode whether TLC derives its exit code from {@code code}. It does so for an
+ *     error in a temporal property, or in an operator that is implemented in Java
  * @param messages TLC's messages, of which the first is the main one
  * @param positions TLC's numbered list of the nested expressions that it was evaluating, or an
  *     empty string
  */
 public record ErrorDescription(
-    int code, boolean isInOperator, List<String> messages, String positions) {}
+    int code, boolean decidesExitCode, List<String> messages, String positions) {}

@@ -55,7 +55,7 @@ public final class CounterexampleReview {
   static final int BYTES_PER_STATE = 4_000;
 
   /** Thrown if the search can neither find a behaviour nor show that there is none. */
-  private static final class UndecidedException extends Exception {
+  static final class UndecidedException extends Exception {
     private static final long serialVersionUID = 1L;
 
     UndecidedException(String reason) {
@@ -267,7 +267,7 @@ public final class CounterexampleReview {
             .formatted(EvaluationFailure.toSingleLine(StepChecker.tlcMessage(cause))));
   }
 
-  private Result safetyViolation(Behaviour behaviour, Progress counts)
+  Result safetyViolation(Behaviour behaviour, Progress counts)
       throws SpecException, UndecidedException {
     List<TLCState> run = behaviour.states().subList(0, behaviour.violatesAt() + 1);
     List<TLCState> before = run.subList(0, run.size() - 1);

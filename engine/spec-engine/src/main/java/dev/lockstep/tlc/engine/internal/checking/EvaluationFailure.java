@@ -172,6 +172,18 @@ public final class EvaluationFailure {
 
   /** Does the same as {@link #callStack}, but passes on the exception instead of its message. */
   static String replay(FastTool tool, List<TLCState> run, Consumer<Throwable> failure) {
+    return replay(tool, run, /* includesTemporal= */ true, failure);
+  }
+
+  /** Returns whether all formulas other than temporal ones can be evaluated at the end of a run. */
+  static boolean isSafetyEvaluable(FastTool tool, List<TLCState> run) {
+    List<Throwable> failures = new ArrayList<>();
+    replay(tool, new ArrayList<>(run), /* includesTemporal= */ false, failures::add);
+    return failures.isEmpty();
+  }
+
+  private static String replay(
+      FastTool tool, List<TLCState> run, boolean includesTemporal, Consumer<Throwable> failure) {
     CallStackTool traced = new CallStackTool(tool);
     AtomicReference<@Nullable Action> current = new AtomicReference<>();
     try {
@@ -179,11 +191,11 @@ public final class EvaluationFailure {
         StateVec initial = traced.getInitStates();
         for (int i = 0; i < initial.size(); i++) {
           run.add(initial.elementAt(i));
-          evaluate(traced, run, current);
+          evaluate(traced, run, includesTemporal, current);
           run.clear();
         }
       } else {
-        evaluate(traced, run, current);
+        evaluate(traced, run, includesTemporal, current);
       }
     } catch (StackOverflowError expected) {
       failure.accept(expected);
@@ -203,15 +215,19 @@ public final class EvaluationFailure {
   }
 
   private static void evaluate(
-      CallStackTool traced, List<TLCState> run, AtomicReference<@Nullable Action> current) {
+      CallStackTool traced,
+      List<TLCState> run,
+      boolean includesTemporal,
+      AtomicReference<@Nullable Action> current) {
     TLCState last = run.getLast();
-    evaluate(traced, run.size() > 1 ? run.get(run.size() - 2) : null, last, current);
+    evaluate(
+        traced, run.size() > 1 ? run.get(run.size() - 2) : null, last, includesTemporal, current);
     for (Action action : traced.getActions()) {
       current.set(action);
       StateVec next = traced.getNextStates(action, last);
       for (int i = 0; i < next.size(); i++) {
         if (next.elementAt(i).allAssigned()) {
-          evaluate(traced, last, next.elementAt(i), current);
+          evaluate(traced, last, next.elementAt(i), includesTemporal, current);
         }
       }
     }
@@ -224,6 +240,7 @@ public final class EvaluationFailure {
       CallStackTool traced,
       @Nullable TLCState before,
       TLCState state,
+      boolean includesTemporal,
       AtomicReference<@Nullable Action> current) {
     // A constraint is not an Action. Its errors must not be attributed to the previously evaluated
     // formula.
@@ -240,7 +257,9 @@ public final class EvaluationFailure {
         traced.isValid(property, before, state);
       }
     }
-    evaluateTemporalProperties(traced, state);
+    if (includesTemporal) {
+      evaluateTemporalProperties(traced, state);
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 import tlc2.TLCGlobals;
 import tlc2.output.EC;
 import tlc2.output.MP;
@@ -40,6 +41,10 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
   private List<TLCStateInfo> printing = states;
 
   private List<TLCStateInfo> announced = states;
+
+  /** The thread that prints a loop. Meanwhile, a worker may print a counterexample of its own. */
+  private @Nullable Thread loopPrinter;
+
   private String callStack = "";
   private Optional<ReportedViolation> finding = Optional.empty();
   private OptionalInt loopsBackTo = OptionalInt.empty();
@@ -62,9 +67,18 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
           EC.TLC_ASSUMPTION_FALSE,
           TlcCompatibility.POSTCONDITION_FALSE ->
           recordViolation(new ReportedViolation(code, String.valueOf(objects[0])));
-      case EC.TLC_DEADLOCK_REACHED, EC.TLC_TEMPORAL_PROPERTY_VIOLATED ->
-          recordViolation(new ReportedViolation(code, ""));
-      case EC.TLC_STATE_PRINT1, EC.TLC_STATE_PRINT2 -> printing.add((TLCStateInfo) objects[0]);
+      case EC.TLC_DEADLOCK_REACHED -> recordViolation(new ReportedViolation(code, ""));
+      case EC.TLC_TEMPORAL_PROPERTY_VIOLATED -> {
+        // This violation lies among the states that were expanded before any other finding.
+        clearViolation();
+        recordViolation(new ReportedViolation(code, ""));
+        loopPrinter = Thread.currentThread();
+      }
+      case EC.TLC_STATE_PRINT1, EC.TLC_STATE_PRINT2 -> {
+        if (loopPrinter == null || loopPrinter.equals(Thread.currentThread())) {
+          printing.add((TLCStateInfo) objects[0]);
+        }
+      }
       case EC.TLC_STATE_PRINT3 -> {
         stutters = true;
         loopsBackTo = OptionalInt.of((Integer) objects[1] - 2);
@@ -168,6 +182,7 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
   public synchronized void clearViolation() {
     finding = Optional.empty();
     states.clear();
+    loopPrinter = null;
     loopsBackTo = OptionalInt.empty();
     stutters = false;
   }

@@ -285,6 +285,10 @@ public final class TlcDescriptions {
                             ? text.substring(ERROR_PREFIX.length())
                             : text)
                 .toList();
+    boolean isInTemporalProperty =
+        !failures.isEmpty()
+            && !tool.livenessIsTrue()
+            && EvaluationFailure.isSafetyEvaluable(tool, run);
     int code =
         switch (failure) {
           case EvalException inOperator -> inOperator.getErrorCode();
@@ -296,7 +300,7 @@ public final class TlcDescriptions {
         .failed(
             new ErrorDescription(
                 code,
-                failure instanceof EvalException,
+                failure instanceof EvalException || isInTemporalProperty,
                 messages,
                 positions.isEmpty() ? again : positions));
   }

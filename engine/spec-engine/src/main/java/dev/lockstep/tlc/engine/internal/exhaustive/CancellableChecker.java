@@ -18,6 +18,7 @@ import tlc2.tool.TLCStateInfo;
 import tlc2.tool.Worker;
 import tlc2.tool.fp.FPSetConfiguration;
 import tlc2.tool.liveness.ILiveCheck;
+import tlc2.tool.queue.IStateQueue;
 import tlc2.tool.queue.MemStateQueue;
 import tlc2.util.NoopStateWriter;
 
@@ -52,6 +53,9 @@ public abstract class CancellableChecker extends ModelChecker {
   /** TLC's liveness check without the {@link EarlyLiveCheck} around it. */
   private final ILiveCheck plainLiveCheck;
 
+  /** The queue that TLC has created. It has threads even if a stack has replaced it. */
+  private final IStateQueue diskQueue;
+
   private volatile boolean cancelled;
   private volatile boolean hasPrintedError;
   private volatile int statesBeforeError;
@@ -74,6 +78,7 @@ public abstract class CancellableChecker extends ModelChecker {
         System.currentTimeMillis());
     this.extensions = setup.extensions();
     this.run = setup.run();
+    this.diskQueue = theStateQueue;
     if (run.isDepthFirst()) {
       useStack();
     }
@@ -84,7 +89,6 @@ public abstract class CancellableChecker extends ModelChecker {
 
   /** Replaces the queue with a {@link MemStateQueue}, which a patch has turned into a stack. */
   private void useStack() {
-    theStateQueue.finishAll();
     theStateQueue = new MemStateQueue(metadir);
     for (IWorker worker : workers) {
       TlcInternals.set(Worker.class, "squeue", worker, theStateQueue);
@@ -241,7 +245,12 @@ public abstract class CancellableChecker extends ModelChecker {
 
   /** Stops the threads of the disk-backed queue after the check has ended. */
   void stopQueueThreads() throws InterruptedException {
-    QueueThreads.stopAll(Thread.currentThread().getThreadGroup(), this::stop);
+    QueueThreads.stopAll(
+        Thread.currentThread().getThreadGroup(),
+        () -> {
+          stop();
+          diskQueue.finishAll();
+        });
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.temporal.EarlyCheckSchedule;
 import dev.lockstep.tlc.internal.settings.CheckListener;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
@@ -11,6 +12,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import tlc2.output.EC;
+import tlc2.tool.impl.Tool;
 import tlc2.tool.liveness.ILiveCheck;
 
 /**
@@ -22,13 +24,19 @@ final class EarlyLiveCheck implements InvocationHandler {
 
   private final ILiveCheck check;
   private final CancellableChecker checker;
-  private final EarlyCheckSchedule schedule = new EarlyCheckSchedule(/* isRequired= */ false);
+  private final EarlyCheckSchedule schedule = new EarlyCheckSchedule();
   private final CheckListener listener = CheckSettings.current().listener();
 
   /** Workers share this lock while they extend the graph. A search for a loop holds it alone. */
   private final ReadWriteLock graphLock = new ReentrantReadWriteLock();
 
+  /** Whether a finite run shows each violation of the temporal properties. */
+  private final boolean isFinite;
+
   private long expanded;
+
+  /** Whether a predicate could not be evaluated, which leaves the graph half updated. */
+  private volatile boolean hasFailed;
 
   /** The code of the last search for a loop. After a violation, the graph must not be used. */
   private volatile int code = EC.NO_ERROR;
@@ -36,6 +44,7 @@ final class EarlyLiveCheck implements InvocationHandler {
   private EarlyLiveCheck(ILiveCheck check, CancellableChecker checker) {
     this.check = check;
     this.checker = checker;
+    this.isFinite = new ViolatedProperties((Tool) checker.tool).hasFiniteCounterexamples("");
   }
 
   static ILiveCheck around(ILiveCheck check, CancellableChecker checker) {
@@ -57,6 +66,10 @@ final class EarlyLiveCheck implements InvocationHandler {
         case "doLiveCheck" -> false;
         case "check" -> EC.NO_ERROR;
         case "finalCheck" -> finalCheck();
+        case "close" -> {
+          searchAfterError();
+          yield method.invoke(check, arguments);
+        }
         default -> method.invoke(check, arguments);
       };
     } catch (InvocationTargetException e) {
@@ -67,10 +80,14 @@ final class EarlyLiveCheck implements InvocationHandler {
   private void addNextState(Method method, Object[] arguments) throws Exception {
     graphLock.readLock().lock();
     try {
-      if (code != EC.NO_ERROR) {
+      // TLC also adds a deadlocked state, and repeats a failed call to locate the error.
+      if (code != EC.NO_ERROR || (checker.errorState() != null && !hasFailed)) {
         return;
       }
       method.invoke(check, arguments);
+    } catch (InvocationTargetException e) {
+      hasFailed = true;
+      throw e;
     } finally {
       graphLock.readLock().unlock();
     }
@@ -80,7 +97,25 @@ final class EarlyLiveCheck implements InvocationHandler {
   }
 
   private synchronized boolean isDue() {
-    return schedule.advance(++expanded);
+    return checksEarly() && schedule.advance(++expanded);
+  }
+
+  private boolean checksEarly() {
+    return isFinite || schedule.includesLoops();
+  }
+
+  /**
+   * Looks for a finite run that has violated a temporal property before the search met a violation
+   * of safety or an error. TLC 1.8 would have stopped at that run.
+   */
+  private void searchAfterError() throws Exception {
+    if (isFinite
+        && code == EC.NO_ERROR
+        && checker.errorState() != null
+        && !hasFailed
+        && !checker.isCancelled()) {
+      code = check.check(checker.tool, /* forceCheck= */ true);
+    }
   }
 
   private int finalCheck() throws Exception {
@@ -88,9 +123,7 @@ final class EarlyLiveCheck implements InvocationHandler {
       return search(/* isComplete= */ true);
     }
     // Any code other than NO_ERROR keeps TLC from reporting success and deleting its checkpoint.
-    return schedule.isEnabled() && search(/* isComplete= */ false) != EC.NO_ERROR
-        ? code
-        : EC.GENERAL;
+    return checksEarly() && search(/* isComplete= */ false) != EC.NO_ERROR ? code : EC.GENERAL;
   }
 
   private int search(boolean isComplete) throws Exception {

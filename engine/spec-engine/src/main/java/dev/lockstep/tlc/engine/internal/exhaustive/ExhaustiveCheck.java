@@ -397,7 +397,11 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
   private Result violated(MessageRecorder.ReportedViolation finding, CancellableChecker checker)
       throws SpecException {
     ViolatedProperties properties = new ViolatedProperties(tool);
-    List<TLCStateInfo> shown = AliasedStates.statesToShow(spec, recorder.states(), checker);
+    // After a temporal violation, an error state belongs to a finding that the violation replaces.
+    List<TLCStateInfo> shown =
+        finding.code() == EC.TLC_TEMPORAL_PROPERTY_VIOLATED && checker.errorState() != null
+            ? new ArrayList<>(recorder.states())
+            : AliasedStates.statesToShow(spec, recorder.states(), checker);
     OptionalInt loop = recorder.loopsBackTo();
     if (recorder.stutters() && loop.getAsInt() < shown.size() - 1) {
       // TLC printed the whole loop, so the loop's first state appears twice.

@@ -13,8 +13,8 @@ import tlc2.tool.impl.FastTool;
 /**
  * Validates the loop of a liveness counterexample that was found under a VIEW. It is possible that
  * the last state of such a loop equals its first state only in the view, and differs from it in
- * variables that the view omits. If the property reads one of these variables, the loop does not
- * prove that the property is violated.
+ * variables that the view omits. If the property or a guard reads one of these variables, the loop
+ * does not prove that the property is violated.
  */
 public final class LoopUnderView {
 
@@ -29,7 +29,8 @@ public final class LoopUnderView {
    */
   public static Optional<String> reasonForDoubt(
       LoadedSpec spec, String property, List<TLCState> run, int loop) {
-    Set<String> hidden = new ReductionWarnings(spec).hiddenVariables(property);
+    Set<String> hidden = new HiddenVariables(spec.tool()).readBy(property);
+    hidden.addAll(TemporalViewReview.doubtfulGuardVariables(spec));
     if (hidden.isEmpty() || (!run.isEmpty() && isCounterexampleWithoutView(spec, run, loop))) {
       return Optional.empty();
     }

@@ -11,12 +11,10 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
-import dev.lockstep.tlc.engine.internal.behaviours.UnreducedSearch;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker.CheckFailure;
-import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.compiler.ValueConverter;
 import dev.lockstep.tlc.engine.internal.interpreted.ActionCallFinder;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
@@ -45,19 +43,11 @@ public final class ReductionGuard {
 
   private static final int MAX_STATE_LENGTH = 300;
 
-  /**
-   * The number of states that are searched without the view if it is known to be unsound and a
-   * temporal property reads a variable that it omits.
-   */
-  private static final int STATES_IF_DOUBTFUL = 200_000;
-
-  /** The number of such states if only one of these two conditions holds. */
-  private static final int STATES_AS_PRECAUTION = 5_000;
-
   private final LoadedSpec spec;
   private final FastTool tool;
   private final Progress counts;
   private final BooleanSupplier cancelled;
+  private final TemporalViewReview viewReview;
   private final boolean hasView;
   private final boolean hasSymmetry;
 
@@ -71,6 +61,7 @@ public final class ReductionGuard {
     this.tool = spec.tool();
     this.counts = counts;
     this.cancelled = cancelled;
+    this.viewReview = new TemporalViewReview(spec, counts, cancelled);
     this.hasView = tool.getViewSpec() != null;
     this.hasSymmetry = ModelReductions.permutations(tool).length > 0;
   }
@@ -114,7 +105,7 @@ public final class ReductionGuard {
         effects.writes().or(effects::readsOtherThanLevel).or(effects::draws).or(effects::files);
     if (use.isPresent()) {
       warnUntested("the spec uses " + use.get().name());
-      return holds;
+      return withoutSample(holds);
     }
     try {
       return sample(space.apply(effects.reads().isPresent())).orElse(holds);
@@ -125,7 +116,7 @@ public final class ReductionGuard {
         return holds.inconclusive("it was ended early");
       }
       warnUntested("the test failed (" + EvaluationFailure.toSingleLine(e.toString()) + ")");
-      return holds;
+      return withoutSample(holds);
     } finally {
       IdThread.resetCurrentState();
     }
@@ -141,50 +132,25 @@ public final class ReductionGuard {
     Optional<FaultyRun<S>> suspect = sampler.faultyRun();
     if (suspect.isPresent()) {
       return confirmViolation(
-          space.confirmRun(suspect.get().run()), suspect.get().fault().subject());
+              space.confirmRun(suspect.get().run()), suspect.get().fault().subject())
+          .or(() -> reviewed(viewReview.withoutSample()));
     }
-    Optional<Result> temporal =
-        hasView && !tool.livenessIsTrue() && !space.hasLevels()
-            ? checkWithoutView(warnings, comparison.difference().isPresent(), sampler.isComplete())
-            : Optional.empty();
+    Optional<Result> temporal = reviewed(viewReview.afterSample(comparison, sampler.isComplete()));
     comparison.difference().ifPresent(difference -> warn(space, difference));
-    warnings.warn(sampler.isComplete());
+    warnings.warn(sampler.isComplete() || viewReview.hasCheckedAllStates());
     return temporal;
   }
 
-  /**
-   * Checks the temporal properties again if the view may have hidden a violation of them. Returns
-   * empty if the model may be said to hold.
-   *
-   * @param isUnsound whether the sample has shown that merged states behave differently
-   */
-  private Optional<Result> checkWithoutView(
-      ReductionWarnings warnings, boolean isUnsound, boolean isSampleComplete) {
-    Optional<String> reader =
-        new ViolatedProperties(tool)
-            .temporalNames().stream()
-                .filter(property -> !warnings.hiddenVariables(property).isEmpty())
-                .findFirst();
-    if (!isUnsound && (isSampleComplete || reader.isEmpty())) {
-      return Optional.empty();
-    }
-    boolean isDoubtful = isUnsound && reader.isPresent();
-    UnreducedSearch search = new UnreducedSearch(spec, cancelled);
-    Optional<Result> violated =
-        search.findViolation(isDoubtful ? STATES_IF_DOUBTFUL : STATES_AS_PRECAUTION, counts);
-    if (violated.isPresent()) {
+  private Result withoutSample(Result holds) {
+    return reviewed(viewReview.withoutSample()).orElse(holds);
+  }
+
+  /** Returns the result of the {@link TemporalViewReview}, with a warning if it is a violation. */
+  private Optional<Result> reviewed(Optional<Result> result) {
+    if (result.flatMap(Result::violation).isPresent()) {
       warnOfHiddenRun();
-    } else if (isDoubtful && !search.isComplete()) {
-      return Optional.of(
-          StepChecker.noViolation(counts)
-              .inconclusive(
-                  "%s reads %s, which the VIEW leaves out, and the states that the VIEW merges do not behave alike. %s"
-                      .formatted(
-                          reader.get(),
-                          String.join(", ", warnings.hiddenVariables(reader.get())),
-                          advice())));
     }
-    return violated;
+    return result;
   }
 
   private void warnOfHiddenRun() {

@@ -10,16 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import tla2sany.semantic.ASTConstants;
-import tla2sany.semantic.ExprNode;
-import tla2sany.semantic.LevelConstants;
-import tla2sany.semantic.LevelNode;
-import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpDefNode;
-import tla2sany.semantic.SymbolNode;
-import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.Vect;
 import tlc2.value.IMVPerm;
@@ -93,67 +83,13 @@ final class ReductionWarnings {
     }
   }
 
-  /**
-   * Returns the variables that a definition reads and the view omits. The set is empty if there is
-   * no view.
-   */
-  Set<String> hiddenVariables(String name) {
-    OpDefNode definition = tool.getSpecProcessor().getRootModule().getOpDef(name);
-    Set<String> hidden = new TreeSet<>();
-    if (definition != null && tool.getViewSpec() != null) {
-      Set<String> visible = new TreeSet<>();
-      addVariables((ExprNode) tool.getViewSpec(), visible);
-      addVariablesOutsideOfSubscripts(definition.getBody(), hidden);
-      hidden.removeAll(visible);
-    }
-    return hidden;
-  }
-
   private void addWarnings(String kind, Vect<?> names, List<String> warnings) {
     for (String name : TlcNodes.toList(names, String.class)) {
-      Set<String> hidden = hiddenVariables(name);
+      Set<String> hidden = new HiddenVariables(tool).readBy(name);
       if (!hidden.isEmpty()) {
         warnings.add(
             "the VIEW leaves out %s: %s %s was only checked in one of the states that have the same view"
                 .formatted(String.join(", ", hidden), kind, name));
-      }
-    }
-  }
-
-  /**
-   * Adds the variables of a formula, but ignores subscripts. The usual subscript of {@code
-   * [A]_vars} lists all variables, including the history variables.
-   */
-  private static void addVariablesOutsideOfSubscripts(LevelNode formula, Set<String> variables) {
-    if (!(formula instanceof OpApplNode use) || use.getLevel() < LevelConstants.ActionLevel) {
-      addVariables(formula, variables);
-      return;
-    }
-    switch (TlcNodes.opcode(use)) {
-      case ToolGlobals.OPCODE_sa, ToolGlobals.OPCODE_aa ->
-          addVariables(use.getArgs()[0], variables);
-      case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf ->
-          addVariables(use.getArgs()[1], variables);
-      default -> {
-        Stream.<LevelNode[]>of(use.getArgs(), use.getBdedQuantBounds())
-            .flatMap(Stream::of)
-            .forEach(part -> addVariablesOutsideOfSubscripts(part, variables));
-        if (use.getOperator() instanceof OpDefNode called && called.getBody() != null) {
-          if (called.getInRecursive()) {
-            addVariables(use, variables);
-          } else {
-            addVariablesOutsideOfSubscripts(called.getBody(), variables);
-          }
-        }
-      }
-    }
-  }
-
-  /** Adds the variables on which the value of an expression may depend. */
-  private static void addVariables(LevelNode expression, Set<String> variables) {
-    for (SymbolNode name : expression.getAllParams()) {
-      if (name.getKind() == ASTConstants.VariableDeclKind) {
-        variables.add(name.getName().toString());
       }
     }
   }

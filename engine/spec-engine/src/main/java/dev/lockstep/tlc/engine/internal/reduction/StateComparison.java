@@ -59,6 +59,7 @@ final class StateComparison<S> {
   private long work;
   private long steps;
   private boolean hasSkippedStates;
+  private boolean hasUnlikeStates;
 
   StateComparison(
       StateSpace<S> space, boolean hasView, boolean checksDeadlock, BooleanSupplier cancelled) {
@@ -93,6 +94,11 @@ final class StateComparison<S> {
   /** Returns the first difference that was found. */
   Optional<MergedStateDifference<S>> difference() {
     return Optional.ofNullable(difference);
+  }
+
+  /** Returns whether two states of one class have been seen to have different steps or labels. */
+  boolean hasUnlikeStates() {
+    return hasUnlikeStates;
   }
 
   void report(MergedStateDifference<S> found) {
@@ -231,6 +237,7 @@ final class StateComparison<S> {
     if (known == null || known.steps().equals(found.steps())) {
       return;
     }
+    hasUnlikeStates = true;
     if (known.steps().keySet().equals(found.steps().keySet())) {
       report(
           new MergedStateDifference<>(

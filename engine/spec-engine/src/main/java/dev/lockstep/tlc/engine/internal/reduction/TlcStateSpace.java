@@ -2,6 +2,7 @@ package dev.lockstep.tlc.engine.internal.reduction;
 
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.checking.LiveExpressions;
+import dev.lockstep.tlc.engine.internal.checking.StateSize;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.ModelReductions;
@@ -20,10 +21,6 @@ import tlc2.util.FP64;
 import tlc2.util.IdThread;
 import tlc2.value.IMVPerm;
 import tlc2.value.IValue;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.RecordValue;
-import tlc2.value.impl.SetEnumValue;
-import tlc2.value.impl.TupleValue;
 
 /** The state space of a model, evaluated by TLC. */
 final class TlcStateSpace implements StateSpace<TLCState> {
@@ -208,27 +205,7 @@ final class TlcStateSpace implements StateSpace<TLCState> {
 
   @Override
   public long size(TLCState state) {
-    long size = 0;
-    for (OpDeclNode variable : state.getVars()) {
-      size += size(state.lookup(variable.getName()));
-    }
-    return size;
-  }
-
-  private static long size(IValue value) {
-    IValue[] parts =
-        switch (value) {
-          case TupleValue tuple -> tuple.elems;
-          case RecordValue record -> record.values;
-          case FcnRcdValue function -> function.values;
-          case SetEnumValue set -> set.elems.toArray();
-          default -> new IValue[0];
-        };
-    long size = 1;
-    for (IValue part : parts) {
-      size += size(part);
-    }
-    return size;
+    return StateSize.of(state);
   }
 
   @Override

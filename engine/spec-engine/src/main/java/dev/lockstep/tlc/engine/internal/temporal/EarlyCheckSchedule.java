@@ -13,32 +13,26 @@ public final class EarlyCheckSchedule {
 
   /**
    * The number of expanded states before the first check. A smaller model is searched completely,
-   * and so gets a shortest counterexample and reports a violation of safety first.
+   * and so gets a shortest counterexample, and reports a violated invariant before a loop.
    */
   private static final long FIRST_CHECK = 20_000;
 
   private static final int GROWTH = 4;
 
-  private final boolean isEnabled;
+  private final boolean includesLoops = !CheckSettings.current().has(Flag.LIVENESS_AT_END);
   private long nextCheck = FIRST_CHECK;
 
   /**
-   * Creates the schedule for one search.
-   *
-   * @param isRequired whether to check early even if the settings ask for a final check only
+   * Returns whether an early check looks for all violations. Otherwise it looks only for those that
+   * a finite run shows.
    */
-  public EarlyCheckSchedule(boolean isRequired) {
-    this.isEnabled = isRequired || !CheckSettings.current().has(Flag.LIVENESS_AT_END);
-  }
-
-  /** Returns whether the settings allow a check before the search is complete. */
-  public boolean isEnabled() {
-    return isEnabled;
+  public boolean includesLoops() {
+    return includesLoops;
   }
 
   /** Returns whether a check is due after this many states. If so, schedules the next one. */
   public boolean advance(long expandedStates) {
-    if (!isEnabled || expandedStates < nextCheck) {
+    if (expandedStates < nextCheck) {
       return false;
     }
     nextCheck = GROWTH * expandedStates;

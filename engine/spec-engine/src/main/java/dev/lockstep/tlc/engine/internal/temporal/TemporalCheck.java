@@ -52,14 +52,18 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
   }
 
   private final LtlFormula formula;
+
+  /** The part of the formula that describes the violations that a finite run shows. */
+  private final LtlFormula finitePart;
+
   private final LivenessCheck liveness;
   private final LivenessCrossCheck confirmation;
   private final boolean hasSymmetry;
   private final int workers;
-  private final boolean precedesSafety;
-  private final EarlyCheckSchedule schedule;
+  private final EarlyCheckSchedule schedule = new EarlyCheckSchedule();
   private final CheckListener listener = CheckSettings.current().listener();
   private Optional<Finding> finding = Optional.empty();
+  private boolean isFinite;
   private volatile boolean isRunning;
 
   private TemporalCheck(
@@ -67,14 +71,12 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
       LivenessCheck liveness,
       LivenessCrossCheck confirmation,
       boolean hasSymmetry,
-      boolean precedesSafety,
       int workers) {
     this.formula = formula;
     this.liveness = liveness;
     this.confirmation = confirmation;
     this.hasSymmetry = hasSymmetry;
-    this.precedesSafety = precedesSafety;
-    this.schedule = new EarlyCheckSchedule(/* isRequired= */ precedesSafety);
+    this.finitePart = formula.finitePart();
     this.workers = workers;
   }
 
@@ -108,7 +110,6 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
         new LivenessCheck(model, formulas.propositions(), directory, memoryBytes),
         new LivenessCrossCheck(spec, translator, parsed, formulas),
         !model.permutations().isEmpty(),
-        formulas.propositions().hasObservedPredicates() && formula.hasFiniteWitnesses(),
         workers);
   }
 
@@ -120,7 +121,7 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
   @Override
   public boolean continuesAfterLevel(long expandedStates) {
     if (schedule.advance(expandedStates)) {
-      search(/* isComplete= */ false);
+      searchEarly();
     }
     return finding.isEmpty();
   }
@@ -133,10 +134,9 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
   /**
    * Returns a counterexample among the states that a search with the given outcome has expanded.
    *
-   * <p>After a violation of safety or an error, there is usually no check. The exception is a
-   * property that reads the search's statistics and that a finite run can violate, as in a trace
-   * spec. TLC 1.8 stops as soon as such a property is violated, and so never meets the later
-   * finding.
+   * <p>After a violation of safety or an error, only a violation that a finite run shows is looked
+   * for. TLC 1.8 stops as soon as it has expanded the last state of such a run, and so never meets
+   * the later finding.
    *
    * @throws EvaluationException if the model has to be checked by TLC, or the thread is interrupted
    * @throws EngineErrors.Disagreement if TLC's evaluator contradicts the result
@@ -144,15 +144,15 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
    */
   public Optional<Counterexample> check(SearchOutcome outcome) {
     boolean isComplete = outcome instanceof SearchOutcome.Complete;
-    boolean isDue =
-        switch (outcome) {
-          case SearchOutcome.Violated ignored -> precedesSafety;
-          case SearchOutcome.Failed failed -> precedesSafety && !failed.cause().isUnsupported();
-          case SearchOutcome.Cancelled ignored -> schedule.isEnabled();
-          default -> true;
-        };
-    if (finding.isEmpty() && isDue) {
-      search(isComplete);
+    switch (outcome) {
+      case SearchOutcome.Violated ignored -> searchFiniteRuns();
+      case SearchOutcome.Failed failed -> {
+        if (!failed.cause().isUnsupported()) {
+          searchFiniteRuns();
+        }
+      }
+      case SearchOutcome.Cancelled ignored -> searchEarly();
+      default -> searchAllRuns(isComplete);
     }
     if (finding.isEmpty() && isComplete) {
       withTlc(
@@ -164,16 +164,41 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
     return finding.map(this::confirm);
   }
 
-  private void search(boolean isComplete) {
+  private void searchEarly() {
+    if (schedule.includesLoops()) {
+      searchAllRuns(/* isComplete= */ false);
+    } else {
+      searchFiniteRuns();
+    }
+  }
+
+  private void searchFiniteRuns() {
+    if (finding.isEmpty() && !finitePart.equals(LtlFormula.FALSE)) {
+      finding = onGraph(() -> liveness.find(finitePart, workers));
+      isFinite = finding.isPresent();
+    }
+  }
+
+  private void searchAllRuns(boolean isComplete) {
+    if (finding.isPresent()) {
+      return;
+    }
+    int states = onGraph(liveness::flush);
+    if (isComplete) {
+      liveness.requireComplete();
+    }
+    listener.temporalCheckStarted(isComplete, states);
+    searchFiniteRuns();
+    if (finding.isEmpty() && !finitePart.equals(formula)) {
+      finding = onGraph(() -> liveness.find(formula, workers));
+    }
+    listener.temporalCheckEnded();
+  }
+
+  private <T> T onGraph(Supplier<T> work) {
+    isRunning = true;
     try {
-      int states = liveness.flush();
-      if (isComplete) {
-        liveness.requireComplete();
-      }
-      listener.temporalCheckStarted(isComplete, states);
-      isRunning = true;
-      finding = liveness.find(formula, workers);
-      listener.temporalCheckEnded();
+      return work.get();
     } catch (UncheckedIOException e) {
       throw EvaluationException.error("the graph of states cannot be written: " + e.getMessage());
     } finally {
@@ -187,6 +212,9 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
       throw new SpuriousLoopException();
     }
     Violation violation = withTlc(() -> confirmation.confirmViolation(run));
+    if (isFinite) {
+      listener.temporalSafetyViolated();
+    }
     Run shown = run.withoutStuttering();
     return new Counterexample(
         violation, shown.states().subList(0, shown.states().size() - 1), shown.loopsBackTo());

@@ -1,0 +1,153 @@
+package dev.lockstep.tlc.engine.internal.reduction;
+
+import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.engine.internal.behaviours.UnreducedSearch;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
+import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import tlc2.util.IdThread;
+
+/**
+ * Decides whether temporal properties hold after a search under a VIEW has found no violation. If
+ * there is a reason to doubt the view, a bounded search without it follows. If that search is
+ * incomplete, the check is inconclusive. The methods return empty if the model holds.
+ */
+final class TemporalViewReview {
+
+  /** The number of states that are searched if the verdict depends on the search being complete. */
+  private static final int STATES_IF_DOUBTFUL = 200_000;
+
+  /** The number of states that are searched if the model may hold after an incomplete search. */
+  private static final int STATES_AS_PRECAUTION = 5_000;
+
+  private static final String UNLIKE_STATES = "the states that the VIEW merges do not behave alike";
+
+  private final LoadedSpec spec;
+  private final Progress counts;
+  private final BooleanSupplier cancelled;
+  private boolean hasCheckedAllStates;
+
+  TemporalViewReview(LoadedSpec spec, Progress counts, BooleanSupplier cancelled) {
+    this.spec = spec;
+    this.counts = counts;
+    this.cancelled = cancelled;
+  }
+
+  /**
+   * Returns the hidden variables of guards that cast doubt on a verdict. A spec that reads a log or
+   * the statistics of the search is exempt, because a trace spec relies on its view.
+   */
+  static Set<String> doubtfulGuardVariables(LoadedSpec spec) {
+    if (spec.tool().getViewSpec() == null || trustsView()) {
+      return Set.of();
+    }
+    SideEffects effects = SideEffects.withTemporalFormulas(spec);
+    return effects.reads().or(effects::files).isPresent()
+        ? Set.of()
+        : new HiddenVariables(spec.tool()).readByGuards();
+  }
+
+  /** Reviews a model of which no sample could be evaluated. */
+  Optional<Result> withoutSample() {
+    return isNeeded() && !trustsView() ? hiddenRead().flatMap(this::decide) : Optional.empty();
+  }
+
+  /** Reviews a model whose sample has no violation of safety. */
+  Optional<Result> afterSample(StateComparison<?> sample, boolean isSampleComplete) {
+    boolean hasDifference = sample.difference().isPresent();
+    if (!isNeeded() || (isSampleComplete && !hasDifference)) {
+      return Optional.empty();
+    }
+    Optional<String> read = hiddenRead();
+    Optional<String> doubt;
+    if (trustsView()) {
+      doubt =
+          read.filter(reason -> hasDifference && canSearchAgain())
+              .map(reason -> reason + ", and " + UNLIKE_STATES);
+    } else {
+      doubt = read.or(() -> Optional.of(UNLIKE_STATES).filter(reason -> sample.hasUnlikeStates()));
+    }
+    if (doubt.isPresent()) {
+      return decide(doubt.get());
+    }
+    return hasDifference || read.isPresent() ? search(STATES_AS_PRECAUTION) : Optional.empty();
+  }
+
+  /** Returns whether the search without the view has been complete. */
+  boolean hasCheckedAllStates() {
+    return hasCheckedAllStates;
+  }
+
+  private static boolean trustsView() {
+    return CheckSettings.current().has(Flag.LIVENESS_UP_TO_VIEW);
+  }
+
+  private boolean isNeeded() {
+    return spec.tool().getViewSpec() != null && !spec.tool().livenessIsTrue();
+  }
+
+  /** Returns a sentence about a temporal property or a guard that reads a hidden variable. */
+  private Optional<String> hiddenRead() {
+    HiddenVariables hidden = new HiddenVariables(spec.tool());
+    for (String property : new ViolatedProperties(spec.tool()).temporalNames()) {
+      Optional<String> read = reads(property, hidden.readBy(property));
+      if (read.isPresent()) {
+        return read;
+      }
+    }
+    return reads("a guard or a fairness condition", doubtfulGuardVariables(spec));
+  }
+
+  private static Optional<String> reads(String reader, Set<String> variables) {
+    return variables.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "%s reads %s, which the VIEW leaves out"
+                .formatted(reader, String.join(", ", variables)));
+  }
+
+  private Optional<Result> decide(String doubt) {
+    Optional<Result> violated = search(STATES_IF_DOUBTFUL);
+    if (violated.isPresent() || hasCheckedAllStates) {
+      return violated;
+    }
+    return Optional.of(
+        StepChecker.noViolation(counts)
+            .inconclusive(
+                doubt
+                    + ", so a temporal property may be violated. Check the model without the"
+                    + " VIEW"));
+  }
+
+  /** Returns whether the spec has the same meaning and no effects outside the first search. */
+  private boolean canSearchAgain() {
+    SideEffects effects = SideEffects.withTemporalFormulas(spec);
+    return !effects.needsChecker() && effects.output().isEmpty();
+  }
+
+  private Optional<Result> search(int maxStates) {
+    if (!canSearchAgain()) {
+      return Optional.empty();
+    }
+    try {
+      UnreducedSearch search = new UnreducedSearch(spec, cancelled);
+      Optional<Result> violated = search.findViolation(maxStates, counts);
+      hasCheckedAllStates = search.isComplete();
+      return violated;
+    } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+      // A search that has failed is incomplete.
+      return cancelled.getAsBoolean()
+          ? Optional.of(StepChecker.noViolation(counts).inconclusive("it was ended early"))
+          : Optional.empty();
+    } finally {
+      IdThread.resetCurrentState();
+    }
+  }
+}
