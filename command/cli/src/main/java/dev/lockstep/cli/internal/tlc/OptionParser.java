@@ -341,6 +341,9 @@ final class OptionParser {
     if (options.simulation && options.recover.isPresent()) {
       throw new UsageException("a simulation has no checkpoints, so it cannot use -recover");
     }
+    if (options.userFile.isEmpty()) {
+      options.flags.add(Flag.WRAP_PRINTED);
+    }
     if (!dumpFile.isEmpty()) {
       Path file =
           dumpFile.startsWith(META_DIRECTORY)

@@ -206,6 +206,17 @@ class TlcMainTest {
   }
 
   @Test
+  void a_long_value_is_broken_into_lines_on_the_console_but_not_in_a_file() throws IOException {
+    write("M.tla", SPEC.replace("====", "ASSUME PrintT([i \\in 1..30 |-> <<i>>])\n===="));
+
+    assertExits(0, "M");
+    assertThat(output).contains("\n<< <<1>>,\n   <<2>>,\n");
+
+    assertExits(0, "M -userFile user.txt");
+    assertThat(Files.readAllLines(folder.resolve("user.txt"))).hasSize(1);
+  }
+
+  @Test
   void options_add_invariants_and_limit_the_size_of_sets() throws IOException {
     assertExits(12, "M -inv x#3 -difftrace");
     assertThat(output).contains("State 4:");

@@ -47,6 +47,8 @@ public record CheckSettings(
     DESCRIBE,
     /** Do not enumerate lazy values in the output of {@code Print} ({@code -terse}). */
     TERSE,
+    /** Break long values of {@code PrintT} into lines for the listener, as on TLC's console. */
+    WRAP_PRINTED,
     /** Describe a state by the value of the configuration's {@code VIEW} ({@code -view}). */
     SHOW_VIEW,
     /** Explore the most recently found state first, like TLC's queue {@code StateDeque}. */

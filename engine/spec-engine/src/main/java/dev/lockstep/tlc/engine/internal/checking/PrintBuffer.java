@@ -3,6 +3,8 @@ package dev.lockstep.tlc.engine.internal.checking;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.internal.settings.CheckListener;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
 import java.io.BufferedWriter;
 import java.io.Writer;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tlc2.module.TLC;
+import tlc2.value.Values;
 
 /**
  * Collects the output that a spec prints with {@code Print} and {@code PrintT}, up to a limit.
@@ -90,7 +93,8 @@ public final class PrintBuffer extends BufferedWriter {
     if (expected.containsKey(hash)) {
       expected.computeIfPresent(hash, (key, count) -> count == 1 ? null : count - 1);
     } else {
-      listener.printed(text);
+      // TLC formats a value only if it prints to the console, and not to a writer like this one.
+      listener.printed(CheckSettings.current().has(Flag.WRAP_PRINTED) ? Values.ppr(text) : text);
     }
   }
 
