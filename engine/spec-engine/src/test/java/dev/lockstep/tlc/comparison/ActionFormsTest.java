@@ -61,6 +61,26 @@ class ActionFormsTest {
     assertThat(check(body, "SPECIFICATION Spec PROPERTY Property").verdict()).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          (Up \\cdot Up) /\\ x' = (x + 2) % 4 /\\ UNCHANGED y; 2
+          x' \\in 0..3 /\\ (Up \\cdot Up) /\\ UNCHANGED y; 2
+          (Up \\cdot (x' = y)) /\\ y' = (y + 1) % 3; 4
+          <<Set(x) \\cdot UNCHANGED <<x, y>>>>_x; 4
+          ENABLED <<Up \\cdot (x' = x)>>_x /\\ Set(x); 4
+          """)
+  void surrounding_conjuncts_relate_the_first_and_the_last_state(String next, long distinct)
+      throws Exception {
+    ComparableOutcome outcome = check("Next == " + next, "INIT Init NEXT Next");
+
+    assertThat(outcome.verdict()).as(outcome.property()).isEqualTo("HOLDS");
+    assertThat(outcome.counts().getFirst()).isEqualTo(distinct);
+  }
+
   @Test
   void a_state_whose_intermediate_states_have_no_steps_is_a_deadlock() throws Exception {
     assertThat(check("Next == A \\cdot (x = 9 /\\ B)", "INIT Init NEXT Next").property())

@@ -11,18 +11,17 @@ import org.jspecify.annotations.Nullable;
  * The compiled form of {@code A \cdot B}. It lists the successors of {@code A}, which are the
  * intermediate states, and then runs {@code B} with each of them as the current state.
  *
- * <p>The surrounding conjuncts are treated as in TLC 1.8. A variable that already has a next value
- * keeps its old value in the intermediate state. The conjuncts that follow apply to both steps,
- * except under {@code ENABLED}, where they apply only to the second.
+ * <p>The surrounding conjuncts relate the first state to the last one, as in TLA+. A variable that
+ * {@code A} does not assign keeps its value in the intermediate state.
  */
 final class CompositionStep extends ActionStep.Branching {
 
-  private final int variables;
-  private final int[] targets;
-  private final ActionStep first;
+  private final FirstSteps first;
   private final ActionStep second;
-  private final FinalStep last;
-  private final boolean isUnderEnabled;
+  private final @Nullable FinalStep last;
+
+  /** The state in which the composed step begins. */
+  private Value[] start = {};
 
   /**
    * Creates the step for a composition.
@@ -36,16 +35,9 @@ final class CompositionStep extends ActionStep.Branching {
       ExpressionCompiler compiler,
       ActionCompiler actions) {
     super(compiler.compileLazily(term), next);
-    this.variables = variables(term);
-    this.targets = new int[variables];
-    Arrays.setAll(targets, i -> term.operand(2 + i).slot());
-    this.isUnderEnabled = last == null;
-    this.last = last == null ? new FinalStep(variables) : last;
-    this.first =
-        last == null
-            ? new ActionCompiler(compiler, this.last).compile(term.operand(0), this.last)
-            : actions.compile(term.operand(0), next);
-    this.second = actions.compile(term.operand(1), next);
+    this.last = last;
+    this.first = new FirstSteps(term, compiler);
+    this.second = actions.compile(term.operand(1), new Return());
   }
 
   /** Returns the number of variables of the spec that contains a composition. */
@@ -58,21 +50,24 @@ final class CompositionStep extends ActionStep.Branching {
     if (unassigned == 0) {
       return runAsPredicate(frame, unassigned);
     }
-    Value[] assigned = new Value[variables];
-    for (int i = 0; i < variables; i++) {
-      if (frame[targets[i]] != null) {
-        assigned[i] = frame[i];
-      }
+    List<Value[]> middles = first.from(frame);
+    Value[] outer = start;
+    start = Arrays.copyOf(frame, first.variables);
+    if (last != null) {
+      last.countIntermediate(middles.size());
     }
-    List<Value[]> middles = last.collect(first, frame, assigned);
-    if (isUnderEnabled) {
-      return runFromEach(middles, second, frame, unassigned);
-    }
-    last.enterComposition(middles.size());
+    changeDepth(1);
     try {
       return runFromEach(middles, second, frame, unassigned);
     } finally {
-      last.leaveComposition();
+      changeDepth(-1);
+      start = outer;
+    }
+  }
+
+  private void changeDepth(int change) {
+    if (last != null) {
+      last.compositionDepth += change;
     }
   }
 
@@ -80,24 +75,26 @@ final class CompositionStep extends ActionStep.Branching {
       List<Value[]> states, ActionStep step, Value[] frame, int unassigned) {
     for (Value[] state : states) {
       EvaluationException.throwIfInterrupted();
-      Value[] current = Arrays.copyOf(frame, state.length);
-      System.arraycopy(state, 0, frame, 0, state.length);
-      try {
-        if (step.run(frame, unassigned)) {
-          return true;
-        }
-      } finally {
-        System.arraycopy(current, 0, frame, 0, state.length);
+      if (runFrom(state, step, frame, unassigned)) {
+        return true;
       }
     }
     return false;
   }
 
+  private static boolean runFrom(Value[] state, ActionStep step, Value[] frame, int unassigned) {
+    Value[] current = Arrays.copyOf(frame, state.length);
+    System.arraycopy(state, 0, frame, 0, state.length);
+    try {
+      return step.run(frame, unassigned);
+    } finally {
+      System.arraycopy(current, 0, frame, 0, state.length);
+    }
+  }
+
   /** Returns the node that tests whether a given step satisfies a composition. */
   static ExpressionNode predicate(Term term, ExpressionCompiler compiler) {
-    int variables = variables(term);
-    FinalStep last = new FinalStep(variables);
-    ActionStep first = new ActionCompiler(compiler, last).compile(term.operand(0), last);
+    FirstSteps first = new FirstSteps(term, compiler);
     ExpressionNode condition = compiler.compile(term.operand(1));
     ActionStep second =
         new ActionStep() {
@@ -109,8 +106,39 @@ final class CompositionStep extends ActionStep.Branching {
     return new ExpressionNode.Condition() {
       @Override
       boolean decide(Value[] frame) {
-        return runFromEach(last.collect(first, frame, new Value[variables]), second, frame, 0);
+        return runFromEach(first.from(frame), second, frame, 0);
       }
     };
+  }
+
+  /** Runs the conjuncts that follow the composition, with the start state as the current state. */
+  private final class Return extends ActionStep {
+    @Override
+    boolean run(Value[] frame, int unassigned) {
+      changeDepth(-1);
+      try {
+        return runFrom(start, next, frame, unassigned);
+      } finally {
+        changeDepth(1);
+      }
+    }
+  }
+
+  /** The compiled first operand of a composition. */
+  private static final class FirstSteps {
+    final int variables;
+    private final FinalStep last;
+    private final ActionStep action;
+
+    FirstSteps(Term composition, ExpressionCompiler compiler) {
+      this.variables = variables(composition);
+      this.last = new FinalStep(variables);
+      this.action = new ActionCompiler(compiler, last).compile(composition.operand(0), last);
+    }
+
+    /** Returns the intermediate states that follow the current state. */
+    List<Value[]> from(Value[] frame) {
+      return last.collect(action, frame);
+    }
   }
 }

@@ -19,7 +19,7 @@ final class FinalStep extends ActionStep {
   private @Nullable List<Value[]> collected;
 
   /** The number of compositions whose second operand is running. */
-  private int compositions;
+  int compositionDepth;
 
   FinalStep(int variables) {
     this.variables = variables;
@@ -32,7 +32,9 @@ final class FinalStep extends ActionStep {
   @Override
   boolean run(Value[] frame, int unassigned) {
     if (collected != null) {
-      collected.add(Arrays.copyOfRange(frame, variables, 2 * variables));
+      Value[] state = new Value[variables];
+      Arrays.setAll(state, i -> frame[variables + i] != null ? frame[variables + i] : frame[i]);
+      collected.add(state);
     } else if (unassigned > 0) {
       throw EvaluationException.error("a step leaves a variable without a value");
     } else {
@@ -42,23 +44,17 @@ final class FinalStep extends ActionStep {
   }
 
   /**
-   * Runs a chain of steps that ends in this one, and returns the states that it generates. These
-   * states may lack values for some variables.
-   *
-   * @param assigned the values with which the next state begins, with null for the other variables
+   * Runs a chain of steps that ends in this one, and returns the states that it generates. A
+   * variable that the chain does not assign keeps its current value.
    */
-  List<Value[]> collect(ActionStep first, Value[] frame, Value[] assigned) {
-    int unassigned = 0;
-    for (Value value : assigned) {
-      unassigned += value == null ? 1 : 0;
-    }
+  List<Value[]> collect(ActionStep first, Value[] frame) {
     Value[] next = Arrays.copyOfRange(frame, variables, 2 * variables);
     List<Value[]> outer = collected;
     List<Value[]> states = new ArrayList<>();
     collected = states;
-    System.arraycopy(assigned, 0, frame, variables, variables);
+    Arrays.fill(frame, variables, 2 * variables, null);
     try {
-      first.run(frame, unassigned);
+      first.run(frame, variables);
     } finally {
       System.arraycopy(next, 0, frame, variables, variables);
       collected = outer;
@@ -67,16 +63,12 @@ final class FinalStep extends ActionStep {
   }
 
   /**
-   * Records that a composition begins its second steps. TLC counts the intermediate states as
-   * generated, unless the composition is a part of another one.
+   * Counts the intermediate states of a composition as generated, unless the composition is a part
+   * of another one. TLC does the same.
    */
-  void enterComposition(int intermediateStates) {
-    if (compositions++ == 0 && collected == null && sink != null) {
-      sink.countIntermediate(intermediateStates);
+  void countIntermediate(int states) {
+    if (compositionDepth == 0 && sink != null) {
+      sink.countIntermediate(states);
     }
-  }
-
-  void leaveComposition() {
-    compositions--;
   }
 }

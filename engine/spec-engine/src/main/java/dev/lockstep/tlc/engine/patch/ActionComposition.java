@@ -26,12 +26,12 @@ import tlc2.value.impl.Value;
 import util.Assert;
 
 /**
- * Implements the composition {@code A \cdot B} with the results of TLC 1.8. The successors of
- * {@code A} are the intermediate states, from which {@code B} takes its steps.
+ * Implements the composition {@code A \cdot B}. The successors of {@code A} are the intermediate
+ * states, from which {@code B} takes its steps. A variable that {@code A} does not assign keeps its
+ * value in the intermediate state.
  *
- * <p>The result can differ from the definition in TLA+ if the composition is one of several
- * conjuncts. A variable that an earlier conjunct has assigned keeps its old value in the
- * intermediate state. The later conjuncts must hold for both steps.
+ * <p>The surrounding conjuncts relate the first state to the last one, as in TLA+. TLC 1.8 applies
+ * them to the single steps instead, and so can miss behaviours.
  */
 @Only17
 final class ActionComposition {
@@ -42,6 +42,8 @@ final class ActionComposition {
   private static final IdentityHashMap<Object, Long> INTERMEDIATE = new IdentityHashMap<>();
 
   private static @Nullable Method nextStates;
+  private static @Nullable Method pendingStates;
+  private static @Nullable Method pendingEnabled;
   private static boolean isUsed;
 
   private ActionComposition() {}
@@ -67,6 +69,10 @@ final class ActionComposition {
               TLCState.class,
               INextStateFunctor.class,
               CostModel.class);
+      pendingStates =
+          TlcInternals.method(Tool.class, "getNextStates", Action.class, PENDING, TLCState.class, TLCState.class, INextStateFunctor.class, CostModel.class);
+      pendingEnabled =
+          TlcInternals.method(Tool.class, "enabled", PENDING, TLCState.class, TLCState.class, CostModel.class);
     }
   }
 
@@ -88,15 +94,16 @@ final class ActionComposition {
     if (!isUsed || !isComposition(formula)) {
       return null;
     }
-    Steps steps = new Steps(tool, action, rest, context, cost);
-    List<TLCState> middles = steps.list(formula.getArgs()[0], state, unchanged(state, next));
+    Steps steps = new Steps(tool, action, context, cost);
+    List<TLCState> middles = steps.intermediateStates(formula, state);
     if (receiver instanceof Worker) {
       synchronized (INTERMEDIATE) {
         INTERMEDIATE.merge(receiver, (long) middles.size(), Long::sum);
       }
     }
+    INextStateFunctor whole = new WholeStep(steps, state, rest, receiver);
     for (TLCState middle : middles) {
-      steps.generate(formula.getArgs()[1], middle, next.copy(), new WholeStep(state, receiver));
+      steps.generate(formula.getArgs()[1], middle, next.copy(), whole);
     }
     return next;
   }
@@ -125,8 +132,7 @@ final class ActionComposition {
       return null;
     }
     SemanticNode second = formula.getArgs()[1];
-    for (TLCState middle :
-        firstSteps(tool, formula, context, state, TLCState.Empty.createEmpty(), cost)) {
+    for (TLCState middle : intermediateStates(tool, formula, context, state, cost)) {
       if (!(tool.eval(second, context, middle, next, control, cost) instanceof BoolValue truth)) {
         Assert.fail("An operand of \\cdot is not a Boolean.\n" + second);
       } else if (truth.val) {
@@ -149,10 +155,17 @@ final class ActionComposition {
     if (!isUsed || !isComposition(formula)) {
       return null;
     }
-    for (TLCState middle :
-        firstSteps(tool, formula, context, state, unchanged(state, next), cost)) {
-      TLCState witness =
-          tool.enabled(formula.getArgs()[1], (IActionItemList) rest, context, middle, next, cost);
+    // The formula is queued again behind B, with a context that holds the start state. When TLC
+    // reaches that entry, the remaining conjuncts continue from the start state.
+    if (context.lookup(formula.getOperator()) instanceof TLCState start) {
+      Object witness =
+          TlcInternals.call(Objects.requireNonNull(pendingEnabled), tool, rest, start, next, cost);
+      return witness == null ? TLCState.Empty : (TLCState) witness;
+    }
+    Context marker = Context.Empty.cons(formula.getOperator(), state);
+    IActionItemList pending = ((IActionItemList) rest).cons(formula, marker, cost, IActionItemList.PRED);
+    for (TLCState middle : intermediateStates(tool, formula, context, state, cost)) {
+      TLCState witness = tool.enabled(formula.getArgs()[1], pending, context, middle, next, cost);
       if (witness != null) {
         return witness;
       }
@@ -167,69 +180,52 @@ final class ActionComposition {
     return isUsed && witness == TLCState.Empty && isComposition(formula) ? null : witness;
   }
 
-  private static List<TLCState> firstSteps(
-      Tool tool,
-      OpApplNode formula,
-      Context context,
-      TLCState state,
-      TLCState assigned,
-      CostModel cost) {
-    Object nothing = TlcInternals.get(PENDING, "Empty", null);
-    return new Steps(tool, new Action(formula, context), nothing, context, cost)
-        .list(formula.getArgs()[0], state, assigned);
+  private static List<TLCState> intermediateStates(
+      Tool tool, OpApplNode formula, Context context, TLCState state, CostModel cost) {
+    return new Steps(tool, new Action(formula, context), context, cost)
+        .intermediateStates(formula, state);
   }
 
-  /** Returns the part of {@code state} that consists of the variables that {@code next} has. */
-  private static TLCState unchanged(TLCState state, TLCState next) {
-    TLCState part = TLCState.Empty.createEmpty();
-    for (OpDeclNode variable : part.getVars()) {
-      if (next.lookup(variable.getName()) != null) {
-        part.bind(variable.getName(), state.lookup(variable.getName()));
-      }
-    }
-    return part;
-  }
-
-  /** Generates the steps of an operand that also satisfy the pending conjuncts, {@code rest}. */
-  private record Steps(Tool tool, Action action, Object rest, Context context, CostModel cost) {
+  /** Generates the steps of the operands of a composition. */
+  private record Steps(Tool tool, Action action, Context context, CostModel cost) {
 
     void generate(SemanticNode operand, TLCState from, TLCState to, INextStateFunctor receiver) {
+      Object nothing = TlcInternals.get(PENDING, "Empty", null);
       TlcInternals.call(
-          Objects.requireNonNull(nextStates),
-          tool,
-          action,
-          operand,
-          rest,
-          context,
-          from,
-          to,
-          receiver,
-          cost);
+          Objects.requireNonNull(nextStates), tool, action, operand, nothing, context, from, to, receiver, cost);
     }
 
-    List<TLCState> list(SemanticNode operand, TLCState from, TLCState to) {
+    List<TLCState> intermediateStates(OpApplNode composition, TLCState start) {
       StateVec found = new StateVec(0);
-      generate(operand, from, to, found);
+      generate(composition.getArgs()[0], start, TLCState.Empty.createEmpty(), found);
       List<TLCState> states = new ArrayList<>();
       for (int i = 0; i < found.size(); i++) {
-        states.add(found.elementAt(i));
+        TLCState state = found.elementAt(i).copy();
+        for (OpDeclNode variable : state.getVars()) {
+          if (state.lookup(variable.getName()) == null) {
+            state.bind(variable.getName(), start.lookup(variable.getName()));
+          }
+        }
+        states.add(state);
       }
       return states;
     }
   }
 
-  /** Reports a step from an intermediate state as a step from the state before it. */
-  private record WholeStep(TLCState start, INextStateFunctor receiver)
+  /** Evaluates the pending conjuncts, {@code rest}, on each composed step from {@code start}. */
+  private record WholeStep(Steps steps, TLCState start, Object rest, INextStateFunctor receiver)
       implements INextStateFunctor {
 
     @Override
     public Object addElement(TLCState middle, Action action, TLCState end) {
-      return receiver.addElement(start, action, end);
+      TlcInternals.call(
+          Objects.requireNonNull(pendingStates), steps.tool(), action, rest, start, end, receiver, steps.cost());
+      return this;
     }
 
     @Override
     public Object addElement(TLCState end) {
-      return receiver.addElement(end);
+      return addElement(start, steps.action(), end);
     }
   }
 }
