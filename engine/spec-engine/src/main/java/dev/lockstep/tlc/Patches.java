@@ -34,6 +34,7 @@ final class Patches {
           "ArgumentCount",
           "BagCounts",
           "BoundTuple",
+          "CachedExpression",
           "CapturedName",
           "CheckerQueries",
           "ConjunctOwner",

@@ -59,6 +59,20 @@ class TlcFaultsTest extends SmallModelTestBase {
   }
 
   @Test
+  @Patch("CachedExpression")
+  @Tag("ci")
+  void a_cached_expression_keeps_its_first_value() throws Exception {
+    String body =
+        """
+        VARIABLE x
+        Init == x = 0
+        Next == x' = TLCEval(RandomElement(1..1000))
+        """;
+
+    assertThat(assertHolds(body, STEPS)).isEqualTo(2);
+  }
+
+  @Test
   @Patch("SubsetAssignment")
   @Tag("ci")
   void an_inclusion_assigns_a_variable() throws Exception {

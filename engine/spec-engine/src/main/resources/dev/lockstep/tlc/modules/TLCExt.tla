@@ -57,7 +57,7 @@ TLCEvalDefinition(definitionName) == javaValueOfDefinition(definitionName)
 
 TLCNoOp(val) == val
 
-\* Lockstep's engine decides by itself which values to cache.
+\* A constant expression is evaluated once for each value of closure.
 TLCCache(expression, closure) == expression
 
 \* TRUE. A simulation evaluates the expression only if it takes the current step.

@@ -25,6 +25,7 @@ class ActionFormsTest {
       textBlock =
           """
           A \\cdot B; 12; 56
+          TLCSet(1, x) /\\ (A \\cdot B); 12; 56
           ((A \\cdot B) \\cdot A) \\/ (B \\cdot (A \\cdot B)); 12; 176
           y' = 1 - (y % 2) /\\ (Up \\cdot Up); 2; 5
           (Up \\cdot (x' \\in {x, 0})) /\\ UNCHANGED y; 4; 12
@@ -69,6 +70,7 @@ class ActionFormsTest {
           """
           (Up \\cdot Up) /\\ x' = (x + 2) % 4 /\\ UNCHANGED y; 2
           x' \\in 0..3 /\\ (Up \\cdot Up) /\\ UNCHANGED y; 2
+          (Up \\cdot (x' \\in 0..2)) /\\ y' = x'; 3
           (Up \\cdot (x' = y)) /\\ y' = (y + 1) % 3; 4
           <<Set(x) \\cdot UNCHANGED <<x, y>>>>_x; 4
           ENABLED <<Up \\cdot (x' = x)>>_x /\\ Set(x); 4
@@ -101,7 +103,7 @@ class ActionFormsTest {
   private ComparableOutcome check(String definitions, String config) throws Exception {
     String body =
         """
-        EXTENDS Integers
+        EXTENDS Integers, TLC
         VARIABLES x, y
         Init == x = 0 /\\ y = 0
         Up == x' = (x + 1) % 4

@@ -88,6 +88,61 @@ class UnlistedValuesTest {
         """);
   }
 
+  @Test
+  void functions_on_huge_ranges_are_not_listed() throws Exception {
+    assertAllHold(
+        """
+        <<1, 2>> \\notin [1..90000000 + x -> Nat] /\\ m \\notin [1..90000000 + x -> Nat]
+        (<<1, 2>> \\in [x..2 -> Nat]) = (x = 1) /\\ (<<>> \\in [1..x -> Nat]) = (x = 0)
+        (IF x = 0 THEN [i \\in Nat |-> i] ELSE [i \\in 1..90000000 |-> i + x])[5] = 5 + x
+        """);
+  }
+
+  @Test
+  void new_records_and_ranges_have_the_text_that_tlc_gives_them() throws Exception {
+    assertAllHold(
+        """
+        x = 1 => ToString([name |-> x..3, count |-> {x, 2}]) = "[name |-> 1..3, count |-> {1, 2}]"
+        x = 1 => ToString(<<[count |-> x, name |-> 3..x]>>) = "<<[count |-> 1, name |-> {}]>>"
+        x = 1 => ToString({i \\in 0..2 : i > x}) = "{2}"
+        """);
+  }
+
+  @Test
+  void the_text_of_a_record_in_a_set_variable_needs_no_fallback() throws Exception {
+    String body =
+        """
+        EXTENDS Integers, TLC
+        VARIABLES sent, text
+        Init == sent = {[a |-> 0, b |-> 0]} /\\ text = ""
+        Next == \\E r \\in sent : sent' = {[b |-> r.b + 1, a |-> 0]} /\\ text' = ToString(r)
+        Small == \\A r \\in sent : r.b < 4
+        Unseen == text # "[a |-> 0, b |-> 2]"
+        """;
+    SpecSource source =
+        TestSpecs.sourceOf(
+            folder, "M", body, "INIT Init NEXT Next CONSTRAINT Small INVARIANT Unseen");
+
+    assertThat(ComparableOutcome.assertSameAsTlc(source, Engine.LOCKSTEP).verdict())
+        .isEqualTo("VIOLATED");
+  }
+
+  @Test
+  void a_cached_random_choice_is_made_once_for_each_key() throws Exception {
+    String body =
+        """
+        EXTENDS Integers, TLC, TLCExt
+        VARIABLE x
+        Init == x = 0
+        Draw(n) == TLCCache(RandomElement(1..1000) + 1000 * n, n)
+        Next == x' = TLCEval(RandomElement(1..1000)) \\/ \\E n \\in 1..2 : x' = Draw(n)
+        """;
+    SpecSource source = TestSpecs.sourceOf(folder, "M", body, "INIT Init NEXT Next");
+
+    assertThat(ComparableOutcome.assertSameAsTlc(source, Engine.LOCKSTEP).counts())
+        .containsExactly(4L, 13L);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

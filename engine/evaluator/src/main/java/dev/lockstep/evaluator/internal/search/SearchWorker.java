@@ -260,21 +260,29 @@ final class SearchWorker {
 
   /** Returns a sink that processes each successor of a state at once, in TLC's order. */
   private StateSink sequentialSink(Value[] predecessor, int offset) {
-    return (values, at) -> {
-      position.isGenerating = false;
-      int index = batch.size();
-      batch.accept(values, at);
-      // A constraint that reads the statistics must find this state among the generated ones.
-      counts.increment(id, WorkerCounters.GENERATED);
-      classify(predecessor, offset, index);
-      throwDeferredFinding();
-      boolean isNew = checkIfNew(index);
-      checkImpliedActions(predecessor, offset, index, index + 1);
-      throwDeferredFinding();
-      if (isNew) {
-        enqueue(index, PredecessorLog.successorOrigin(number, index));
+    return new StateSink() {
+      @Override
+      public void accept(Value[] values, int at) {
+        position.isGenerating = false;
+        int index = batch.size();
+        batch.accept(values, at);
+        // A constraint that reads the statistics must find this state among the generated ones.
+        counts.increment(id, WorkerCounters.GENERATED);
+        classify(predecessor, offset, index);
+        throwDeferredFinding();
+        boolean isNew = checkIfNew(index);
+        checkImpliedActions(predecessor, offset, index, index + 1);
+        throwDeferredFinding();
+        if (isNew) {
+          enqueue(index, PredecessorLog.successorOrigin(number, index));
+        }
+        position.isGenerating = true;
       }
-      position.isGenerating = true;
+
+      @Override
+      public void countIntermediate(int states) {
+        batch.countIntermediate(states);
+      }
     };
   }
 

@@ -172,13 +172,17 @@ public final class LazySets {
       case SEQUENCE_SET ->
           terms.and(terms.apply(Op.IS_SEQUENCE, element), containsItems(operands[0], element));
       case FUNCTION_SET ->
-          terms.and(
-              terms.apply(Op.HAS_DOMAIN, element, operands[0]),
-              containsItems(operands[1], element));
+          terms.and(hasDomain(element, operands[0]), containsItems(operands[1], element));
       case PRODUCT -> productTest(set, element);
       case UNION_OF_ALL -> unionTest(set, element);
       default -> contains(set, element);
     };
+  }
+
+  private Term hasDomain(Term function, Term set) {
+    return set.op == Op.RANGE && set.constant() == null
+        ? terms.apply(Op.HAS_RANGE_DOMAIN, function, set.operand(0), set.operand(1))
+        : terms.apply(Op.HAS_DOMAIN, function, set);
   }
 
   private Term containsItems(Term set, Term collection) {
@@ -443,11 +447,19 @@ public final class LazySets {
     }
     if (function.op == Op.EXCEPT && isLazyFunction(function) && !key.hasEffects()) {
       return changedApplication(function, key);
+    } else if (selectsConstructor(function) && arePure(function, key)) {
+      return inBranches(function, branch -> application(branch, key));
     } else if (function.op != Op.FUNCTION) {
       return field(function, key);
     }
     Term value = terms.bind(Op.LET, function.slot, key, function.body());
     return requiring(member(key, function.operand(0)), value);
+  }
+
+  /** Returns whether a term is an {@code IF} with a function constructor in one of its branches. */
+  private static boolean selectsConstructor(Term term) {
+    return term.op == Op.IF
+        && (term.operand(1).op == Op.FUNCTION || term.operand(2).op == Op.FUNCTION);
   }
 
   /**

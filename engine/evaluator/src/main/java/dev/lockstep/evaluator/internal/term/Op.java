@@ -66,6 +66,8 @@ public enum Op {
   IS_STRING(Form.STRICT, 1, true),
   IS_SEQUENCE(Form.STRICT, 1, true),
   HAS_DOMAIN(Form.STRICT, 1, true),
+  /** Like {@link #HAS_DOMAIN}, but the domain is a range that is given by its bounds. */
+  HAS_RANGE_DOMAIN(Form.STRICT, 1, true),
   /** Tests whether a record or a tuple has as many fields as a set has elements. */
   HAS_SIZE(Form.STRICT, 1, true),
   /** Tests whether a function has the given key at the given index of its domain. */

@@ -121,6 +121,7 @@ public final class StrictOperations {
   public Value apply(Op op, Value a, Value b, Value c) {
     return switch (op) {
       case IN_RANGE -> Value.of(isInRange(a, b.asInteger(), c.asInteger()));
+      case HAS_RANGE_DOMAIN -> Value.of(hasDomain(a, b.asInteger(), c.asInteger()));
       case HAS_KEY_AT -> Value.of(a.domain().items()[b.asInteger()].is(c));
       case SUB_SEQUENCE -> subSequence(a, b.asInteger(), c.asInteger());
       default -> throw new IllegalArgumentException(op + " does not take three values");
@@ -152,6 +153,12 @@ public final class StrictOperations {
         && !isModelValue(value)
         && value.asInteger() >= low
         && value.asInteger() <= high;
+  }
+
+  private static boolean hasDomain(Value function, int low, int high) {
+    return !isModelValue(function)
+        && function.values().length == Math.max(0, (long) high - low + 1)
+        && ValueOrder.equal(Sets.range(low, high), function.domain());
   }
 
   private static boolean hasSize(Value value, Value[] keys) {

@@ -70,9 +70,18 @@ final class ActionComposition {
               INextStateFunctor.class,
               CostModel.class);
       pendingStates =
-          TlcInternals.method(Tool.class, "getNextStates", Action.class, PENDING, TLCState.class, TLCState.class, INextStateFunctor.class, CostModel.class);
+          TlcInternals.method(
+              Tool.class,
+              "getNextStates",
+              Action.class,
+              PENDING,
+              TLCState.class,
+              TLCState.class,
+              INextStateFunctor.class,
+              CostModel.class);
       pendingEnabled =
-          TlcInternals.method(Tool.class, "enabled", PENDING, TLCState.class, TLCState.class, CostModel.class);
+          TlcInternals.method(
+              Tool.class, "enabled", PENDING, TLCState.class, TLCState.class, CostModel.class);
     }
   }
 
@@ -163,7 +172,8 @@ final class ActionComposition {
       return witness == null ? TLCState.Empty : (TLCState) witness;
     }
     Context marker = Context.Empty.cons(formula.getOperator(), state);
-    IActionItemList pending = ((IActionItemList) rest).cons(formula, marker, cost, IActionItemList.PRED);
+    IActionItemList pending =
+        ((IActionItemList) rest).cons(formula, marker, cost, IActionItemList.PRED);
     for (TLCState middle : intermediateStates(tool, formula, context, state, cost)) {
       TLCState witness = tool.enabled(formula.getArgs()[1], pending, context, middle, next, cost);
       if (witness != null) {
@@ -192,7 +202,16 @@ final class ActionComposition {
     void generate(SemanticNode operand, TLCState from, TLCState to, INextStateFunctor receiver) {
       Object nothing = TlcInternals.get(PENDING, "Empty", null);
       TlcInternals.call(
-          Objects.requireNonNull(nextStates), tool, action, operand, nothing, context, from, to, receiver, cost);
+          Objects.requireNonNull(nextStates),
+          tool,
+          action,
+          operand,
+          nothing,
+          context,
+          from,
+          to,
+          receiver,
+          cost);
     }
 
     List<TLCState> intermediateStates(OpApplNode composition, TLCState start) {
@@ -218,8 +237,16 @@ final class ActionComposition {
 
     @Override
     public Object addElement(TLCState middle, Action action, TLCState end) {
+      // The pending conjuncts leave their assignments in the state, which TLC still needs for B.
       TlcInternals.call(
-          Objects.requireNonNull(pendingStates), steps.tool(), action, rest, start, end, receiver, steps.cost());
+          Objects.requireNonNull(pendingStates),
+          steps.tool(),
+          action,
+          rest,
+          start,
+          end.copy(),
+          receiver,
+          steps.cost());
       return this;
     }
 

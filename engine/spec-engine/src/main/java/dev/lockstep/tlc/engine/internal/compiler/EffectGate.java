@@ -49,6 +49,25 @@ public final class EffectGate {
 
     /** The number of these calls that the current search has made. */
     int made;
+
+    /** The text of the last result, or an empty string if it has not been needed yet. */
+    String lastText = "";
+
+    /**
+     * Appends a result. Equal results share one value, because an action may read the same file in
+     * every state.
+     */
+    @SuppressWarnings("ReferenceEquality") // Each read of a large file returns the same object.
+    void add(Value result) {
+      Value last = results.isEmpty() ? null : results.getLast();
+      if (last == null || last == result) {
+        results.add(result);
+        return;
+      }
+      String text = result.toString();
+      results.add(text.equals(lastText) ? last : result);
+      lastText = text;
+    }
   }
 
   private final BooleanSupplier isExplaining;
@@ -206,7 +225,7 @@ public final class EffectGate {
 
   private synchronized void keep(List<Object> key, Value result) {
     Calls calls = external.computeIfAbsent(key, unknown -> new Calls());
-    calls.results.add(result);
+    calls.add(result);
     calls.made++;
   }
 }

@@ -151,7 +151,8 @@ record JavaOperator(
     }
   }
 
-  private Value call(tlc2.value.impl.Value[] arguments) {
+  /** Calls the operator with arguments that are already in TLC's representation. */
+  Value call(tlc2.value.impl.Value... arguments) {
     IValue result;
     try {
       result =

@@ -80,6 +80,10 @@ final class JavaOperatorTranslator {
       JavaOperator operator =
           new JavaOperator(
               name, value, purity, /* isPrimed= */ false, List.of(), translator.values());
+      if (mayBeSpecial && name.equals("ToString")) {
+        return translator.effects.strictly(
+            args, operands -> texts.toText(operator, arguments[0], operands[0], mode));
+      }
       return mayBeSpecial
           ? translator.effects.strictly(args, operands -> firstOrder(operator, operands))
           : terms.foreign(operator, args);
@@ -128,7 +132,6 @@ final class JavaOperatorTranslator {
       case "GEQ" -> terms.apply(Op.AT_MOST, args[1], args[0]);
       case "IsFiniteSet" -> sets.isFinite(args[0]);
       case "Len" -> sets.length(args[0]);
-      case "ToString" -> texts.toText(operator, args[0]);
       case "Assert" ->
           terms.and(texts.isDefined(args[1]), terms.or(args[0], terms.error("an Assert is false")));
       case "EmptyBag" -> terms.constant(Value.EMPTY_SEQUENCE);

@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.compiler;
 import dev.lockstep.evaluator.internal.term.Term;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.OpDeclNode;
+import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SymbolNode;
 
 /**
@@ -82,6 +83,18 @@ public final class NameScope {
       }
     }
     return -1;
+  }
+
+  /**
+   * Returns whether TLC's context has no bindings at this point. That context omits the definitions
+   * of a {@code LET} that TLC does not cache.
+   */
+  boolean isEmptyInTlc() {
+    return outer == null
+        || (name instanceof OpDefNode
+            && meaning instanceof SyntaxClosure closure
+            && (closure.isOperator() || !closure.isCached())
+            && outer.isEmptyInTlc());
   }
 
   @Nullable Object find(Object symbol) {

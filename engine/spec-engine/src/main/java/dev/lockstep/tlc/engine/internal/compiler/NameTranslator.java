@@ -124,7 +124,9 @@ final class NameTranslator {
       }
     }
     Object operator = meaning(application.getOperator(), scope, mode);
-    return translator.effects.withCaches(cached, apply(operator, arguments, scope, mode, isAction));
+    Term term =
+        translator.effects.withCaches(cached, apply(operator, arguments, scope, mode, isAction));
+    return CachedCall.translate(translator, application, scope, mode, term);
   }
 
   Term apply(

@@ -114,8 +114,9 @@ final class OperatorCallTranslator {
     Term term = isReusable ? inlined.get(key) : null;
     if (term == null) {
       NameScope inner = bind(definition.getParams(), arguments, scope);
+      int texts = translator.contextualTexts;
       term = translator.translate(definition.getBody(), inner, mode, false);
-      if (isReusable) {
+      if (isReusable && texts == translator.contextualTexts) {
         inlined.put(key, term);
       }
     }

@@ -196,7 +196,9 @@ final class QuantifierTranslator {
       }
       Object binder = bounds.get(index).names().get(0);
       int slot = slots.acquire(binder);
+      translator.boundSets.put(slot, items);
       Term inner = inner(index, terms.slot(slot), scope);
+      translator.boundSets.remove(slot);
       slots.release(binder, slot);
       if (isAction) {
         return op == Op.EXISTS

@@ -58,6 +58,10 @@ final class SyntaxClosure {
     isCached = true;
   }
 
+  boolean isCached() {
+    return isCached;
+  }
+
   List<Integer> cacheSlots() {
     return cacheSlots;
   }

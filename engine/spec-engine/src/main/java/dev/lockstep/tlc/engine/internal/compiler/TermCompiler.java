@@ -8,7 +8,9 @@ import dev.lockstep.evaluator.internal.term.TermFactory;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -61,6 +63,18 @@ public final class TermCompiler {
 
   /** Whether the formulas are assumptions, in which no value comes from a state. */
   boolean isForAssumptions;
+
+  /** Whether the formula that is being translated generates the successors of a state. */
+  boolean isInRelation;
+
+  /** The set over which each enclosing quantifier ranges, by the slot of its bound name. */
+  final Map<Integer, Term> boundSets = new HashMap<>();
+
+  /**
+   * The number of calls of {@code ToString} whose translation has relied on {@link #isInRelation}
+   * or {@link #boundSets}. A term with such a call must not be reused elsewhere.
+   */
+  int contextualTexts;
 
   private int nodes;
   private NameScope enabledScope = NameScope.EMPTY;
@@ -237,6 +251,8 @@ public final class TermCompiler {
   private Term translateFormula(
       SemanticNode node, NameScope scope, PrimeMode mode, boolean isAction) {
     nodes = 0;
+    isInRelation = isAction && mode == PrimeMode.PLAIN;
+    boundSets.clear();
     try {
       return translate(node, scope, mode, isAction);
     } catch (StackOverflowError e) {

@@ -4,12 +4,16 @@ import dev.lockstep.evaluator.internal.term.ForeignOperator;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.term.TermFactory;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
-import dev.lockstep.evaluator.internal.value.ValueOrder;
+import dev.lockstep.tlc.engine.internal.TlcNodes;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.StringNode;
+import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
 
 /**
@@ -20,11 +24,6 @@ import tlc2.tool.impl.FastTool;
  */
 final class TextTranslator {
 
-  /** The size up to which TLC prints the elements of a set, even if the set is lazy. */
-  private static final int MAX_PRINTED_SET = 64;
-
-  private static final Pattern FIELD_NAME = Pattern.compile("(?![WS]F_)[a-zA-Z]\\w*");
-
   private final TermCompiler translator;
   private final TermFactory terms;
 
@@ -33,26 +32,86 @@ final class TextTranslator {
     this.terms = translator.terms;
   }
 
-  /** Returns {@code ToString(value)}, given TLC's implementation of the operator. */
-  Term toText(ForeignOperator toString, Term value) {
-    boolean isListed = value.op() == Op.SET_OF || value.op() == Op.SET_MAP;
-    return terms.foreign(new ExactText(toString, isListed, isSortedByTlc(value)), value);
+  /**
+   * Returns {@code ToString(value)}, given TLC's implementation of the operator.
+   *
+   * @param argument the meaning of the argument whose translation is {@code value}
+   */
+  Term toText(JavaOperator toString, Object argument, Term value, PrimeMode mode) {
+    TextLayout layout =
+        argument instanceof SyntaxClosure written && !value.hasEffects()
+            ? layout(written.node, written.definingScope(), mode)
+            : layout(value);
+    return terms.foreign(new ExactText(toString, layout), value);
+  }
+
+  /**
+   * Returns the layout of an expression. TLC sorts a record in place when it compares it, so only a
+   * record that no name refers to is certain to have the written order.
+   */
+  private TextLayout layout(SemanticNode node, NameScope scope, PrimeMode mode) {
+    if (node instanceof OpApplNode call) {
+      int opcode = TlcNodes.opcode(call);
+      List<SemanticNode> operands = List.of(call.getArgs());
+      if (opcode == ToolGlobals.OPCODE_tup) {
+        return new TextLayout.Tuple(
+            operands.stream().map(part -> layout(part, scope, mode)).toList());
+      } else if (opcode == ToolGlobals.OPCODE_rc) {
+        List<String> names = new ArrayList<>();
+        List<TextLayout> fields = new ArrayList<>();
+        for (SemanticNode field : operands) {
+          SemanticNode[] pair = ((OpApplNode) field).getArgs();
+          names.add(((StringNode) pair[0]).getRep().toString());
+          fields.add(layout(pair[1], scope, mode));
+        }
+        return new TextLayout.Fields(names, fields);
+      } else if (opcode == ToolGlobals.OPCODE_se) {
+        return new TextLayout.Other(/* isListed= */ true, /* isSorted= */ false);
+      } else if (opcode == 0) {
+        Object meaning = translator.names.meaning(call.getOperator(), scope, mode);
+        if (meaning instanceof OpDefNode definition
+            && definition.getBody() != null
+            && !definition.getInRecursive()) {
+          Object[] arguments =
+              operands.stream().map(each -> NameTranslator.argument(each, scope)).toArray();
+          NameScope inner = OperatorCallTranslator.bind(definition.getParams(), arguments, scope);
+          return layout(definition.getBody(), inner, mode);
+        }
+      }
+    }
+    return layout(translator.translate(node, scope, mode, false));
+  }
+
+  private TextLayout layout(Term value) {
+    Op op = value.op();
+    boolean isListed = op == Op.SET_OF || op == Op.SET_MAP || (op == Op.FILTER && !value.isLazy());
+    if (op == Op.RANGE) {
+      return new TextLayout.Range();
+    }
+    boolean isSorted = isSortedByTlc(value);
+    translator.contextualTexts += isSorted ? 1 : 0;
+    return new TextLayout.Other(isListed, isSorted);
   }
 
   /**
    * Returns whether a term is a part of the current state that TLC has fingerprinted, which sorts
-   * the keys of its functions. TLC does not fingerprint what a view hides or a constraint excludes.
+   * the keys of its functions. TLC does not fingerprint what a view hides. It does not fingerprint
+   * a state that a constraint excludes either, but it takes no steps from such a state.
    */
   private boolean isSortedByTlc(Term term) {
-    if (term.op() == Op.APPLY) {
+    Op op = term.op();
+    if (op == Op.APPLY || op == Op.HEAD || op == Op.AS_SET || op == Op.FILTER || op == Op.CHOOSE) {
       return isSortedByTlc(term.operand(0));
+    } else if (op != Op.SLOT) {
+      return false;
+    } else if (term.slot() >= terms.variables()) {
+      Term set = translator.boundSets.get(term.slot());
+      return set != null && isSortedByTlc(set);
     }
     FastTool tool = translator.tool;
-    return term.op() == Op.SLOT
-        && term.slot() < terms.variables()
-        && !translator.hasComposition
+    return !translator.hasComposition
         && tool.getViewSpec() == null
-        && !tool.hasStateOrActionConstraints();
+        && (translator.isInRelation || !tool.hasStateOrActionConstraints());
   }
 
   /**
@@ -97,48 +156,12 @@ final class TextTranslator {
     };
   }
 
-  /**
-   * {@code ToString} for the values whose text is certain.
-   *
-   * @param isListed whether the argument is a set that TLC lists
-   * @param isSorted whether TLC has sorted the keys of all functions in the argument
-   */
-  private record ExactText(ForeignOperator operator, boolean isListed, boolean isSorted)
-      implements ForeignOperator {
+  /** {@code ToString} for the values whose text is certain. */
+  private record ExactText(JavaOperator operator, TextLayout layout) implements ForeignOperator {
 
     @Override
     public Value apply(Value[] arguments) {
-      if (!(isListed ? areCertain(arguments[0].items()) : isCertain(arguments[0]))) {
-        throw EvaluationException.unsupported(
-            "ToString of a value whose text depends on how it was built");
-      }
-      return operator.apply(arguments);
-    }
-
-    private boolean isCertain(Value value) {
-      int size = value.items().length;
-      if (value.kind() == Value.SET) {
-        return size <= MAX_PRINTED_SET && !Sets.isRange(value) && areCertain(value.items());
-      } else if (value.isAtom() || value.isSequence()) {
-        return areCertain(value.items());
-      }
-      for (Value key : value.domain().items()) {
-        if (key.kind() == Value.STRING
-            ? !ValueOrder.isRecord(value) || !FIELD_NAME.matcher(key.text()).matches()
-            : !isCertain(key)) {
-          return false;
-        }
-      }
-      return (isSorted || size == 1) && areCertain(value.items());
-    }
-
-    private boolean areCertain(Value[] values) {
-      for (Value value : values) {
-        if (!isCertain(value)) {
-          return false;
-        }
-      }
-      return true;
+      return operator.call(layout.represent(arguments[0], operator.values()));
     }
   }
 }

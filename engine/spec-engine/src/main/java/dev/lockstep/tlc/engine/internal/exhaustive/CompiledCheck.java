@@ -4,6 +4,7 @@ import dev.lockstep.evaluator.internal.search.ModelSearch;
 import dev.lockstep.evaluator.internal.search.SearchModel;
 import dev.lockstep.evaluator.internal.search.SearchOptions;
 import dev.lockstep.evaluator.internal.search.SearchOutcome;
+import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
@@ -71,6 +72,8 @@ final class CompiledCheck implements ModelChecker.Run {
   private volatile @Nullable ModelSearch running;
 
   private volatile @Nullable StallWatchdog stallWatchdog;
+  private volatile @Nullable PaceWatchdog paceWatchdog;
+  private volatile boolean yieldsToFasterTlc;
   private volatile Progress counts = new Progress(0, 0, 0, 0, false, Duration.ZERO);
   private volatile @Nullable TemporalCheck temporalCheck;
   private volatile boolean stoppedWhenAsked;
@@ -101,6 +104,11 @@ final class CompiledCheck implements ModelChecker.Run {
             1, (double) fingerprintBytes / ModelChecker.Options.deterministic().fingerprintBytes());
     long heapBytes = Runtime.getRuntime().maxMemory() - RESERVED_BYTES;
     this.memoryBytes = Math.max(MIN_MEMORY_BYTES, (long) (heapBytes * HEAP_FRACTION * fraction));
+  }
+
+  /** Makes this check give up if TLC turns out to be much faster on the model. */
+  void yieldToFasterTlc() {
+    yieldsToFasterTlc = true;
   }
 
   @Override
@@ -169,6 +177,10 @@ final class CompiledCheck implements ModelChecker.Run {
                   model, new SearchOptions(workers, memoryBytes - graphBytes, directory), temporal);
       TlcReplay replay = new TlcReplay(spec, translator.values(), model.terms().journal());
       searchRun.confirmWith(found -> confirmed(found, replay));
+      // A replay skips temporal properties and impure formulas, so it would flatter TLC.
+      if (yieldsToFasterTlc && temporal == null && model.terms().purity() == Purity.PURE) {
+        paceWatchdog = new PaceWatchdog(search, replay);
+      }
       SearchOutcome outcome = run(search, new StallWatchdog(search, replay));
       boolean isCancelled = outcome instanceof SearchOutcome.Cancelled;
       if (isCancelled) {
@@ -252,7 +264,12 @@ final class CompiledCheck implements ModelChecker.Run {
     // prints.
     TlcCompatibility.redirectOutput(new PrintBuffer());
     stallWatchdog = null;
+    PaceWatchdog pace = paceWatchdog;
+    paceWatchdog = null;
     counts = progress();
+    if (outcome instanceof SearchOutcome.Cancelled && pace != null && pace.hasCancelled()) {
+      throw EvaluationException.error("TLC evaluates this model faster");
+    }
     if (outcome instanceof SearchOutcome.Cancelled && watch.hasCancelled()) {
       throw EvaluationException.error(
           "one state takes too long, and TLC may need only a part of that work");
@@ -344,6 +361,10 @@ final class CompiledCheck implements ModelChecker.Run {
     if (watch != null) {
       watch.poll();
     }
+    PaceWatchdog pace = paceWatchdog;
+    if (pace != null) {
+      pace.poll();
+    }
   }
 
   @Override
@@ -369,6 +390,7 @@ final class CompiledCheck implements ModelChecker.Run {
     thread = null;
     running = null;
     stallWatchdog = null;
+    paceWatchdog = null;
     temporalCheck = null;
     Thread.interrupted();
   }

@@ -47,6 +47,9 @@ public final class FallbackCheck implements ModelChecker.Run {
             fingerprintBytes);
     this.tlc = tlc;
     this.mayFallBack = engine == Engine.AUTO;
+    if (mayFallBack) {
+      compiled.yieldToFasterTlc();
+    }
   }
 
   @Override
