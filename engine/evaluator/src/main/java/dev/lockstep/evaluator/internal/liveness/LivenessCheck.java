@@ -66,6 +66,11 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
    */
   private static final long SEARCH_BYTES_PER_STATE = 100;
 
+  /** The factor by which {@link #probe} shrinks the graph for each case of the formula. */
+  private static final int SHRINKAGE_PER_CASE = 3;
+
+  private static final int MAX_SHRINKAGE = 10;
+
   private final SearchModel model;
   private final Propositions propositions;
   private final StateGraph graph;
@@ -124,6 +129,23 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
     int threads = Math.clamp(Math.min(affordable, states / STATES_PER_THREAD), 1, workers);
     return findLasso(formula, threads)
         .map(lasso -> () -> new LassoReplay(model, propositions, graph).of(lasso));
+  }
+
+  /**
+   * Returns whether {@link #find} would succeed on the oldest states alone. They are between a
+   * third and a tenth of the expanded states, so that a probe costs little compared with the
+   * search.
+   */
+  public boolean probe(LtlFormula formula, int workers) {
+    flush();
+    int cases = CaseSplitter.split(formula).size();
+    graph.limitTo(
+        graph.expanded() / Math.clamp((long) SHRINKAGE_PER_CASE * cases, 1, MAX_SHRINKAGE));
+    try {
+      return find(formula, workers).isPresent();
+    } finally {
+      graph.limitTo(Integer.MAX_VALUE);
+    }
   }
 
   private Optional<LabeledLasso> findLasso(LtlFormula formula, int threads) {

@@ -45,6 +45,7 @@ final class StateGraph implements AutoCloseable {
 
   private long[] addresses = new long[16];
   private int expanded;
+  private int limit = Integer.MAX_VALUE;
 
   /**
    * Creates an empty graph.
@@ -145,6 +146,16 @@ final class StateGraph implements AutoCloseable {
     return at;
   }
 
+  /** Returns the number of states that have been added. */
+  int expanded() {
+    return expanded;
+  }
+
+  /** Hides the edges of all states from the given number on, as if they had not been added. */
+  void limitTo(int states) {
+    limit = states;
+  }
+
   /** Returns whether the target state of every edge has been added. */
   boolean isComplete() {
     return expanded == states.size();
@@ -192,7 +203,7 @@ final class StateGraph implements AutoCloseable {
 
     /** Selects a state, and returns the number of its edges. */
     int open(int state) {
-      long address = state < addresses.length ? addresses[state] : 0;
+      long address = state < Math.min(limit, addresses.length) ? addresses[state] : 0;
       page = rows.page(address);
       offset = PagedIntRows.offset(address);
       return page.get(offset);

@@ -120,10 +120,23 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
 
   @Override
   public boolean continuesAfterLevel(long expandedStates) {
-    if (schedule.advance(expandedStates)) {
-      searchEarly();
+    if (schedule.advance(expandedStates) && probe()) {
+      searchFiniteRuns();
+      searchLoops();
     }
     return finding.isEmpty();
+  }
+
+  /** Returns whether the oldest states already contain a violation. */
+  private boolean probe() {
+    if (!schedule.includesLoops()) {
+      return !finitePart.equals(LtlFormula.FALSE)
+          && onGraph(() -> liveness.probe(finitePart, workers));
+    }
+    listener.temporalCheckStarted(/* isComplete= */ false, onGraph(liveness::flush));
+    boolean isViolated = onGraph(() -> liveness.probe(formula, workers));
+    listener.temporalCheckEnded();
+    return isViolated;
   }
 
   /** Returns whether the graph is being searched for a loop. Any thread may call this method. */
@@ -151,7 +164,7 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
           searchFiniteRuns();
         }
       }
-      case SearchOutcome.Cancelled ignored -> searchEarly();
+      case SearchOutcome.Cancelled ignored -> searchAfterCancellation();
       default -> searchAllRuns(isComplete);
     }
     if (finding.isEmpty() && isComplete) {
@@ -164,7 +177,7 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
     return finding.map(this::confirm);
   }
 
-  private void searchEarly() {
+  private void searchAfterCancellation() {
     if (schedule.includesLoops()) {
       searchAllRuns(/* isComplete= */ false);
     } else {
@@ -189,10 +202,14 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
     }
     listener.temporalCheckStarted(isComplete, states);
     searchFiniteRuns();
+    searchLoops();
+    listener.temporalCheckEnded();
+  }
+
+  private void searchLoops() {
     if (finding.isEmpty() && !finitePart.equals(formula)) {
       finding = onGraph(() -> liveness.find(formula, workers));
     }
-    listener.temporalCheckEnded();
   }
 
   private <T> T onGraph(Supplier<T> work) {
