@@ -45,6 +45,7 @@ final class RunListener implements CheckListener {
   private boolean isTemporalSafetyViolated;
   private boolean isParsing = true;
   private boolean hasInitialStates;
+  private long loadedNanos;
   private long temporalCheckStart;
 
   /** Creates a listener that passes the output of {@code Print} to {@code userOutput}. */
@@ -67,6 +68,7 @@ final class RunListener implements CheckListener {
       return;
     }
     model = loaded;
+    loadedNanos = System.nanoTime();
     List.copyOf(loaded.files().values())
         .reversed()
         .forEach(file -> messages.line("Parsing file " + file));
@@ -249,6 +251,11 @@ final class RunListener implements CheckListener {
   /** Returns whether all initial states have been computed and checked. */
   synchronized boolean hasInitialStates() {
     return hasInitialStates;
+  }
+
+  /** Returns the time since the model was loaded. */
+  synchronized Duration sinceLoading() {
+    return Duration.ofNanos(System.nanoTime() - loadedNanos);
   }
 
   /** Returns whether the model has been loaded. */

@@ -216,12 +216,11 @@ final class TlcRun {
   }
 
   private EngineResult search(SpecSource source) throws SpecException, InterruptedException {
-    Options unlimited =
+    Options limits =
         Options.deterministic()
             .withWorkers(options.workers)
             .withProgress(statistics::update)
-            .withStop(simulation::hasFailed);
-    Options limits = options.stopAfter.map(unlimited::withBudget).orElse(unlimited);
+            .withStop(() -> simulation.hasFailed() || isTimeUp());
     boolean needsTlc = engine == Engine.AUTO && hasLowSetLimit();
     EngineResult found =
         settings(events)
@@ -230,6 +229,16 @@ final class TlcRun {
     return needsTlc
         ? new EngineResult(found.search(), Engine.TLC, Optional.of(LOW_SET_LIMIT))
         : found;
+  }
+
+  /**
+   * Returns whether {@code stopAfter} ends the search. As in TLC, the time for loading does not
+   * count, and the assumptions and the initial states are always checked completely.
+   */
+  private boolean isTimeUp() {
+    return options.stopAfter.isPresent()
+        && events.hasInitialStates()
+        && events.sinceLoading().compareTo(options.stopAfter.get()) > 0;
   }
 
   private Search plan() {
@@ -341,7 +350,7 @@ final class TlcRun {
   /** Returns whether a search without a verdict has done all that the user has asked for. */
   private boolean endedAsRequested(Result result) {
     String reason = result.reason();
-    return (options.stopAfter.isPresent() && reason.matches("the time of \\d+ s ran out"))
+    return (isTimeUp() && reason.equals("it was interrupted"))
         || (options.simulation
             && (reason.startsWith("no violation in ") || simulation.hasFailed()));
   }

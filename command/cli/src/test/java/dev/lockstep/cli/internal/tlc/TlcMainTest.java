@@ -91,6 +91,26 @@ class TlcMainTest {
   }
 
   @Test
+  void stop_after_ends_an_endless_search_after_the_initial_states() throws IOException {
+    write(
+        "N.tla",
+        """
+        ---- MODULE N ----
+        EXTENDS Naturals
+        VARIABLE n
+        Init == n = 0
+        Next == n' = n + 1
+        ====
+        """);
+    write("N.cfg", "INIT Init NEXT Next");
+    properties.setProperty("tlc2.TLC.stopAfter", "1");
+
+    assertExits(0, "N");
+
+    assertThat(output).contains("Finished computing initial states", "has ended the search");
+  }
+
+  @Test
   void a_model_that_holds_gets_the_counts_and_names_lockstep_and_the_engine() {
     assertExits(0, "-workers auto M.tla -fp 7 -cleanup -note");
 
