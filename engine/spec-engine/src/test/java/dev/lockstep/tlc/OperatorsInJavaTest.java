@@ -319,6 +319,21 @@ class OperatorsInJavaTest {
     assertThat(found.result().distinct()).isEqualTo(6);
   }
 
+  @Test
+  @Tag("ci")
+  void a_symmetry_is_tested_in_a_model_with_an_override() throws Exception {
+    compile(Map.of("Half", HALF_CLASS));
+    String symmetry = "CONSTANT S\nT == INSTANCE TLC\nAlike == T!Permutations(S)";
+    TestSpecs.writeModule(spec, "Uses", SPEC + symmetry);
+    SpecSource source =
+        source("CONSTANT S = {a, b} INIT Init NEXT Next SYMMETRY Alike CHECK_DEADLOCK FALSE");
+
+    ModelChecker.Result result = TestSpecs.search(source, Search.PLAIN, Engine.LOCKSTEP).result();
+
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.warnings()).isEmpty();
+  }
+
   private Path jar() throws IOException {
     return TestJars.pack(spec.resolve("half.jar"), classes);
   }

@@ -4,6 +4,7 @@ import static dev.lockstep.tlc.internal.MessageText.truncate;
 
 import dev.lockstep.evaluator.internal.search.SampledState;
 import dev.lockstep.evaluator.internal.search.SearchModel;
+import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
@@ -73,7 +74,7 @@ public final class ReductionGuard {
 
   /**
    * Returns the result, with the sample evaluated by Lockstep's engine unless the model has both
-   * temporal properties and a view, or reads the level.
+   * temporal properties and a view, or reads more than the state.
    *
    * @param replay confirms the steps of a run with TLC
    */
@@ -84,7 +85,9 @@ public final class ReductionGuard {
       Function<List<Value[]>, List<TLCState>> replay) {
     // Under a symmetry, the check of temporal properties has its own warning. Comparing their
     // predicates would only repeat it, because those about one process differ in merged states.
-    return (tool.livenessIsTrue() || !hasView) && new SideEffects(spec).reads().isEmpty()
+    return (tool.livenessIsTrue() || !hasView)
+            && model.terms().purity() != Purity.READS
+            && new SideEffects(spec).reads().isEmpty()
         ? result(readsLevel -> new CompiledStateSpace(tool, model, values, sample, replay))
         : result();
   }
