@@ -1,6 +1,7 @@
 package dev.lockstep.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.lockstep.tlc.internal.settings.CheckSettings;
@@ -198,6 +199,16 @@ class OperatorsInJavaTest {
     assertThat(warnings()).singleElement().asString().contains("operators of Half");
     assertThat(catchThrowableOfType(SpecException.class, () -> strict.during(this::warnings)))
         .hasMessageContaining("tlc2.overrides.Newer needs tlc2.value.impl.LaterValue");
+  }
+
+  @Test
+  void an_index_that_lists_a_missing_class_is_an_error_of_the_spec() throws Exception {
+    compile(INDEXED_OVERRIDES);
+    Files.delete(classes.resolve("tlc2/overrides/Halves.class"));
+
+    assertThatThrownBy(this::warnings)
+        .isInstanceOf(SpecException.class)
+        .hasMessageContaining("Halves");
   }
 
   @Test

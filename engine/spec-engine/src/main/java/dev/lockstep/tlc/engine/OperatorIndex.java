@@ -81,6 +81,8 @@ public final class OperatorIndex implements ITLCOverrides {
           reportLeftOut(type, missing.get(), Objects.requireNonNull(modules));
         }
       }
+    } catch (LinkageError e) {
+      Assert.fail(EC.GENERAL, "the index of operators in Java needs a class that is missing: " + e);
     } catch (IOException | ReflectiveOperationException e) {
       throw new IllegalStateException("the index of operators in Java cannot be read: " + e, e);
     }
