@@ -1,10 +1,7 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonpCharacterEscapes;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import dev.lockstep.tlc.internal.JsonOutput;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.Arrays;
@@ -21,12 +18,6 @@ import tlc2.value.impl.Value;
 /** Converts TLC values to the JSON text that TLC 1.8 writes for them. */
 final class JsonValueWriter {
 
-  private static final JsonFactory FACTORY =
-      new JsonFactoryBuilder()
-          .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
-          .characterEscapes(JsonpCharacterEscapes.instance())
-          .build();
-
   private final JsonGenerator out;
 
   private JsonValueWriter(JsonGenerator out) {
@@ -35,7 +26,7 @@ final class JsonValueWriter {
 
   static String text(Value value) {
     StringWriter text = new StringWriter();
-    try (JsonGenerator out = FACTORY.createGenerator(text)) {
+    try (JsonGenerator out = JsonOutput.to(text)) {
       new JsonValueWriter(out).write(value);
     } catch (IOException e) {
       throw OperandValues.error("cannot write JSON: " + e.getMessage());
