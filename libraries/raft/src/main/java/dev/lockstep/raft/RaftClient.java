@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Calls do not block. A future fails with a {@link RaftException}, which tells whether the call
  * may have taken effect. Cancelling a future does not withdraw the call. One thread completes all
- * futures of a client, so a slow callback delays the client's other results, but does not delay the
- * cluster. While the pending calls occupy 32 MiB, further calls are rejected.
+ * futures of a client, so a slow callback delays the client's other results. The client stops
+ * reading while 48 MiB of results wait for their callbacks. While the pending calls occupy 32 MiB,
+ * further calls are rejected.
  *
  * <p>This class is thread-safe. Share one client between threads, because that gives larger
  * batches.
@@ -131,7 +132,8 @@ public final class RaftClient implements AutoCloseable {
 
   /**
    * Transfers leadership to the given voter. Commands wait during the transfer, for up to two
-   * election timeouts.
+   * election timeouts. If the voter is still restoring its state, the transfer waits for it for
+   * half of the request timeout, and is then rejected.
    *
    * @throws IllegalArgumentException if the name is malformed
    */

@@ -6,6 +6,7 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.raft.internal.io.FrameTransport;
 import dev.lockstep.raft.internal.io.RaftStorage;
 import dev.lockstep.raft.internal.network.NettyTransport;
+import dev.lockstep.raft.internal.network.NodeCertificate;
 import dev.lockstep.raft.internal.node.NodeEngine;
 import dev.lockstep.raft.internal.node.NodeEnvironment;
 import dev.lockstep.raft.internal.runtime.NodeLimits;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -59,6 +61,7 @@ public final class RaftNode implements AutoCloseable {
   private final Map<NodeWorker, SingleThreadExecutor> workers = new EnumMap<>(NodeWorker.class);
   private final SingleThreadExecutor deleter;
   private final FrameTransport transport;
+  private final @Nullable NodeCertificate certificate;
   private final RaftStorage storage;
   private final NodeEngine node;
   private final RaftClient client;
@@ -69,6 +72,10 @@ public final class RaftNode implements AutoCloseable {
   private RaftNode(Builder builder, NodeSettings settings, Path directory, StateMachine machine)
       throws IOException {
     threadName = "raft-" + settings.name();
+    certificate =
+        builder.tls == null
+            ? null
+            : new NodeCertificate(builder.tls, settings.cluster(), settings.name().name());
     for (NodeWorker worker : NodeWorker.values()) {
       workers.put(
           worker,
@@ -102,6 +109,9 @@ public final class RaftNode implements AutoCloseable {
             settings.routes(),
             builder.requestTimeoutNanos,
             () -> {});
+    if (certificate != null) {
+      certificate.watchExpiry(transport.loop());
+    }
   }
 
   /**
@@ -138,6 +148,15 @@ public final class RaftNode implements AutoCloseable {
   /** Returns this node's current view of the cluster, without contacting other nodes. */
   public RaftStatus status() {
     return new RaftStatus(node.status(), stopping.get());
+  }
+
+  /**
+   * Returns when the certificate that this node presents on new connections expires. If it has
+   * intermediate certificates, the earliest expiry counts. The result is empty without TLS, or if
+   * the context provides no certificate at present. This method may read the certificate's files.
+   */
+  public Optional<Instant> certificateExpiry() {
+    return certificate == null ? Optional.empty() : certificate.expiry();
   }
 
   /**
@@ -366,8 +385,9 @@ public final class RaftNode implements AutoCloseable {
      * Reads the directory and starts the node. This method waits neither for the other nodes nor
      * for the state machine to be restored.
      *
-     * @throws IOException if the directory is in use, is damaged or belongs to another node, or if
-     *     the address cannot be bound or requires TLS
+     * @throws IOException if the directory is in use, is damaged or belongs to another node, if the
+     *     address cannot be bound or requires TLS, or if the certificate has expired, is not valid
+     *     yet or does not name this node
      * @throws IllegalStateException if a required setting is missing
      */
     public RaftNode start() throws IOException {

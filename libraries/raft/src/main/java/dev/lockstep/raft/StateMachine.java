@@ -10,7 +10,8 @@ import java.io.OutputStream;
  * and applies the commands that follow the snapshot.
  *
  * <p>A single thread calls the methods of this interface, so they need no locks. A slow method does
- * not cause an election. A method must not wait for the result of a call to the cluster.
+ * not cause an election, but a leader hands over to another node if one call lasts ten election
+ * timeouts. A method must not wait for the result of a call to the cluster.
  */
 public interface StateMachine {
 

@@ -1,13 +1,9 @@
 package dev.lockstep.raft;
 
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
+import dev.lockstep.raft.internal.network.DelegatingSslContext;
+import dev.lockstep.raft.internal.network.PemFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -24,36 +20,20 @@ public final class Tls {
   private Tls() {}
 
   /**
-   * Creates a context from PEM files. The files are read only once.
+   * Creates a context from PEM files. The files are read again for each new connection, so you can
+   * replace them without a restart. Open connections are not affected. The context keeps its
+   * earlier contents and logs a warning while the new files are unreadable or inconsistent, or the
+   * new certificate is not valid at present or lacks the name of the node.
    *
    * @param certificate the certificate of this node or client, followed by any intermediate
    *     certificates
    * @param key the private key, in unencrypted PKCS #8 ({@code BEGIN PRIVATE KEY})
    * @param authorities the certificates of the trusted authorities; no other authority is trusted
-   * @throws IOException if a file cannot be read, or does not have the expected format
+   * @throws IOException if a file cannot be read, or does not have the expected format, or if the
+   *     key does not belong to the certificate
    */
   public static SSLContext fromPem(Path certificate, Path key, Path authorities)
       throws IOException {
-    for (Path file : List.of(certificate, key, authorities)) {
-      if (!Files.isReadable(file)) {
-        throw new IOException("cannot read " + file + ": check its name and its permissions");
-      }
-    }
-    try {
-      // Client or server mode is chosen for each connection, so this context serves both ends.
-      SslContext context =
-          SslContextBuilder.forClient()
-              .sslProvider(SslProvider.JDK)
-              .keyManager(certificate.toFile(), key.toFile())
-              .trustManager(authorities.toFile())
-              .build();
-      return ((JdkSslContext) context).context();
-    } catch (IllegalArgumentException e) {
-      throw new IOException(
-          e.getMessage()
-              + "; certificates have to be in PEM, and the key an RSA or EC key in PKCS #8, as from"
-              + " openssl pkcs8 -topk8 -nocrypt",
-          e);
-    }
+    return new DelegatingSslContext(new PemFiles(certificate, key, authorities)::context);
   }
 }

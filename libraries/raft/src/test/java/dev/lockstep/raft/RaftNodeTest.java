@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.raft.internal.network.DelegatingSslContext;
 import dev.lockstep.raft.internal.network.TestCertificateAuthority;
 import dev.lockstep.raft.micrometer.RaftMetrics;
 import io.micrometer.core.instrument.Tags;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -93,7 +95,14 @@ final class RaftNodeTest {
     assertThat(b.submit(number(3)).join()).isEqualTo(number(3));
 
     SSLContext ofClient = authority.client();
-    RaftNode c = start(builder("c").newMemberAt(address("c")).tls(ofClient));
+    assertThatThrownBy(builder("c").newMemberAt(address("c")).tls(ofClient)::start)
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("URI:lockstep:test/c");
+    // Exchange the certificate after the start, so that the other nodes have to reject it.
+    AtomicReference<SSLContext> ofC = new AtomicReference<>(authority.node("test", "c"));
+    RaftNode c =
+        start(builder("c").newMemberAt(address("c")).tls(new DelegatingSslContext(ofC::get)));
+    ofC.set(ofClient);
     try (RaftClient client =
         RaftClient.builder("test")
             .members(members("a"))
@@ -104,6 +113,24 @@ final class RaftNodeTest {
           .hasCauseInstanceOf(RaftException.class);
     }
     assertThat(c.status().role()).isEqualTo(RaftStatus.Role.JOINING);
+  }
+
+  @Test
+  @Tag("ci")
+  void with_tls_a_client_accepts_a_node_that_it_knows_by_another_name() throws Exception {
+    TestCertificateAuthority authority = new TestCertificateAuthority(folder);
+    RaftNode a = start(builder("a").initialMembers(members("a")).tls(authority.node("test", "a")));
+    try (RaftClient client =
+        RaftClient.builder("test")
+            .members(Map.of("replaced", address("a")))
+            .tls(authority.client())
+            .requestTimeout(REQUEST_TIMEOUT)
+            .build()) {
+      assertThat(client.submit(number(3)).join()).isEqualTo(number(3));
+    }
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    new RaftMetrics(a).bindTo(registry);
+    assertThat(registry.get("raft.certificate.remaining.seconds").gauge().value()).isPositive();
   }
 
   @Test

@@ -10,6 +10,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Instant;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -58,21 +60,36 @@ public final class RaftMetrics implements MeterBinder {
     gauge(registry, "index.commit", "The last committed entry", RaftStatus::commitIndex);
     gauge(registry, "index.applied", "The last applied entry", RaftStatus::appliedIndex);
     gauge(registry, "index.snapshot", "The last entry in the snapshot", RaftStatus::snapshotIndex);
+    if (node.certificateExpiry().isPresent()) {
+      register(
+          registry,
+          "certificate.remaining.seconds",
+          "The time until the node's certificate expires",
+          this::certificateSeconds);
+    }
+  }
+
+  private double certificateSeconds() {
+    return node.certificateExpiry()
+        .map(expiry -> (double) (expiry.getEpochSecond() - Instant.now().getEpochSecond()))
+        .orElse(Double.NaN);
+  }
+
+  private void gauge(
+      MeterRegistry registry, String name, String description, ToLongFunction<RaftStatus> value) {
+    register(registry, name, description, () -> value.applyAsLong(node.status()));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The node reports its own failure.
-  private void gauge(
-      MeterRegistry registry, String name, String description, ToLongFunction<RaftStatus> value) {
+  private void register(
+      MeterRegistry registry, String name, String description, Supplier<Number> value) {
     Meter.Id id = new Meter.Id("raft." + name, tags, null, description, Meter.Type.GAUGE);
     Gauge gauge;
     synchronized (REGISTRATION) {
       // Otherwise the registry would keep the gauge of an earlier node that is still stopping.
       registry.removeByPreFilterId(id);
       gauge =
-          Gauge.builder(id.getName(), () -> value.applyAsLong(node.status()))
-              .description(description)
-              .tags(tags)
-              .register(registry);
+          Gauge.builder(id.getName(), value).description(description).tags(tags).register(registry);
     }
     node.stopped().whenComplete((nothing, failure) -> removeUnlessReplaced(registry, gauge));
   }

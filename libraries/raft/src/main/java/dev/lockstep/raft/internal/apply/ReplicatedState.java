@@ -13,8 +13,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,13 +28,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicatedState {
 
+  /** The time for which the state machine works on one reply, unless a single call takes longer. */
+  public static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedState.class);
   private static final CallResult RESULT_DISCARDED =
       CallResult.unknown("the command was repeated, and its result is no longer kept");
 
   private final InternalStateMachine application;
   private final SessionTable sessions;
+  private final AtomicLong finishedCalls = new AtomicLong();
   private final int replyBytes;
+  private final LongSupplier nanos;
 
   /**
    * Creates an empty state.
@@ -38,12 +47,23 @@ public final class ReplicatedState {
    * @param sessionBase the number after which session ids begin; must be the same on all nodes
    * @param maxSessions the maximum number of sessions; must be the same on all nodes
    * @param replyBytes the size at which a reply frame is full
+   * @param nanos a monotonic clock, which affects only how results are divided among replies
    */
   public ReplicatedState(
-      InternalStateMachine application, long sessionBase, int maxSessions, int replyBytes) {
+      InternalStateMachine application,
+      long sessionBase,
+      int maxSessions,
+      int replyBytes,
+      LongSupplier nanos) {
+    this.nanos = nanos;
     this.application = application;
     this.sessions = new SessionTable(sessionBase, maxSessions);
     this.replyBytes = replyBytes;
+  }
+
+  /** Returns the number of commands and queries so far. Any thread may call this method. */
+  public long finishedCalls() {
+    return finishedCalls.get();
   }
 
   /** Applies a committed request, and passes the response frames to {@code client}. */
@@ -78,6 +98,7 @@ public final class ReplicatedState {
     long bytes = session.bytes();
     for (byte[] command : request.items()) {
       byte[] value = requireNonNull(application.apply(command), "StateMachine.apply returned null");
+      finishedCalls.incrementAndGet();
       CallResult result = toResult(value, CallResult::unknown);
       bytes += ClientSession.size(result);
       if (bytes <= ClientSession.MAX_BYTES) {
@@ -89,14 +110,19 @@ public final class ReplicatedState {
   }
 
   /**
-   * Answers the queries of a request until the reply is full. The client sends the remaining
-   * queries again.
+   * Answers the first query of a request, and further ones until the reply is full or the time is
+   * up. The client sends the remaining queries again.
    */
-  public Reply query(Request request) {
+  public Reply query(Request request, BooleanSupplier hasTime) {
     List<CallResult> results = new ArrayList<>();
-    for (long bytes = 0; results.size() < request.items().size() && bytes < replyBytes; ) {
-      results.add(answer(request.items().get(results.size())));
+    long bytes = 0;
+    for (byte[] query : request.items()) {
+      results.add(answer(query));
+      finishedCalls.incrementAndGet();
       bytes += ClientSession.size(results.getLast());
+      if (bytes >= replyBytes || !hasTime.getAsBoolean()) {
+        break;
+      }
     }
     return new Reply(request.id(), 0, results);
   }
@@ -141,13 +167,14 @@ public final class ReplicatedState {
     application.restore(in);
   }
 
-  /** Splits the results of a request into reply frames of limited size. */
+  /** Splits the results of a request into reply frames of limited size and duration. */
   private final class ReplyBatcher {
     private final Request request;
     private final Consumer<ClientFrame> client;
     private List<CallResult> results = new ArrayList<>();
     private int offset;
     private long bytes;
+    private long startNanos = nanos.getAsLong();
 
     ReplyBatcher(Request request, Consumer<ClientFrame> client) {
       this.request = request;
@@ -157,11 +184,14 @@ public final class ReplicatedState {
     void add(CallResult result) {
       results.add(result);
       bytes += ClientSession.size(result);
-      if (bytes >= replyBytes || offset + results.size() == request.items().size()) {
+      if (bytes >= replyBytes
+          || offset + results.size() == request.items().size()
+          || nanos.getAsLong() - startNanos >= SLICE_NANOS) {
         client.accept(new Reply(request.id(), offset, results));
         offset += results.size();
         results = new ArrayList<>();
         bytes = 0;
+        startNanos = nanos.getAsLong();
       }
     }
   }

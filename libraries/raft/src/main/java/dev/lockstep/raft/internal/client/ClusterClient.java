@@ -178,12 +178,9 @@ public final class ClusterClient {
     if (stopped) {
       return;
     }
-    long now = loop.nanos();
     leader.tick();
     for (RequestPipeline pipeline : pipelines.values()) {
-      pipeline.failWhile(
-          call -> now - call.deadlineNanos >= 0,
-          () -> "no answer within " + timeoutNanos / 1_000_000 + " ms: " + leader.describeState());
+      failExpired(pipeline);
       pipeline.retryDeclined();
     }
     if (sessionRequestId == SESSION_REQUEST_DECLINED) {
@@ -193,13 +190,19 @@ public final class ClusterClient {
     loop.schedule(Math.min(leader.tickNanos(), timeoutNanos / 4), this::tick);
   }
 
+  private void failExpired(RequestPipeline pipeline) {
+    long now = loop.nanos();
+    pipeline.failWhile(
+        call -> now - call.deadlineNanos >= 0,
+        () -> "no answer within " + timeoutNanos / 1_000_000 + " ms: " + leader.describeState());
+  }
+
   private void advance() {
     takeNewCalls();
-    if (unreadBytes.get() > MAX_UNREAD_BYTES) {
-      // Too many results are waiting for their callbacks. A later tick reconnects.
-      leader.disconnect("was disconnected, because 48 MiB of results wait for a slow callback");
-      deliver();
-      return;
+    leader.setReading(unreadBytes.get() <= MAX_UNREAD_BYTES);
+    if (!pipeline(ClientOperation.QUERY).isIdle()) {
+      // Do not wait for the next tick, so that no expired query is sent.
+      failExpired(pipeline(ClientOperation.QUERY));
     }
     for (RequestPipeline pipeline : pipelines.values()) {
       if (!pipeline.isIdle()) {
@@ -229,7 +232,10 @@ public final class ClusterClient {
       callbacks.execute(
           () -> {
             runCallbacks(calls);
-            unreadBytes.addAndGet(-bytes);
+            long unread = unreadBytes.addAndGet(-bytes);
+            if (unread <= MAX_UNREAD_BYTES && unread + bytes > MAX_UNREAD_BYTES) {
+              loop.execute(this::advance);
+            }
           });
     }
   }

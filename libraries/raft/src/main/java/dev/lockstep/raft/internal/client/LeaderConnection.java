@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client's connection to the leader. It searches for the leader among the members, and searches
- * again when the leader stops responding.
+ * again when the leader stops responding. It accepts any node of the cluster at any address,
+ * because a node may have been replaced by one with another name.
  */
 final class LeaderConnection implements ConnectionListener {
 
@@ -45,7 +46,9 @@ final class LeaderConnection implements ConnectionListener {
   private NodeId target;
   private @Nullable FrameConnection connection;
   private boolean isConnectedToLeader;
+  private boolean reading = true;
   private long lastHeardNanos;
+  private int partialFrameBytes;
   private int attempts;
   private int consecutiveTimeouts;
   private long incarnation = ClientFrame.NO_INCARNATION;
@@ -72,7 +75,22 @@ final class LeaderConnection implements ConnectionListener {
    * Returns whether a leader is connected, and fewer than this many bytes are queued for sending.
    */
   boolean hasRoom(long bytes) {
-    return isConnectedToLeader && requireNonNull(connection).queuedBytes() < bytes;
+    return isConnectedToLeader && reading && requireNonNull(connection).queuedBytes() < bytes;
+  }
+
+  /** Suspends or resumes reading. While it is suspended, no connection is opened. */
+  void setReading(boolean newReading) {
+    if (reading != newReading) {
+      reading = newReading;
+      lastHeardNanos = loop.nanos();
+      if (connection != null) {
+        connection.setReading(newReading);
+      }
+    }
+  }
+
+  long nanos() {
+    return loop.nanos();
   }
 
   void send(ClientFrame frame) {
@@ -81,6 +99,9 @@ final class LeaderConnection implements ConnectionListener {
 
   /** Describes the state of the connection, for the message of a timeout. */
   String describeState() {
+    if (!reading) {
+      return "earlier results are waiting for a slow callback";
+    }
     return isConnectedToLeader ? "the leader is " + target : "no leader was found " + problems;
   }
 
@@ -89,7 +110,7 @@ final class LeaderConnection implements ConnectionListener {
    * the last tick.
    */
   void connect() {
-    if (connection == null && attempts < addresses.size()) {
+    if (connection == null && reading && attempts < addresses.size()) {
       attempts++;
       lastHeardNanos = loop.nanos();
       connection = connector.connect(target, requireNonNull(addresses.get(target)), this);
@@ -99,18 +120,21 @@ final class LeaderConnection implements ConnectionListener {
 
   void tick() {
     attempts = 0;
+    if (connection == null || !reading) {
+      return;
+    }
+    // A large frame on a slow link delays the heartbeats, so its bytes count as a sign of life.
+    if (connection.partialFrameBytes() > partialFrameBytes) {
+      lastHeardNanos = loop.nanos();
+    }
+    partialFrameBytes = connection.partialFrameBytes();
     // Wait longer after each round in which no member responded, because the cause may be a slow
     // handshake.
     long timeoutFactor = Math.min(MAX_TIMEOUT_FACTOR, 1 + consecutiveTimeouts / addresses.size());
-    if (connection != null && loop.nanos() - lastHeardNanos > timeoutFactor * timeoutNanos) {
+    if (loop.nanos() - lastHeardNanos > timeoutFactor * timeoutNanos) {
       consecutiveTimeouts++;
       tryNextMember("does not answer", Raft.NOBODY);
     }
-  }
-
-  void disconnect(String problem) {
-    problems.put(target, problem);
-    close();
   }
 
   void close() {
@@ -124,10 +148,6 @@ final class LeaderConnection implements ConnectionListener {
   @Override
   public void received(FrameConnection from, byte[] frame) {
     if (!from.equals(connection)) {
-      return;
-    }
-    if (!from.canActAs(target.name())) {
-      tryNextMember("has a certificate for another name", Raft.NOBODY);
       return;
     }
     lastHeardNanos = loop.nanos();
@@ -177,7 +197,8 @@ final class LeaderConnection implements ConnectionListener {
   }
 
   private void tryNextMember(String problem, NodeId hint) {
-    disconnect(problem);
+    problems.put(target, problem);
+    close();
     target =
         addresses.containsKey(hint) && !hint.equals(target)
             ? hint

@@ -32,6 +32,8 @@ final class RequestPipeline {
    */
   private static final int MAX_BATCHES = 8;
 
+  private static final int INITIAL_MAX_COMMANDS = 16;
+
   private static final class Batch {
     final long sequence;
     final List<ClientCall> calls = new ArrayList<>();
@@ -53,6 +55,19 @@ final class RequestPipeline {
   private final Deque<ClientCall> waiting = new ArrayDeque<>();
   private final NavigableMap<Long, Batch> inFlight = new TreeMap<>();
   private final NavigableSet<Long> declined = new TreeSet<>();
+
+  /** The batches of queries that were answered in part, and whose remainder has to be sent. */
+  private final NavigableSet<Long> unfinished = new TreeSet<>();
+
+  /**
+   * The batches of commands that have timed out, and that the leader still has to apply. They count
+   * as in flight until it responds, because otherwise timeouts would let its backlog grow.
+   */
+  private final NavigableSet<Long> abandoned = new TreeSet<>();
+
+  /** The maximum number of commands in a batch; see {@link #adaptBatchSize}. */
+  private int maxCommands = INITIAL_MAX_COMMANDS;
+
   private long session;
   private long sequence;
 
@@ -88,11 +103,15 @@ final class RequestPipeline {
 
   /** Sends waiting calls in batches, as far as the limits allow. */
   void send() {
+    while (!unfinished.isEmpty() && leader.hasRoom(Long.MAX_VALUE)) {
+      long id = unfinished.removeFirst();
+      sendCopy(id, requireNonNull(inFlight.get(id)));
+    }
     boolean isBatchable = operation == ClientOperation.SUBMIT || operation == ClientOperation.QUERY;
     while (!waiting.isEmpty()
         && declined.isEmpty()
         && !needsSession()
-        && inFlight.size() < MAX_BATCHES
+        && inFlight.size() + abandoned.size() < MAX_BATCHES
         && leader.hasRoom((long) MAX_BATCHES * batchBytes)) {
       Batch batch = new Batch(++sequence);
       do {
@@ -100,7 +119,8 @@ final class RequestPipeline {
         batch.calls.add(waiting.remove());
       } while (isBatchable
           && !waiting.isEmpty()
-          && batch.bytes + waiting.element().size() <= batchBytes);
+          && batch.bytes + waiting.element().size() <= batchBytes
+          && (operation != ClientOperation.SUBMIT || batch.calls.size() < maxCommands));
       long id = ids.getAsLong();
       inFlight.put(id, batch);
       sendCopy(id, batch);
@@ -109,6 +129,8 @@ final class RequestPipeline {
 
   void resendAll() {
     declined.clear();
+    unfinished.clear();
+    abandoned.clear();
     inFlight.forEach(this::sendCopy);
   }
 
@@ -117,6 +139,7 @@ final class RequestPipeline {
    * again.
    */
   void onDeclined(long id) {
+    abandoned.remove(id);
     Batch batch = inFlight.get(id);
     if (batch != null && declined.add(id)) {
       batch.copies--;
@@ -136,13 +159,21 @@ final class RequestPipeline {
 
   private void sendCopy(long id, Batch batch) {
     batch.copies++;
+    long sessionOrTimeout = session;
+    if (operation == ClientOperation.QUERY) {
+      // No other copy is pending on this connection, so the items may change.
+      batch.calls.removeIf(call -> call.result != null);
+      sessionOrTimeout = Math.max(1, batch.calls.getFirst().deadlineNanos - leader.nanos());
+    }
     List<byte[]> items = new ArrayList<>(batch.calls.size());
     batch.calls.forEach(call -> items.add(call.item));
     long firstOpen = inFlight.firstEntry().getValue().sequence;
-    leader.send(new ClientFrame.Request(operation, id, session, batch.sequence, firstOpen, items));
+    leader.send(
+        new ClientFrame.Request(operation, id, sessionOrTimeout, batch.sequence, firstOpen, items));
   }
 
   void onReply(ClientFrame.Reply reply) {
+    abandoned.remove(reply.id());
     Batch batch = inFlight.get(reply.id());
     if (batch == null) {
       return;
@@ -150,6 +181,9 @@ final class RequestPipeline {
     int next = reply.offset();
     if (reply.results().size() > batch.calls.size() - next) {
       throw new MalformedDataException("a reply has more results than its request has items");
+    }
+    if (operation == ClientOperation.SUBMIT && reply.offset() == 0) {
+      adaptBatchSize(reply.results().size(), batch.calls.size());
     }
     for (CallResult result : reply.results()) {
       // A rejection covers only the copy that this leader saw. Another copy may have taken effect.
@@ -161,11 +195,21 @@ final class RequestPipeline {
     }
     if (next == batch.calls.size()) {
       inFlight.remove(reply.id());
+      unfinished.remove(reply.id());
       retryDeclined();
     } else if (operation == ClientOperation.QUERY) {
       batch.calls.subList(0, next).clear();
-      sendCopy(reply.id(), batch);
+      unfinished.add(reply.id());
     }
+  }
+
+  /**
+   * Adapts the size of batches to the first reply to a batch of commands. The leader ends a reply
+   * when it is large or has taken long. A batch cannot be withdrawn once it is in the log, so
+   * limiting it to two replies' worth bounds both its results and the delay for other clients.
+   */
+  private void adaptBatchSize(int answered, int sent) {
+    maxCommands = Math.max(answered < sent ? 1 : maxCommands, 2 * answered);
   }
 
   /**
@@ -174,6 +218,7 @@ final class RequestPipeline {
    * session; the outcome of the others is unknown.
    */
   void onSessionExpired(long id) {
+    abandoned.remove(id);
     if (!inFlight.containsKey(id)) {
       return;
     }
@@ -198,8 +243,9 @@ final class RequestPipeline {
 
   /** Fails the oldest calls, up to the first one that does not meet the condition. */
   void failWhile(Predicate<ClientCall> condition, Supplier<String> reason) {
-    for (Iterator<Batch> batches = inFlight.values().iterator(); batches.hasNext(); ) {
-      Batch batch = batches.next();
+    for (Iterator<Long> batches = inFlight.keySet().iterator(); batches.hasNext(); ) {
+      long id = batches.next();
+      Batch batch = requireNonNull(inFlight.get(id));
       List<ClientCall> calls = batch.calls;
       if (!condition.test(calls.getFirst())) {
         break;
@@ -214,7 +260,11 @@ final class RequestPipeline {
       calls.stream().takeWhile(condition).forEach(call -> complete(call, result));
       if (calls.getLast().result != null) {
         batches.remove();
+        if (operation == ClientOperation.SUBMIT && !declined.contains(id)) {
+          abandoned.add(id);
+        }
         declined.retainAll(inFlight.keySet());
+        unfinished.retainAll(inFlight.keySet());
       }
     }
     if (!waiting.isEmpty() && condition.test(waiting.element())) {

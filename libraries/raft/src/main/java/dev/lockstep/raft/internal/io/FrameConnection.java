@@ -26,6 +26,23 @@ public interface FrameConnection {
     return true;
   }
 
+  /**
+   * Returns the number of bytes that have arrived of a frame that is not complete yet, or 0 if the
+   * transport delivers frames in one piece.
+   */
+  default int partialFrameBytes() {
+    return 0;
+  }
+
+  /**
+   * Suspends or resumes the delivery of frames on a connection that this end has opened. The other
+   * end then keeps its frames queued. A few frames may still arrive after the suspension.
+   */
+  default void setReading(boolean reading) {}
+
+  /** Exempts the connection from the limits on clients, because the other end is a member. */
+  default void markAsPeer() {}
+
   /** Closes the connection if it is open. Frames that are still queued may be lost. */
   void close();
 }

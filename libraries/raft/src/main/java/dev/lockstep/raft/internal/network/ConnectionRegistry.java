@@ -27,6 +27,7 @@ final class ConnectionRegistry {
   private final SecurityPolicy security;
   private final Handshake handshake;
   private final Set<NettyConnection> open = new HashSet<>();
+  private final UploadBudget uploads = new UploadBudget();
   private int ticksUntilWarning;
 
   ConnectionRegistry(Executor loop, SecurityPolicy security, Handshake handshake) {
@@ -47,6 +48,10 @@ final class ConnectionRegistry {
     return handshake;
   }
 
+  UploadBudget uploads() {
+    return uploads;
+  }
+
   NettyConnection add(ConnectionListener receiver, boolean accepted) {
     NettyConnection connection = new NettyConnection(this, receiver, accepted);
     open.add(connection);
@@ -58,11 +63,13 @@ final class ConnectionRegistry {
 
   void remove(NettyConnection connection) {
     open.remove(connection);
+    uploads.release(connection);
   }
 
   /** Advances the timers of all connections. It is called once a second. */
   void tick() {
     ticksUntilWarning = Math.max(0, ticksUntilWarning - 1);
+    uploads.tick();
     List.copyOf(open).forEach(NettyConnection::tick);
   }
 

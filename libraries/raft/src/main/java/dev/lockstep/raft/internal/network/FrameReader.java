@@ -4,12 +4,14 @@ import dev.lockstep.raft.internal.io.FrameTransport;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a byte stream into frames of the form {@code length:4 checksum:4 bytes}. Bytes are read
- * directly into the frame's array, so a large frame is copied only once and takes no direct memory.
+ * directly into the frame's array, so a large frame takes no direct memory. The array grows as the
+ * bytes arrive, so a header alone cannot reserve memory.
  */
 final class FrameReader {
 
@@ -38,13 +40,19 @@ final class FrameReader {
       if (!fill(header, in)) {
         return null;
       }
-      int length = header.clear().getInt(0);
-      if (length != KEEP_ALIVE || isFirstFrame) {
-        checkLength(length);
-        body = ByteBuffer.allocate(length);
+      int announced = header.clear().getInt(0);
+      if (announced != KEEP_ALIVE || isFirstFrame) {
+        checkLength(announced);
+        body = ByteBuffer.allocate(Math.min(announced, in.readableBytes()));
       }
     }
-    if (!fill(body, in)) {
+    int length = header.getInt(0);
+    int needed = Math.min(length, body.position() + in.readableBytes());
+    if (needed > body.capacity()) {
+      int capacity = Math.min(length, Math.max(needed, 2 * body.capacity()));
+      body = ByteBuffer.wrap(Arrays.copyOf(body.array(), capacity)).position(body.position());
+    }
+    if (!fill(body, in) || body.position() < length) {
       return null;
     }
     byte[] frame = body.array();
@@ -55,6 +63,21 @@ final class FrameReader {
     body = null;
     isFirstFrame = false;
     return frame;
+  }
+
+  /** Returns the number of bytes that have arrived of the unfinished frame. */
+  int partialBytes() {
+    return body == null ? 0 : body.position();
+  }
+
+  /** Returns the memory that the unfinished frame occupies. */
+  int bufferBytes() {
+    return body == null ? 0 : body.capacity();
+  }
+
+  /** Discards the unfinished frame. The reader must not be used afterwards. */
+  void discard() {
+    body = null;
   }
 
   private void checkLength(int length) throws IOException {

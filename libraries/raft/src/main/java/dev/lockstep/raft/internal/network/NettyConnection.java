@@ -47,6 +47,8 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Fram
   private int idleTicks;
   private boolean established;
   private boolean isFlushScheduled;
+  private boolean isPeer;
+  private boolean isSuspended;
   private boolean closed;
 
   NettyConnection(ConnectionRegistry registry, ConnectionListener receiver, boolean accepted) {
@@ -91,6 +93,24 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Fram
   }
 
   @Override
+  public int partialFrameBytes() {
+    return reader.partialBytes();
+  }
+
+  @Override
+  public void setReading(boolean reading) {
+    if (established) {
+      isSuspended = !reading;
+      requireNonNull(channel).config().setAutoRead(reading);
+    }
+  }
+
+  @Override
+  public void markAsPeer() {
+    isPeer = true;
+  }
+
+  @Override
   public void close() {
     // Flush first, because the last frame often tells the other end why the connection is closed.
     flush();
@@ -102,7 +122,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Fram
    * second.
    */
   void tick() {
-    if (++idleTicks > IDLE_TIMEOUT_TICKS) {
+    if (!isSuspended && ++idleTicks > IDLE_TIMEOUT_TICKS) {
       closeWithReason(
           (established ? "no sign of life" : "no handshake") + " for " + IDLE_TIMEOUT_TICKS + " s");
     } else if (established && queuedBytes() == 0) {
@@ -115,6 +135,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Fram
     if (!closed) {
       closed = true;
       queue.clear();
+      reader.discard();
       registry.remove(this);
       registry.loop().execute(() -> receiver.closed(this, reason));
       if (channel != null) {
@@ -147,6 +168,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Fram
       byte[] frame;
       while (!closed && (frame = reader.next(in)) != null) {
         if (established) {
+          registry.uploads().release(this);
           receiver.received(this, frame);
         } else {
           registry.handshake().check(frame, accepted);
@@ -157,6 +179,9 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Fram
       }
       if (established) {
         idleTicks = 0;
+      }
+      if (accepted && !isPeer) {
+        registry.uploads().onProgress(this, reader.bufferBytes());
       }
     } catch (IOException e) {
       reject(String.valueOf(e.getMessage()));

@@ -1,21 +1,12 @@
 package dev.lockstep.raft.internal.network;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
-import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
@@ -28,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param allowPlaintext whether addresses other than loopback may be used without TLS
  */
 record SecurityPolicy(String clusterId, @Nullable SSLContext tls, boolean allowPlaintext) {
-
-  /** The type code of a subject alternative name that is a URI. */
-  private static final Integer URI_NAME = 6;
 
   /**
    * Resolves an address and checks that it is allowed. This method may block. Every socket gets its
@@ -53,14 +41,19 @@ record SecurityPolicy(String clusterId, @Nullable SSLContext tls, boolean allowP
     return new InetSocketAddress(host, address.port());
   }
 
+  /** Creates the engine for one end of a connection with mutual TLS. */
+  static SSLEngine newEngine(SSLContext context, boolean accepted) {
+    SSLEngine engine = context.createSSLEngine();
+    engine.setUseClientMode(!accepted);
+    engine.setEnabledProtocols(new String[] {"TLSv1.3"});
+    engine.setNeedClientAuth(accepted);
+    return engine;
+  }
+
   /** Adds mutual TLS to a new channel, if TLS is configured. */
   void addTlsHandler(Channel channel, boolean accepted) {
     if (tls != null) {
-      SSLEngine engine = tls.createSSLEngine();
-      engine.setUseClientMode(!accepted);
-      engine.setEnabledProtocols(new String[] {"TLSv1.3"});
-      engine.setNeedClientAuth(accepted);
-      SslHandler handler = new SslHandler(engine);
+      SslHandler handler = new SslHandler(newEngine(tls, accepted));
       // Disable Netty's timeout. NettyConnection has one timeout for the TLS handshake and the
       // protocol's handshake together.
       handler.setHandshakeTimeoutMillis(0);
@@ -80,34 +73,13 @@ record SecurityPolicy(String clusterId, @Nullable SSLContext tls, boolean allowP
       return Set.of();
     }
     SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
-    String prefix = "lockstep:" + encode(clusterId) + "/";
-    Set<String> nodes = new TreeSet<>();
-    for (List<?> name : alternativeNames((X509Certificate) session.getPeerCertificates()[0])) {
-      if (URI_NAME.equals(name.get(0))
-          && name.get(1) instanceof String uri
-          && uri.startsWith(prefix)) {
-        nodes.add(URLDecoder.decode(uri.substring(prefix.length()), UTF_8));
-      }
-    }
+    Set<String> nodes =
+        Certificates.nodes((X509Certificate) session.getPeerCertificates()[0], clusterId);
     if (nodes.isEmpty() && !accepted) {
       throw new IOException(
           "the other end has no node's certificate: it lacks the subject alternative name URI:"
-              + prefix
-              + "NAME");
+              + Certificates.nodeUri(clusterId, "NAME"));
     }
     return nodes;
-  }
-
-  private static Collection<List<?>> alternativeNames(X509Certificate certificate)
-      throws IOException {
-    try {
-      return Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
-    } catch (CertificateParsingException e) {
-      throw new IOException("the names in the certificate of the other end are unreadable", e);
-    }
-  }
-
-  private static String encode(String name) {
-    return URLEncoder.encode(name, UTF_8);
   }
 }

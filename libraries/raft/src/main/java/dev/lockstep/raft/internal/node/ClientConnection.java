@@ -3,43 +3,82 @@ package dev.lockstep.raft.internal.node;
 import dev.lockstep.raft.internal.io.FrameConnection;
 import dev.lockstep.raft.internal.runtime.TaskRunner;
 import dev.lockstep.raft.internal.wire.ClientFrame;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** A node's end of the connection to one client. */
+/** A node's end of the connection to one client, with its share of the {@link ResultBacklog}. */
 final class ClientConnection {
 
   private final FrameConnection connection;
   private final TaskRunner tasks;
-  private final ClientRegistry clients;
+  private final ResultBacklog backlog;
+  private final AtomicLong unsentBytes = new AtomicLong();
   private volatile boolean open = true;
 
-  ClientConnection(FrameConnection connection, TaskRunner tasks, ClientRegistry clients) {
+  /** The part of {@link #unsentBytes} that has been passed to the connection. */
+  private long queuedBytes;
+
+  private int stalledTicks;
+
+  ClientConnection(FrameConnection connection, TaskRunner tasks, ResultBacklog backlog) {
     this.connection = connection;
     this.tasks = tasks;
-    this.clients = clients;
+    this.backlog = backlog;
   }
 
   boolean isOpen() {
     return open;
   }
 
-  long queuedBytes() {
-    return open ? connection.queuedBytes() : 0;
+  long unsentBytes() {
+    return unsentBytes.get();
+  }
+
+  /** Returns whether the client has read enough of its results for a further request to start. */
+  boolean keepsUp() {
+    return unsentBytes() < backlog.windowBytes();
   }
 
   void send(ClientFrame frame) {
     connection.send(frame.encode());
   }
 
-  /** Sends a frame from the state machine's thread, by way of the event loop. */
+  /**
+   * Sends a frame from the state machine's thread, by way of the event loop. This method blocks
+   * while the node has too many unsent results.
+   */
   void post(ClientFrame frame) {
     if (open) {
       byte[] bytes = frame.encode();
+      unsentBytes.addAndGet(bytes.length);
+      backlog.add(bytes.length);
       tasks.post(
           () -> {
             connection.send(bytes);
-            clients.recordTraffic(bytes.length);
+            queuedBytes += bytes.length;
+            backlog.onQueued(this);
           });
+      backlog.awaitRoom();
     }
+  }
+
+  boolean hasQueuedResults() {
+    return queuedBytes > 0;
+  }
+
+  /** Stops counting the results that were sent or discarded, and returns their size. */
+  long releaseSentBytes() {
+    long sent = Math.max(0, queuedBytes - (open ? connection.queuedBytes() : 0));
+    if (sent > 0) {
+      queuedBytes -= sent;
+      unsentBytes.addAndGet(-sent);
+      stalledTicks = 0;
+    }
+    return sent;
+  }
+
+  /** Counts a tick, and returns the number of ticks since the client last read a result. */
+  int countStalledTick() {
+    return ++stalledTicks;
   }
 
   void close() {

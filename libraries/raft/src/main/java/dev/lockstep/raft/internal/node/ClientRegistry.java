@@ -3,16 +3,17 @@ package dev.lockstep.raft.internal.node;
 import dev.lockstep.consensus.raft.Raft;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.raft.internal.io.FrameConnection;
+import dev.lockstep.raft.internal.runtime.NodeSettings;
 import dev.lockstep.raft.internal.runtime.TaskRunner;
 import dev.lockstep.raft.internal.wire.ClientFrame;
 import dev.lockstep.raft.internal.wire.ClientOperation;
 import dev.lockstep.raft.internal.wire.ClusterChange;
 import dev.lockstep.raft.internal.wire.MalformedDataException;
 import dev.lockstep.raft.internal.wire.WireDecoder;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -25,29 +26,41 @@ import org.slf4j.LoggerFactory;
 final class ClientRegistry {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClientRegistry.class);
-  private static final long MAX_UNSENT_BYTES = 48 << 20;
+
+  /**
+   * The maximum number of clients that send commands or queries. It is below the transport's limit
+   * on connections, which leaves room for other nodes and for administration.
+   */
+  private static final int MAX_DATA_CLIENTS = 4_000;
 
   private final NodeId name;
   private final TaskRunner tasks;
   private final Supplier<ClientFrame.Leader> leader;
   private final Predicate<PendingRequest> accept;
   private final Map<FrameConnection, ClientConnection> callers = new LinkedHashMap<>();
-  private long uncheckedBytes;
+  private final Set<ClientConnection> dataClients = new HashSet<>();
+  private final ResultBacklog backlog;
+  private boolean hasWarnedOfLimit;
 
   ClientRegistry(
-      NodeId name,
+      NodeSettings settings,
       TaskRunner tasks,
       Supplier<ClientFrame.Leader> leader,
       Predicate<PendingRequest> accept) {
-    this.name = name;
+    this.name = settings.name();
+    this.backlog = new ResultBacklog(settings, tasks);
     this.tasks = tasks;
     this.leader = leader;
     this.accept = accept;
   }
 
+  ResultBacklog backlog() {
+    return backlog;
+  }
+
   void received(FrameConnection connection, byte[] frame) {
     ClientConnection caller =
-        callers.computeIfAbsent(connection, key -> new ClientConnection(key, tasks, this));
+        callers.computeIfAbsent(connection, key -> new ClientConnection(key, tasks, backlog));
     try {
       if (frame.length > ClientFrame.MAX_REQUEST_BYTES) {
         throw new MalformedDataException("it has " + frame.length + " bytes");
@@ -56,13 +69,15 @@ final class ClientRegistry {
         case ClientFrame.FindLeader() -> caller.send(leader.get());
         case ClientFrame.Request request -> {
           check(request);
-          if (!accept.test(new PendingRequest(caller, request.operation(), frame))) {
+          if (!request.operation().isAdministrative() && !admitDataClient(caller)) {
+            caller.close();
+          } else if (!accept.test(
+              new PendingRequest(caller, request.operation(), frame, tasks.nanos()))) {
             caller.send(new ClientFrame.Retry(request.id()));
           }
         }
         default -> throw new MalformedDataException("only nodes send it");
       }
-      recordTraffic(frame.length);
     } catch (MalformedDataException e) {
       LOG.warn("{} closes a client's connection after a bad frame: {}", name, e.getMessage());
       caller.close();
@@ -72,6 +87,7 @@ final class ClientRegistry {
   void closed(FrameConnection connection) {
     ClientConnection caller = callers.remove(connection);
     if (caller != null) {
+      dataClients.remove(caller);
       caller.close();
     }
   }
@@ -84,21 +100,18 @@ final class ClientRegistry {
     }
   }
 
-  /**
-   * Counts traffic, and periodically checks the total of unsent results. While that exceeds the
-   * limit, the client with the largest backlog is disconnected.
-   */
-  void recordTraffic(int bytes) {
-    uncheckedBytes += bytes;
-    if (uncheckedBytes > MAX_UNSENT_BYTES / 16) {
-      uncheckedBytes = 0;
-      while (callers.values().stream().mapToLong(ClientConnection::queuedBytes).sum()
-          > MAX_UNSENT_BYTES) {
-        LOG.warn("{} closes the connection of a client that reads its results too slowly", name);
-        Collections.max(callers.values(), Comparator.comparingLong(ClientConnection::queuedBytes))
-            .close();
+  private boolean admitDataClient(ClientConnection caller) {
+    if (dataClients.size() >= MAX_DATA_CLIENTS && !dataClients.contains(caller)) {
+      if (!hasWarnedOfLimit) {
+        hasWarnedOfLimit = true;
+        LOG.warn(
+            "{} serves at most {} clients: let threads share a client", name, MAX_DATA_CLIENTS);
       }
+      return false;
     }
+    dataClients.add(caller);
+    backlog.onRequest(caller);
+    return true;
   }
 
   /**

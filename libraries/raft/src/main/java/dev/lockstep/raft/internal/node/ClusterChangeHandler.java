@@ -40,11 +40,15 @@ final class ClusterChangeHandler {
 
   private final NodeContext context;
   private final Replica replica;
+  private final Readiness readiness;
   private final List<PendingChange> pendingChanges = new ArrayList<>();
   private int transferTicksLeft;
+  private int ticksUntilHandOver;
+  private int handOvers;
   private boolean hasSentTimeoutNow;
 
-  ClusterChangeHandler(NodeContext context) {
+  ClusterChangeHandler(NodeContext context, Readiness readiness) {
+    this.readiness = readiness;
     this.context = context;
     this.replica = context.replica();
   }
@@ -77,6 +81,29 @@ final class ClusterChangeHandler {
     hasSentTimeoutNow = false;
     if (isTransferring() && --transferTicksLeft == 0) {
       replica.step(new Input.AbandonTransfer());
+    }
+    if (ticksUntilHandOver > 0) {
+      ticksUntilHandOver--;
+    } else if (readiness.shouldHandOver() && !isTransferring()) {
+      handOver();
+    }
+  }
+
+  /** Offers the leadership to a voter that is ready. Each attempt chooses the next such voter. */
+  private void handOver() {
+    List<NodeId> voters = readiness.readyVoters();
+    if (voters.isEmpty()) {
+      return;
+    }
+    NodeId successor = voters.get(handOvers++ % voters.size());
+    if (replica.step(new Input.TransferLeadership(successor))) {
+      LOG.warn(
+          "{} hands over to {}: its state machine is restoring or does not answer",
+          context.name(),
+          successor);
+      transferTicksLeft = TRANSFER_TIMEOUT_TICKS;
+      // A transfer blocks membership changes, so leave a gap before the next attempt.
+      ticksUntilHandOver = TRANSFER_TIMEOUT_TICKS + NodeSettings.TICKS_PER_TIMEOUT;
     }
   }
 
@@ -169,6 +196,13 @@ final class ClusterChangeHandler {
       return fail(
           pending,
           name + " is not a voter; the cluster has the " + replica.members().configuration());
+    }
+    if (!readiness.isReady(name)) {
+      return isOverdue(pending)
+          ? fail(
+              pending,
+              name + " is not ready to lead: its state machine is restoring or does not answer")
+          : Optional.empty();
     }
     if (isReachable(name) && replica.step(new Input.TransferLeadership(name))) {
       pending.begun = true;

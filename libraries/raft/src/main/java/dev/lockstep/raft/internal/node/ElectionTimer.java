@@ -18,15 +18,24 @@ final class ElectionTimer {
 
   private static final Logger LOG = LoggerFactory.getLogger(ElectionTimer.class);
 
+  /**
+   * The time for which a node that is not ready leaves the election to others. It stands after
+   * that, because it may be the only one whose log is recent enough to win.
+   */
+  private static final int DEFERRAL_TICKS = 5 * NodeSettings.TICKS_PER_TIMEOUT;
+
   private final NodeContext context;
   private final Replica replica;
+  private final Readiness readiness;
   private final Set<NodeId> followers = new HashSet<>();
   private NodeId leader = Raft.NOBODY;
   private long term;
   private int ticks = NodeSettings.TICKS_PER_TIMEOUT;
+  private long leaderlessTicks;
   private boolean isPreVoteScheduled;
 
-  ElectionTimer(NodeContext context) {
+  ElectionTimer(NodeContext context, Readiness readiness) {
+    this.readiness = readiness;
     this.context = context;
     this.replica = context.replica();
     this.term = replica.state().currentTerm();
@@ -76,6 +85,7 @@ final class ElectionTimer {
   }
 
   void tick() {
+    leaderlessTicks = leader.equals(Raft.NOBODY) ? leaderlessTicks + 1 : 0;
     if (++ticks <= NodeSettings.TICKS_PER_TIMEOUT) {
       return;
     }
@@ -115,10 +125,17 @@ final class ElectionTimer {
     isPreVoteScheduled = false;
     if (ticks > NodeSettings.TICKS_PER_TIMEOUT
         && !replica.isSaving()
+        && !defersToOthers()
         && replica.step(new Input.AskForPreVotes())) {
       ticks = NodeSettings.TICKS_PER_TIMEOUT / 2;
       countVotes();
     }
+  }
+
+  private boolean defersToOthers() {
+    return !readiness.isReady()
+        && leaderlessTicks <= DEFERRAL_TICKS
+        && !readiness.readyVoters().isEmpty();
   }
 
   private void setLeader(NodeId newLeader) {

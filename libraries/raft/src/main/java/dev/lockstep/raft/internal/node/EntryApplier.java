@@ -8,11 +8,9 @@ import dev.lockstep.raft.internal.runtime.TaskRunner;
 import dev.lockstep.raft.internal.wire.ClientFrame;
 import dev.lockstep.raft.internal.wire.EntryPayload;
 import java.io.InputStream;
-import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,22 +23,24 @@ final class EntryApplier {
 
   private static final Logger LOG = LoggerFactory.getLogger(EntryApplier.class);
 
-  private record QueryBatch(long index, List<PendingRequest> requests) {}
-
   private final NodeContext context;
   private final Replica replica;
   private final TaskRunner tasks;
   private final ReplicatedState state;
   private final LogCompactor compaction;
   private final Map<Long, List<ClientConnection>> callers = new HashMap<>();
-  private final Queue<QueryBatch> queries = new ArrayDeque<>();
+  private final QueryScheduler queries;
+  private final ResultBacklog backlog;
   private long dispatchedIndex;
   private long applied;
   private long dispatchedBytes;
-  private long queryBytes;
   private boolean loading;
 
-  EntryApplier(NodeContext context, InternalStateMachine application, long incarnation) {
+  EntryApplier(
+      NodeContext context,
+      InternalStateMachine application,
+      long incarnation,
+      ResultBacklog backlog) {
     this.context = context;
     this.replica = context.replica();
     this.tasks = context.tasks();
@@ -49,8 +49,14 @@ final class EntryApplier {
     long sessionBase = incarnation / 2;
     this.state =
         new ReplicatedState(
-            application, sessionBase, context.limits().sessions(), context.limits().frameBytes());
+            application,
+            sessionBase,
+            context.limits().sessions(),
+            context.limits().frameBytes(),
+            tasks::nanos);
     this.compaction = new LogCompactor(context, state);
+    this.queries = new QueryScheduler(tasks, state, backlog);
+    this.backlog = backlog;
   }
 
   long dispatchedIndex() {
@@ -62,7 +68,17 @@ final class EntryApplier {
   }
 
   long queryBytes() {
-    return queryBytes;
+    return queries.bytes();
+  }
+
+  /** Returns whether the state machine has commands or queries, and is not waiting for clients. */
+  boolean isWorking() {
+    return (applied < dispatchedIndex || queries.isRunning()) && !backlog.isFull();
+  }
+
+  /** Returns a number that grows whenever the state machine's thread finishes a piece of work. */
+  long progress() {
+    return applied + queries.finishedSlices() + state.finishedCalls();
   }
 
   /** Registers the clients that wait for the requests in an entry, one client per request. */
@@ -80,8 +96,7 @@ final class EntryApplier {
 
   /** Queues queries, which are answered once all entries up to {@code index} have been applied. */
   void query(long index, List<PendingRequest> requests) {
-    queries.add(new QueryBatch(index, requests));
-    queryBytes += PendingRequest.size(requests);
+    queries.add(index, requests);
   }
 
   void advance(long unneededByFollowers) {
@@ -102,13 +117,7 @@ final class EntryApplier {
             this::dispatch);
       }
     }
-    while (!queries.isEmpty() && queries.element().index() <= dispatchedIndex) {
-      List<PendingRequest> requests = queries.remove().requests();
-      tasks.run(
-          NodeWorker.APPLY,
-          () -> answer(requests),
-          () -> queryBytes -= PendingRequest.size(requests));
-    }
+    queries.advance(dispatchedIndex);
     compaction.advance(dispatchedIndex, unneededByFollowers);
   }
 
@@ -154,14 +163,6 @@ final class EntryApplier {
         state.apply(
             (ClientFrame.Request) ClientFrame.decode(frames.get(i)),
             waiting == null ? answer -> {} : waiting.get(i)::post);
-      }
-    }
-  }
-
-  private void answer(List<PendingRequest> requests) {
-    for (PendingRequest pending : requests) {
-      if (pending.caller().isOpen()) {
-        pending.caller().post(state.query(pending.request()));
       }
     }
   }

@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
 final class LeaderRole {
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderRole.class);
+  private static final int MAX_ADMINISTRATIVE_BYTES = 1 << 20;
 
   private final NodeContext context;
   private final Replica replica;
@@ -36,13 +37,17 @@ final class LeaderRole {
   private final Map<NodeId, FollowerReplicator> replicators = new LinkedHashMap<>();
   private long ticks;
 
-  LeaderRole(NodeContext context, EntryApplier applier, Supplier<StatusReport> status) {
+  LeaderRole(
+      NodeContext context,
+      EntryApplier applier,
+      Readiness readiness,
+      Supplier<StatusReport> status) {
     this.context = context;
     this.replica = context.replica();
     this.applier = applier;
     this.status = status;
     this.proposals = new ProposalQueue(context, applier);
-    this.changes = new ClusterChangeHandler(context);
+    this.changes = new ClusterChangeHandler(context, readiness);
     this.reads = new ReadQueue(replica, this::onLeadershipConfirmed);
   }
 
@@ -50,8 +55,8 @@ final class LeaderRole {
   boolean offer(PendingRequest request) {
     return switch (request.operation()) {
       case OPEN_SESSION, SUBMIT -> proposals.offer(request);
-      case QUERY, STATUS, CHANGE ->
-          reads.offer(request, context.limits().queueBytes() - applier.queryBytes());
+      case STATUS, CHANGE -> reads.offer(request, MAX_ADMINISTRATIVE_BYTES);
+      case QUERY -> reads.offer(request, context.limits().queueBytes() - applier.queryBytes());
     };
   }
 

@@ -31,6 +31,7 @@ final class NodeCoordinator implements PeerConnections.Listener {
   private final ClientRegistry clients;
   private final ElectionTimer election;
   private final EntryApplier applier;
+  private final Readiness readiness;
   private final SnapshotReceiver snapshots;
   private @Nullable LeaderRole leadership;
   private EntryPayload.@Nullable Members members;
@@ -46,8 +47,10 @@ final class NodeCoordinator implements PeerConnections.Listener {
     this.replica = context.replica();
     this.admission = admission;
     this.clients = clients;
-    this.election = new ElectionTimer(context);
-    this.applier = new EntryApplier(context, application, admission.incarnation());
+    this.applier =
+        new EntryApplier(context, application, admission.incarnation(), clients.backlog());
+    this.readiness = new Readiness(context, applier);
+    this.election = new ElectionTimer(context, readiness);
     this.snapshots = new SnapshotReceiver(context);
   }
 
@@ -58,6 +61,9 @@ final class NodeCoordinator implements PeerConnections.Listener {
   @Override
   public void connected(NodeId to) {
     replicator(to).ifPresent(FollowerReplicator::onConnected);
+    if (!readiness.isReady()) {
+      context.peers().send(to, PeerFrame.Alive.NOT_READY);
+    }
   }
 
   @Override
@@ -71,6 +77,8 @@ final class NodeCoordinator implements PeerConnections.Listener {
   public void received(NodeId from, PeerFrame frame) {
     switch (frame) {
       case PeerFrame.Envelope envelope -> receive(envelope);
+      case PeerFrame.Alive alive when alive.equals(PeerFrame.Alive.NOT_READY) ->
+          readiness.onNotReady(from);
       case PeerFrame.Alive alive -> election.onHeardFrom(from, alive.term(), alive.leader());
       case PeerFrame.Chunk chunk -> {
         election.onHeardFrom(from, chunk.term(), from);
@@ -114,6 +122,7 @@ final class NodeCoordinator implements PeerConnections.Listener {
         && switch (message) {
           case Message.AppendEntries m -> m.entries().isEmpty() || !replica.isFull();
           case Message.InstallSnapshot m -> snapshots.hasReceived(m.lastIndex());
+          case Message.TimeoutNow ignored -> readiness.isReady();
           default -> true;
         };
   }
@@ -135,6 +144,7 @@ final class NodeCoordinator implements PeerConnections.Listener {
 
   void tick() {
     replica.tick();
+    readiness.tick();
     election.tick();
     syncRole();
     snapshots.tick();
@@ -148,6 +158,9 @@ final class NodeCoordinator implements PeerConnections.Listener {
                 replica.state().currentTerm(),
                 replica.isStalled() ? Raft.NOBODY : election.leader(),
                 replica.stableIndex()));
+    if (!readiness.isReady()) {
+      context.peers().broadcast(PeerFrame.Alive.NOT_READY);
+    }
     updateConnections();
   }
 
@@ -191,7 +204,7 @@ final class NodeCoordinator implements PeerConnections.Listener {
   private void syncRole() {
     election.syncWithCore();
     if (leadership == null && replica.isLeader()) {
-      leadership = new LeaderRole(context, applier, this::status);
+      leadership = new LeaderRole(context, applier, readiness, this::status);
       updateConnections();
     } else if (leadership != null && !replica.isLeader()) {
       leadership.close();

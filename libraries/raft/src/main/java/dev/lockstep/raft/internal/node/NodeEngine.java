@@ -80,10 +80,7 @@ public final class NodeEngine implements ConnectionListener {
             settings, environment.transport(), tasks, admission, new PeerListener());
     this.clients =
         new ClientRegistry(
-            settings.name(),
-            tasks,
-            this::leaderFrame,
-            request -> server != null && server.offer(request));
+            settings, tasks, this::leaderFrame, request -> server != null && server.offer(request));
     serveIfAdmitted();
   }
 
@@ -181,6 +178,7 @@ public final class NodeEngine implements ConnectionListener {
       server.tick();
     }
     clients.announceLeader();
+    clients.backlog().tick();
     tasks.schedule(settings.electionTimeoutNanos() / NodeSettings.TICKS_PER_TIMEOUT, this::tick);
   }
 

@@ -10,7 +10,8 @@ import java.util.List;
  * frame, so that its memory use is known.
  */
 @SuppressWarnings("ArrayRecordComponent") // The array is never changed or compared.
-record PendingRequest(ClientConnection caller, ClientOperation operation, byte[] frame) {
+record PendingRequest(
+    ClientConnection caller, ClientOperation operation, byte[] frame, long arrivalNanos) {
 
   static long size(List<PendingRequest> requests) {
     long size = 0;

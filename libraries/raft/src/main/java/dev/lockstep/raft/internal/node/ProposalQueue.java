@@ -7,20 +7,21 @@ import dev.lockstep.raft.internal.wire.EntryPayload;
 import dev.lockstep.raft.internal.wire.PayloadHandle;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Queue;
 
 /**
  * The commands that are waiting at a leader to be appended to the log. Requests that arrive while
- * the log is being synced to disk are batched into the next entry.
+ * the log is being synced to disk are batched into the next entry. The requests of a client that is
+ * behind with reading its results stay in the queue, and others overtake them.
  */
 final class ProposalQueue {
 
   private final Replica replica;
   private final NodeLimits limits;
   private final EntryApplier applier;
-  private final Queue<PendingRequest> waiting = new ArrayDeque<>();
+  private final Deque<PendingRequest> waiting = new ArrayDeque<>();
   private long bytes;
 
   ProposalQueue(NodeContext context, EntryApplier applier) {
@@ -55,6 +56,7 @@ final class ProposalQueue {
   private boolean appendEntry() {
     List<byte[]> frames = new ArrayList<>();
     List<ClientConnection> callers = new ArrayList<>();
+    List<PendingRequest> postponed = new ArrayList<>();
     int taken = 0;
     long size = 0;
     for (Iterator<PendingRequest> requests = waiting.iterator();
@@ -62,7 +64,13 @@ final class ProposalQueue {
         taken++) {
       PendingRequest request = requests.next();
       // Skip the requests of a disconnected client, which resends them on its next connection.
-      if (request.caller().isOpen()) {
+      if (!request.caller().isOpen()) {
+        continue;
+      }
+      // Only the event loop reduces a backlog, so a client's later requests are postponed as well.
+      if (!request.caller().keepsUp()) {
+        postponed.add(request);
+      } else {
         frames.add(request.frame());
         callers.add(request.caller());
         size += request.size();
@@ -78,6 +86,8 @@ final class ProposalQueue {
     for (; taken > 0; taken--) {
       bytes -= waiting.remove().size();
     }
-    return true;
+    postponed.reversed().forEach(waiting::addFirst);
+    bytes += PendingRequest.size(postponed);
+    return !frames.isEmpty();
   }
 }

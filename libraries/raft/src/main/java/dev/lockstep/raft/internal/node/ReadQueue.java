@@ -25,7 +25,8 @@ final class ReadQueue {
   private final Consumer<List<PendingRequest>> confirmed;
   private List<PendingRequest> waiting = new ArrayList<>();
   private List<PendingRequest> confirming = List.of();
-  private long bytes;
+  private long queryBytes;
+  private long administrativeBytes;
 
   ReadQueue(Replica replica, Consumer<List<PendingRequest>> confirmed) {
     this.replica = replica;
@@ -33,14 +34,23 @@ final class ReadQueue {
   }
 
   /**
-   * Queues a request, and returns false if the waiting requests already occupy {@code maxBytes}.
+   * Queues a request, and returns false if the waiting requests of its kind already occupy {@code
+   * maxBytes}. Queries and administrative requests are counted separately.
    */
   boolean offer(PendingRequest request, long maxBytes) {
-    if (bytes >= maxBytes) {
+    if ((request.operation().isAdministrative() ? administrativeBytes : queryBytes) >= maxBytes) {
       return false;
     }
-    bytes += request.size();
+    count(request, request.size());
     return waiting.add(request);
+  }
+
+  private void count(PendingRequest request, int bytes) {
+    if (request.operation().isAdministrative()) {
+      administrativeBytes += bytes;
+    } else {
+      queryBytes += bytes;
+    }
   }
 
   void advance() {
@@ -61,7 +71,7 @@ final class ReadQueue {
 
   private void completeRound() {
     if (!confirming.isEmpty() && replica.step(new Input.AnswerRead(READ))) {
-      bytes -= PendingRequest.size(confirming);
+      confirming.forEach(request -> count(request, -request.size()));
       confirmed.accept(confirming);
       confirming = List.of();
     }

@@ -138,6 +138,11 @@ public final class PeerConnections implements ConnectionListener {
     }
   }
 
+  /** Sends a frame on all outgoing connections that are established. */
+  public void broadcast(PeerFrame frame) {
+    wanted.keySet().forEach(name -> send(name, frame));
+  }
+
   /** Sends a frame, or drops it if there is no connection for it. */
   public void send(NodeId to, PeerFrame frame) {
     Link link = (frame.isResponse() ? incoming : outgoing).get(to);
@@ -220,6 +225,7 @@ public final class PeerConnections implements ConnectionListener {
     link.ready = checkHello(hello).isEmpty() && hello.admitted() && admission.isAdmitted();
     link.connection.send(encodeHello(link, ClusterMember.UNKNOWN_DISK));
     if (link.ready && !link.equals(incoming.get(link.name))) {
+      link.connection.markAsPeer();
       close(incoming.put(link.name, link));
     }
   }

@@ -5,7 +5,8 @@ package dev.lockstep.raft.internal.runtime;
  *
  * @param frameBytes the size at which an entry, a message, a chunk or a reply is full
  * @param windowBytes the limit on data that was sent to a follower but not acknowledged. The same
- *     limit applies to entries that were appended but not applied
+ *     limit applies to entries that were appended but not applied, and to the unsent results of one
+ *     client
  * @param cacheBytes the limit on saved payloads that are kept in memory
  * @param queueBytes the limit on waiting client requests; commands and queries count separately
  * @param logEntries the number of committed entries in the log at which the log is full, so that

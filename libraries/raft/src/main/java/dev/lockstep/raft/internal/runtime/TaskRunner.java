@@ -131,6 +131,16 @@ public final class TaskRunner {
     stopped.set(true);
   }
 
+  /** Returns whether the node has stopped. Any thread may call this method. */
+  public boolean isStopped() {
+    return stopped.get();
+  }
+
+  /** Returns the time of the event loop's clock. Any thread may call this method. */
+  public long nanos() {
+    return loop.nanos();
+  }
+
   /** Throws an exception if the node has stopped, so that a long task ends early. */
   public void checkRunning() throws IOException {
     if (stopped.get()) {

@@ -40,7 +40,8 @@ public sealed interface ClientFrame {
    * A batch of items, such as commands or queries, for one operation.
    *
    * @param id the id that the responses refer to
-   * @param session the session id for commands, and otherwise 0
+   * @param session for commands, the session id; for queries, the time in nanoseconds for which the
+   *     client still waits for the first item, or 0 if it does not say; and otherwise 0
    * @param sequence for commands, the number of the batch within its session, starting at 1; when a
    *     session is opened, a nonce
    * @param firstOpen for commands, the lowest sequence number for which the client is still waiting
@@ -52,7 +53,13 @@ public sealed interface ClientFrame {
       long sequence,
       long firstOpen,
       List<byte[]> items)
-      implements ClientFrame {}
+      implements ClientFrame {
+
+    /** Returns how long the client waits for the first item of a batch of queries. */
+    public long queryTimeoutNanos() {
+      return session == 0 ? Long.MAX_VALUE : session;
+    }
+  }
 
   /**
    * The results of a request's items, starting with the item at {@code offset}. A reply need not

@@ -19,4 +19,9 @@ public enum ClientOperation {
   CHANGE;
 
   static final List<ClientOperation> ALL = List.of(values());
+
+  /** Returns whether the leader handles this operation without the state machine. */
+  public boolean isAdministrative() {
+    return this == STATUS || this == CHANGE;
+  }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.raft.internal.wire;
 
 import dev.lockstep.consensus.raft.Message;
+import dev.lockstep.consensus.raft.Raft;
 import dev.lockstep.core.NodeId;
 import java.util.List;
 
@@ -35,7 +36,14 @@ public sealed interface PeerFrame {
    * @param stableIndex the index up to which the sender's log is committed and saved; that log can
    *     never become shorter than this
    */
-  record Alive(long term, NodeId leader, long stableIndex) implements PeerFrame {}
+  record Alive(long term, NodeId leader, long stableIndex) implements PeerFrame {
+
+    /**
+     * The report that the sender is not ready to lead. It is sent in addition to the heartbeat. A
+     * node that does not know its meaning ignores it, because it names no term and no leader.
+     */
+    public static final Alive NOT_READY = new Alive(0, Raft.NOBODY, 0);
+  }
 
   /**
    * A message of the Raft core, with the data that travels beside it.

@@ -95,7 +95,7 @@ final class ReplicatedStateTest {
   }
 
   private ReplicatedState fresh(int sessions) {
-    return new ReplicatedState(new CountingApplication(), 0, sessions, 1_000);
+    return new ReplicatedState(new CountingApplication(), 0, sessions, 1_000, () -> 0);
   }
 
   private final class CountingApplication implements InternalStateMachine {

@@ -144,6 +144,47 @@ class NettyConnectionTest implements ConnectionListener {
     assertThat(heard).singleElement().asString().contains("connections are open");
   }
 
+  @Test
+  void a_header_reserves_no_memory() throws Exception {
+    for (int i = 0; i < 100; i++) {
+      upload(all.add(this, true), 1_000);
+    }
+    assertThat(heard).isEmpty();
+  }
+
+  @Test
+  void stalled_uploads_are_closed_first_then_the_newest_and_never_those_of_peers()
+      throws Exception {
+    int quarter = (int) UploadBudget.MAX_BYTES / 4 - 1;
+    NettyConnection ofPeer = all.add(this, true);
+    ofPeer.markAsPeer();
+    EmbeddedChannel peer = upload(ofPeer, quarter);
+    EmbeddedChannel stalled = upload(all.add(this, true), quarter);
+    all.tick();
+    all.tick();
+    List<EmbeddedChannel> active = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      active.add(upload(all.add(this, true), quarter));
+    }
+    assertThat(peer.isOpen()).isTrue();
+    assertThat(stalled.isOpen()).isFalse();
+    assertThat(active).map(EmbeddedChannel::isOpen).containsExactly(true, true, true, true, false);
+    assertThat(heard).hasSize(2).allMatch(reason -> reason.contains("unfinished requests"));
+  }
+
+  /** Sends the first bytes of a frame of the maximum size to an accepted connection. */
+  private EmbeddedChannel upload(NettyConnection to, int bytes) throws Exception {
+    EmbeddedChannel upload = new EmbeddedChannel(false, false);
+    to.attach(upload);
+    upload.register();
+    upload.writeInbound(
+        Unpooled.wrappedBuffer(
+            HexFormat.of().parseHex(DIALLED + "0080000000000000"), new byte[bytes]));
+    turn();
+    upload.releaseOutbound();
+    return upload;
+  }
+
   private void assertEnded(String reason) {
     turn();
     assertThat(heard).singleElement().asString().contains(reason);

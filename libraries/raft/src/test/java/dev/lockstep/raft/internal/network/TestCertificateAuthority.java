@@ -6,6 +6,7 @@ import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import javax.net.ssl.SSLContext;
 
 /** A certificate authority for one test. */
@@ -40,6 +41,18 @@ public final class TestCertificateAuthority {
             .addSanUriName(uri)
             .setIsCertificateAuthority(true)
             .buildSelfSigned());
+  }
+
+  X509Bundle issue(String uri, Instant start, Instant end) throws Exception {
+    return certificate("node")
+        .addSanUriName(uri)
+        .notBefore(start)
+        .notAfter(end)
+        .buildIssuedBy(root);
+  }
+
+  String rootPem() {
+    return root.getCertificatePEM();
   }
 
   SSLContext withoutCertificate() throws Exception {

@@ -17,6 +17,7 @@ final class CountingMachine implements InternalStateMachine {
   private final SimulationOracle history;
   private final boolean snapshotsLate;
   private int count;
+  private int queries;
 
   CountingMachine(SimulationOracle history, boolean snapshotsLate) {
     this.history = history;
@@ -27,16 +28,25 @@ final class CountingMachine implements InternalStateMachine {
     return count;
   }
 
+  int queries() {
+    return queries;
+  }
+
   @Override
   public byte[] apply(byte[] command) {
     ByteBuffer in = ByteBuffer.wrap(command);
     history.onApplied(++count, new SimulationOracle.Command(in.getInt(), in.getInt()));
-    return query(command);
+    return result(command);
   }
 
   @Override
   public byte[] query(byte[] query) {
-    return ByteBuffer.allocate(Math.max(Integer.BYTES, query.length)).putInt(count).array();
+    queries++;
+    return result(query);
+  }
+
+  private byte[] result(byte[] item) {
+    return ByteBuffer.allocate(Math.max(Integer.BYTES, item.length)).putInt(count).array();
   }
 
   @Override

@@ -9,7 +9,9 @@ import dev.lockstep.raft.internal.storage.FileStorage;
 import dev.lockstep.raft.internal.storage.MemoryFolder;
 import dev.lockstep.raft.internal.wire.StatusReport;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,8 @@ final class SimulatedHost {
   int failures;
   private final SimulatedCluster cluster;
   private final NodeSettings settings;
+  private final List<Runnable> heldTasks = new ArrayList<>();
+  private boolean holdsStateMachine;
   private @Nullable NodeEngine node;
 
   SimulatedHost(SimulatedCluster cluster, NodeSettings settings) {
@@ -57,9 +61,17 @@ final class SimulatedHost {
             cluster.history, cluster.fault == PlantedFault.SNAPSHOT_OF_A_LATER_STATE);
     Map<NodeWorker, Executor> workers = new EnumMap<>(NodeWorker.class);
     for (NodeWorker worker : NodeWorker.values()) {
+      Executor thread =
+          process.thread(() -> slowness.getOrDefault(worker, 2 * SimulationScheduler.MILLI));
       workers.put(
           worker,
-          process.thread(() -> slowness.getOrDefault(worker, 2 * SimulationScheduler.MILLI)));
+          task -> {
+            if (holdsStateMachine && worker == NodeWorker.APPLY) {
+              heldTasks.add(() -> thread.execute(task));
+            } else {
+              thread.execute(task);
+            }
+          });
     }
     try {
       RaftStorage storage = cluster.fault.wrap(FileStorage.open(disk, 4_000));
@@ -77,6 +89,17 @@ final class SimulatedHost {
     } catch (IOException e) {
       failed(e);
     }
+  }
+
+  /** Keeps the state machine from starting new tasks until {@link #releaseStateMachine}. */
+  void holdStateMachine() {
+    holdsStateMachine = true;
+  }
+
+  void releaseStateMachine() {
+    holdsStateMachine = false;
+    heldTasks.forEach(Runnable::run);
+    heldTasks.clear();
   }
 
   /**

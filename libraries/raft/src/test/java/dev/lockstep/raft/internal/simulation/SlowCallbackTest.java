@@ -47,9 +47,32 @@ final class SlowCallbackTest {
     }
   }
 
+  @Test
+  void a_client_stays_connected_while_a_frame_is_arriving_and_no_longer() {
+    List<LargeResults> connections = new ArrayList<>();
+    ClusterClient client =
+        new ClusterClient(
+            loop,
+            (name, address, receiver) -> {
+              connections.add(new LargeResults(receiver));
+              return connections.getLast();
+            },
+            Runnable::run,
+            new ClusterClient.Options(Map.of(A, "a"), 100 * TIMEOUT, TIMEOUT, 100_000));
+    client.call(ClientOperation.QUERY, new byte[0], result -> {});
+    for (int i = 0; i < 10; i++) {
+      scheduler.run(TIMEOUT / 2);
+      connections.getFirst().partialFrameBytes++;
+    }
+    assertThat(connections).hasSize(1);
+    scheduler.run(3 * TIMEOUT / 2);
+    assertThat(connections).hasSize(2);
+  }
+
   /** A connection to a fake leader that answers each query with a result of the maximum size. */
   private final class LargeResults implements FrameConnection {
     private final ConnectionListener client;
+    private int partialFrameBytes;
 
     LargeResults(ConnectionListener client) {
       this.client = client;
@@ -68,6 +91,11 @@ final class SlowCallbackTest {
     @Override
     public long queuedBytes() {
       return 0;
+    }
+
+    @Override
+    public int partialFrameBytes() {
+      return partialFrameBytes;
     }
 
     @Override
