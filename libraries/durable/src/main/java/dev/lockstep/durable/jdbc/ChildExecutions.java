@@ -11,7 +11,11 @@ import dev.lockstep.durable.jdbc.internal.table.JournalDetail;
 import dev.lockstep.durable.jdbc.internal.table.StepName;
 import dev.lockstep.durable.jdbc.internal.table.StoredExecution;
 import dev.lockstep.durable.jdbc.internal.table.TableAccess;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
+import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -25,7 +29,34 @@ import java.util.List;
  */
 final class ChildExecutions {
 
+  /** The number of characters that a shortened id keeps from the beginning of the full id. */
+  private static final int KEPT_CHARACTERS = 100;
+
+  private static final int HASH_BYTES = 16;
+
   private ChildExecutions() {}
+
+  /**
+   * Returns the id of a child. An id that would be too long is replaced by its beginning and a hash
+   * of the whole, so that children can be nested to any depth. Replays compute the id again, so
+   * this format must not change.
+   */
+  static String idOf(String parent, String name) {
+    String id = parent + "/" + name;
+    if (id.length() <= NameValidator.MAX_LENGTH) {
+      return id;
+    }
+    boolean splitsPair = Character.isHighSurrogate(id.charAt(KEPT_CHARACTERS - 1));
+    try {
+      byte[] hash =
+          MessageDigest.getInstance("SHA-256").digest(id.getBytes(StandardCharsets.UTF_8));
+      return id.substring(0, splitsPair ? KEPT_CHARACTERS - 1 : KEPT_CHARACTERS)
+          + "~"
+          + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("every Java platform has SHA-256", e);
+    }
+  }
 
   /**
    * Starts the child for a call. If the child's id is taken, the call is rejected.

@@ -94,10 +94,11 @@ public interface Context {
 
   /**
    * Starts a child execution, and returns a call that is settled when the child ends. The child has
-   * the id {@code id() + "/" + name}, and any process that has its program may run it. If this
-   * execution is cancelled or reaches its deadline, the child continues. Otherwise this execution
-   * does not end before the child. If the call has an early answer, no child is started. To fan
-   * out, start several children and then await them.
+   * the id {@code id() + "/" + name}, which is shortened with a hash if it exceeds 200 characters.
+   * Any process that has the child's program may run it. If this execution is cancelled or reaches
+   * its deadline, the child continues. Otherwise this execution does not end before the child. If
+   * the call has an early answer, no child is started. To fan out, start several children and then
+   * await them.
    *
    * @param name the name of the call, unique among the calls of this execution
    * @param program the name of a program that is registered in this process
@@ -106,7 +107,7 @@ public interface Context {
    * @throws UnknownProgramException if this process does not have the program
    * @throws ValueException if the input cannot be written, or cannot be read back as the program's
    *     input type
-   * @throws BadNameException if the id of the child is too long
+   * @throws BadNameException if the name cannot be stored
    */
   default <T> Call<T> startChild(
       String name, String program, Object input, Duration within, Class<T> type) {

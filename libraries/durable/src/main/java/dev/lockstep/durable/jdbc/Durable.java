@@ -415,12 +415,10 @@ public final class Durable implements AutoCloseable {
       return "worker %s does not have the queue \"%s\", and leaves the execution to others"
           .formatted(name(), queue);
     }
-    return row.care().problem() == null
-            && isWaiting
-            && worker.poller().isMissingProgram(row.program())
+    return isWaiting && worker.poller().isMissingProgram(row.program())
         ? "worker %s does not have the program \"%s\", and leaves the execution to others"
             .formatted(name(), row.program())
-        : row.care().problem();
+        : ExecutionProblem.of(row);
   }
 
   /**

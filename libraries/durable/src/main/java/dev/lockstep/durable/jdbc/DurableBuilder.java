@@ -71,7 +71,7 @@ public final class DurableBuilder {
   record Queue(String name, int concurrency, Set<String> programs) {}
 
   /** A program that is started on a schedule. */
-  record Scheduled(String program, Schedule schedule, Duration within) {}
+  record Scheduled(String program, Schedule schedule, Duration within, boolean mayOverlap) {}
 
   DurableBuilder(DataSource database) {
     this.database = database;
@@ -164,7 +164,8 @@ public final class DurableBuilder {
    * one of them starts each execution. The input is the time as a string, such as {@code
    * "2027-01-31T03:00:00Z"}, and the id is {@code PROGRAM/TIME}. If no process is running at a
    * scheduled time, the next process to start runs the program for the first missed time only,
-   * unless that was more than a day ago.
+   * unless that was more than a day ago. An execution starts even if the previous one has not
+   * ended; {@link #scheduleWithoutOverlap} prevents that.
    *
    * @param program the name of a registered program whose input can be read from a string
    * @param within the time within which each execution must end, at least a millisecond
@@ -172,9 +173,24 @@ public final class DurableBuilder {
    *     {@code within} is shorter than a millisecond
    */
   public DurableBuilder schedule(String program, Schedule schedule, Duration within) {
+    return schedule(program, schedule, within, /* mayOverlap= */ true);
+  }
+
+  /**
+   * Does the same as {@link #schedule(String, Schedule, Duration)}, but skips each time at which an
+   * execution of the program has not ended. That execution may be running, waiting or halted, in
+   * any process, and need not have been started by the schedule. A skipped time is not made up for.
+   */
+  public DurableBuilder scheduleWithoutOverlap(String program, Schedule schedule, Duration within) {
+    return schedule(program, schedule, within, /* mayOverlap= */ false);
+  }
+
+  private DurableBuilder schedule(
+      String program, Schedule schedule, Duration within, boolean mayOverlap) {
     checkProgram("a schedule", program);
     Scheduled scheduled =
-        new Scheduled(program, schedule, atLeast("an execution that ends within", 1, within));
+        new Scheduled(
+            program, schedule, atLeast("an execution that ends within", 1, within), mayOverlap);
     if (schedules.putIfAbsent(program, scheduled) != null) {
       throw new IllegalArgumentException(
           "there are two schedules for program \"%s\"; register it under two names"
@@ -326,6 +342,10 @@ public final class DurableBuilder {
   /**
    * Sets the mapper that reads and writes inputs and results. The default is a plain {@link
    * ObjectMapper}.
+   *
+   * <p>With Jackson's {@code JavaTimeModule}, dates keep their zone and offset only if you enable
+   * {@code WRITE_DATES_WITH_ZONE_ID}, and disable {@code WRITE_DATES_AS_TIMESTAMPS} and {@code
+   * ADJUST_DATES_TO_CONTEXT_TIME_ZONE}. Otherwise a program receives them in UTC.
    */
   public DurableBuilder json(ObjectMapper mapper) {
     values = new ValueCodec(mapper);

@@ -40,6 +40,12 @@ final class ExecutionClaimer {
    */
   private static final long MISMATCH_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /**
+   * The maximum number of large journals that are read at a time. Each read takes a connection, and
+   * the pool must have some left for other work.
+   */
+  private static final int MAX_CONCURRENT_PREFETCHES = 4;
+
   private final Worker worker;
   private final JdbcStore store;
   private final DurableBuilder settings;
@@ -65,6 +71,11 @@ final class ExecutionClaimer {
    */
   private final ConcurrentMap<TimedAttempt, String> abandonedAttempts = new ConcurrentHashMap<>();
 
+  /** The executions whose journals other threads are reading. */
+  private final Set<String> prefetching = ConcurrentHashMap.newKeySet();
+
+  private final Semaphore prefetchPermits = new Semaphore(MAX_CONCURRENT_PREFETCHES, true);
+
   ExecutionClaimer(
       Worker worker, JdbcStore store, Semaphore slots, Map<String, ProgramReplay> running) {
     this.worker = worker;
@@ -89,18 +100,101 @@ final class ExecutionClaimer {
 
   /**
    * Expires the overdue deadlines and the lease of an execution. Then runs the execution if it is
-   * waiting for a worker and a slot is free.
+   * waiting for a worker and a slot is free. If a large part of its journal must be read first,
+   * another thread does all of this, so that the caller can attend to other executions.
    *
    * @return whether the execution was changed
    */
   boolean expireAndClaim(String id) {
+    if (prefetching.contains(id)) {
+      return false;
+    }
     boolean hasSlot = !running.containsKey(id) && slots.tryAcquire();
+    return !startPrefetchIfLarge(id, hasSlot) && expireAndClaim(id, hasSlot);
+  }
+
+  /** Returns the part of a journal that is needed. Only a run needs the values. */
+  private static JournalDetail detail(boolean hasSlot) {
+    return hasSlot ? JournalDetail.VALUES : JournalDetail.STATES;
+  }
+
+  /**
+   * Passes an execution to a new thread if its journal is large, and returns whether it is large. A
+   * reserved slot passes to that thread, or is freed if this method throws.
+   */
+  private boolean startPrefetchIfLarge(String id, boolean hasSlot) {
+    try {
+      if (!store.hasMuchToRead(id, detail(hasSlot))) {
+        return false;
+      }
+      // The slots limit the other threads. A thread that ends triggers the next poll.
+      if (hasSlot || prefetching.size() < MAX_CONCURRENT_PREFETCHES) {
+        prefetching.add(id);
+        Thread.ofPlatform()
+            .name(name + " reads " + id)
+            .daemon()
+            .start(() -> prefetchAndClaim(id, hasSlot));
+      }
+      return true;
+    } catch (RuntimeException | Error e) {
+      prefetching.remove(id);
+      if (hasSlot) {
+        slots.release();
+      }
+      throw e;
+    }
+  }
+
+  private void prefetchAndClaim(String id, boolean hasSlot) {
+    boolean ownsSlot = hasSlot;
+    try {
+      prefetch(id, detail(hasSlot));
+      if (!worker.isClosing()) {
+        ownsSlot = false;
+        boolean unused = expireAndClaim(id, hasSlot);
+      }
+    } catch (RuntimeException | Error e) {
+      if (!worker.isClosing()) {
+        settings.report(
+            e instanceof DurableException own
+                ? own
+                : new DatabaseException(
+                    "execution \"%s\": reading its journal failed: %s; it is tried again"
+                        .formatted(id, e),
+                    e));
+        worker.pause(settings.backoff(1));
+      }
+    } finally {
+      if (ownsSlot) {
+        slots.release();
+      }
+      prefetching.remove(id);
+      store.workAlarm().ringWithin(0);
+    }
+  }
+
+  private void prefetch(String id, JournalDetail journal) {
+    prefetchPermits.acquireUninterruptibly();
+    try {
+      if (!worker.isClosing()) {
+        store.prefetch(id, journal);
+      }
+    } finally {
+      prefetchPermits.release();
+    }
+  }
+
+  int prefetchCount() {
+    return prefetching.size();
+  }
+
+  private boolean expireAndClaim(String id, boolean hasSlot) {
     ClaimResult result = ClaimResult.NOTHING;
     try {
       result =
           store.changeIfFree(
               id,
-              hasSlot ? JournalDetail.VALUES : JournalDetail.STATES,
+              detail(hasSlot),
               transaction -> {
                 StoredExecution before = transaction.row();
                 if (before == null) {
@@ -148,6 +242,10 @@ final class ExecutionClaimer {
       transaction.step(new Input.Proceed(new PromiseId(id)));
     }
     if (transaction.get().execution().state() != TaskState.PENDING || isLeftToOthers(id)) {
+      return null;
+    }
+    if (transaction.get().care().leaseUntil() > transaction.time()) {
+      // The next attempt of a step is not due yet.
       return null;
     }
     String queue = row.queue();
@@ -334,7 +432,7 @@ final class ExecutionClaimer {
   /** Releases the executions that this worker has acquired without receiving the response. */
   void releaseInDoubt() {
     for (String id : List.copyOf(inDoubt)) {
-      StoredExecution row = store.findHead(id);
+      StoredExecution row = store.findState(id);
       ProgramReplay run = running.get(id);
       if (row != null
           && name.name().equals(row.care().worker())

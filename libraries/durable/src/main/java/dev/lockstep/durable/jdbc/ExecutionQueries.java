@@ -61,8 +61,11 @@ final class ExecutionQueries {
             + ") AND "
             + versionCondition(version);
     List<Object> arguments = new ArrayList<>();
+    // A pending execution is due at once unless it waits for a retry, even if the clock went back.
     String select =
-        "(SELECT id, task_state, due_at - " + tables.nowOfStatement() + " FROM durable_execution";
+        ("(SELECT id, task_state, CASE WHEN task_state = 'PENDING' AND lease_until = 0 THEN"
+                + " LEAST(0, due_at - %1$s) ELSE due_at - %1$s END FROM durable_execution")
+            .formatted(tables.nowOfStatement());
     String sql = "";
     if (!programs.isEmpty() && free > 0) {
       String pending = select + " WHERE task_state = 'PENDING' AND waits_in = ? AND " + isRunnable;
@@ -133,6 +136,18 @@ final class ExecutionQueries {
         ids.toArray());
   }
 
+  /** Returns whether a program has an execution that has not ended at {@code time}. */
+  boolean hasUnfinished(String program, long time) throws SQLException {
+    return !tables
+        .queryStrings(
+            "SELECT id FROM durable_execution WHERE task_state IN ('PENDING', 'ACQUIRED',"
+                + " 'SUSPENDED', 'HALTED') AND program = ? AND deadline > ? FETCH FIRST 1 ROWS"
+                + " ONLY",
+            program,
+            time)
+        .isEmpty();
+  }
+
   /** Returns the programs of the executions that are waiting for a worker. */
   List<String> pendingPrograms() throws SQLException {
     return tables.queryStrings(
@@ -152,7 +167,11 @@ final class ExecutionQueries {
     StringBuilder sql =
         new StringBuilder(
             "SELECT id, program, program_version, task_state, promise_state, started_at, since,"
-                + " deadline, worker, problem FROM durable_execution WHERE id > ?");
+                + " deadline, worker, problem, CASE WHEN promise_state <> 'RESOLVED' THEN (SELECT"
+                + " CASE WHEN s.kind = 'RETURN' AND s.promise_state = 'REJECTED' THEN"
+                + " s.promise_value END FROM durable_step s WHERE s.execution = e.id ORDER BY"
+                + " s.step DESC FETCH FIRST 1 ROWS ONLY) END FROM durable_execution e WHERE id >"
+                + " ?");
     arguments.add(search.after());
     if (search.program() != null) {
       sql.append(" AND program = ?");
@@ -188,7 +207,8 @@ final class ExecutionQueries {
                 Instant.ofEpochMilli(row.getLong(7)),
                 Instant.ofEpochMilli(row.getLong(8)),
                 row.getString(9),
-                row.getString(10)),
+                ExecutionProblem.of(
+                    TaskState.valueOf(row.getString(4)), row.getString(10), row.getString(11))),
         arguments.toArray());
   }
 }

@@ -201,12 +201,12 @@ final class ExecutionTransaction {
     Execution newState = step.state().execution(e);
     StoredExecution.Bookkeeping care = before.care();
     if (newState.state() != oldState.state()) {
-      care = care.since(time);
+      care = care.since(time).heldBy(care.worker(), 0);
     }
-    if (newState.state() != TaskState.ACQUIRED) {
-      care = care.heldBy(care.worker(), 0);
-    }
-    if (newState.state() != TaskState.HALTED) {
+    // The reason for a halt lasts as long as the halt. A failed attempt lasts until its step is
+    // recorded or the execution is halted.
+    if ((oldState.state() == TaskState.HALTED) != (newState.state() == TaskState.HALTED)
+        || newState.steps().size() > oldState.steps().size()) {
       care = care.halted(null, false);
     }
     if (newState.state() == TaskState.SUSPENDED) {
@@ -372,6 +372,19 @@ final class ExecutionTransaction {
                + " the execution is halted. Repair the program, then call resume(\"%s\")")
               .formatted(e, losses, steps, care.worker(), e));
     }
+  }
+
+  /**
+   * Stores a failed attempt of the worker that holds the execution.
+   *
+   * @param releases whether to end the lease, and let no worker acquire the execution until the
+   *     next attempt is due
+   */
+  void recordAttempt(FailedAttempt attempt, boolean releases) throws SQLException {
+    if (releases && step(new Input.ExpireLease(e)).isPresent()) {
+      row = get().with(get().care().heldBy(get().care().worker(), attempt.nextAt()));
+    }
+    row = get().with(get().care().withProblem(attempt.stored()).lost(0, 0));
   }
 
   /** Halts the execution with the given reason, and returns false if it cannot be halted. */

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -451,6 +452,16 @@ final class JdbcStore {
         e);
   }
 
+  /** Returns whether so much of a journal is not cached that it should be prefetched. */
+  boolean hasMuchToRead(String id, JournalDetail journal) {
+    return runStatement(tables -> journals.hasMuchToRead(tables, id, journal));
+  }
+
+  /** Reads a journal into the cache, without a lock and however long that takes. */
+  void prefetch(String id, JournalDetail journal) {
+    boolean unused = runStatement(tables -> journals.prefetch(tables, id, journal));
+  }
+
   /** Returns an execution with its journal, and the time at which it was read. */
   ExecutionRows.Head readWithJournal(String id) {
     ExecutionRows.Head head =
@@ -474,6 +485,12 @@ final class JdbcStore {
   /** Reads an execution without its journal, or returns null if there is no such execution. */
   @Nullable StoredExecution findHead(String id) {
     return runStatement(tables -> tables.executions().readHead(id)).row();
+  }
+
+  /** Does the same as {@link #findHead}, but omits the input, which may take long to read. */
+  @Nullable StoredExecution findState(String id) {
+    return runStatement(tables -> Optional.ofNullable(tables.executions().findWithoutInput(id)))
+        .orElse(null);
   }
 
   private static ExecutionRows.Head requireRow(String id, ExecutionRows.Head head) {

@@ -95,7 +95,7 @@ final class LeaseRenewer {
       }
       // This read comes after the run began, so if it shows that the run has lost the execution,
       // that is final.
-      if (!run.row().isHeld(store.findHead(run.id()))) {
+      if (!run.row().isHeld(store.findState(run.id()))) {
         onLost.accept(run);
       } else {
         locked.add(run);

@@ -266,7 +266,7 @@ final class ProgramReplay implements Context {
   private <T> Call<T> startChild(
       String name, String program, Object input, Duration within, Type type) {
     checkMayContinue();
-    String id = row.id() + "/" + name;
+    String id = ChildExecutions.idOf(row.id(), name);
     // If the child has already been started, this process need not have its program.
     boolean isStarted = journal.isNext(new StepName(Kind.CALL, name));
     Supplier<Collection<Object>> variables = () -> Stream.ofNullable(input).toList();

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * new if the journal does not contain it yet.
  */
 final class ProgramReplayActions {
+
+  /**
+   * The total time for which a run may wait between the attempts of one step. For a longer wait,
+   * the worker releases the execution, which costs a replay.
+   */
+  private static final Duration MAX_WAIT_IN_RUN = Duration.ofMillis(50);
 
   private final Worker worker;
   private final StoredExecution row;
@@ -42,10 +49,23 @@ final class ProgramReplayActions {
 
   void run(int i, StepName step, Retry retry, Type type, Callable<?> action) {
     TimedAttempt before = thread.abandonedIn(i);
-    long start = before == null ? System.nanoTime() : before.position().start();
+    long start = before == null ? startOfFirstAttempt(i) : before.position().start();
     Result result = runAttempts(i, step, retry, type, action, start, before);
     reportStepEnded(step.name(), result.state(), start);
     boolean unused = journal.recordStep(i, step, result, /* isLast= */ false);
+  }
+
+  /** Returns the latest attempt of step {@code i} that failed in an earlier run, or null. */
+  private @Nullable FailedAttempt failedEarlier(int i) {
+    FailedAttempt failed = FailedAttempt.read(row.execution().state(), row.care().problem());
+    return failed != null && failed.step() == i ? failed : null;
+  }
+
+  /** Returns the {@link System#nanoTime} at which the first attempt of step {@code i} began. */
+  private long startOfFirstAttempt(int i) {
+    FailedAttempt failed = failedEarlier(i);
+    long millisAgo = failed == null ? 0 : row.changedAt() - failed.firstAt();
+    return System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(millisAgo);
   }
 
   private void reportStepEnded(String step, PromiseState state, long start) {
@@ -69,18 +89,25 @@ final class ProgramReplayActions {
     String where = where(i, name);
     // Take the note first, because the action may modify the objects that it has captured.
     String note = orderGuard.note(OrderGuard.variablesOf(action));
-    int attempt = before == null ? 0 : before.position().attempt();
+    int attempt = before == null ? resumeAttempts(i) : before.position().attempt();
+    Throwable failure = before == null ? null : before.failure(null);
     // In a queue, the abandoned attempt still holds the slot that the next attempt would need.
-    if (before != null && (attempt >= retry.attempts() || replay.isInQueue())) {
-      return Result.failed(json, before.failure(null));
+    if (failure != null && (attempt >= retry.attempts() || replay.isInQueue())) {
+      return Result.failed(json, failure);
     }
+    Duration waitLeft = MAX_WAIT_IN_RUN;
     while (true) {
-      if (attempt > 0) {
-        thread.pause(retry.delayAfter(attempt));
-        replay.checkMayContinue();
+      if (failure != null) {
+        Duration delay = retry.delayAfter(attempt);
+        boolean releases = delay.compareTo(waitLeft) > 0;
+        journal.recordAttempt(
+            new StoreClient.AttemptReport(i, name.name(), attempt, start, delay, failure),
+            releases);
+        waitLeft = waitLeft.minus(delay);
+        pause(delay);
       }
       attempt++;
-      Throwable failure = null;
+      failure = null;
       Object value = null;
       TimedAttempt timed = null;
       thread.enterStep();
@@ -113,10 +140,30 @@ final class ProgramReplayActions {
       }
       // An exception in a closing process or in an abandoned thread is not the outcome of the step.
       replay.checkMayContinue();
-      if (attempt == retry.attempts() || failure instanceof ValueException) {
+      if (attempt >= retry.attempts() || failure instanceof ValueException) {
         return Result.failed(json, Objects.requireNonNull(failure));
       }
     }
+  }
+
+  /**
+   * Returns the number of attempts of step {@code i} that failed in earlier runs, after waiting for
+   * the rest of a short delay that such a run did not complete.
+   */
+  private int resumeAttempts(int i) {
+    FailedAttempt failed = failedEarlier(i);
+    if (failed == null) {
+      return 0;
+    }
+    if (failed.nextAt() > row.changedAt()) {
+      pause(Duration.ofMillis(failed.nextAt() - row.changedAt()));
+    }
+    return failed.attempt();
+  }
+
+  private void pause(Duration delay) {
+    thread.pause(delay);
+    replay.checkMayContinue();
   }
 
   /**

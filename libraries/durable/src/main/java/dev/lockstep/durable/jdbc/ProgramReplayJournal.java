@@ -242,6 +242,26 @@ final class ProgramReplayJournal {
   }
 
   /**
+   * Stores a failed attempt of a step that has attempts left.
+   *
+   * @param releases whether to end the run and release the execution until the next attempt is due.
+   *     To the execution, this worker has then crashed and restarted
+   * @throws ExecutionLostError if the run has ended
+   */
+  void recordAttempt(StoreClient.AttemptReport report, boolean releases) {
+    StoredExecution after =
+        callOrAbort(() -> worker.requests().recordAttempt(known, unwritten, report, releases));
+    unwritten.clear();
+    if (after == null) {
+      // The next attempt may be due before this run has freed its slot.
+      thread.markReleased();
+      recordCrash();
+      throw new ExecutionLostError(row.id());
+    }
+    known = after;
+  }
+
+  /**
    * Runs the library's own work, and aborts the run if that fails. The program must not mistake the
    * failure for one of its step.
    */

@@ -42,6 +42,9 @@ final class ProgramReplayThread {
   private final AtomicBoolean isSlotFreed = new AtomicBoolean();
   private volatile boolean isLost;
 
+  /** Whether the run has released the execution until the next attempt of a step. */
+  private volatile boolean isReleased;
+
   private volatile @Nullable Thread thread;
 
   /** The threads that were abandoned in a hand-over. They must no longer change the run. */
@@ -87,6 +90,14 @@ final class ProgramReplayThread {
 
   boolean isLost() {
     return isLost;
+  }
+
+  void markReleased() {
+    isReleased = true;
+  }
+
+  boolean isReleased() {
+    return isReleased;
   }
 
   ReentrantLock stepLock() {

@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
 /**
- * The retry policy of a step: how often its action is attempted within one run of the program, and
- * how long each attempt may take. The count of attempts is lost if the process dies.
+ * The retry policy of a step: how often its action is attempted, and how long each attempt may
+ * take. The number of failed attempts and the time of the next one are stored in the database, so
+ * they survive a restart. Unless the delays are very short, an execution occupies no process and no
+ * thread between attempts, and its program is replayed as after {@link Context#sleep}.
  *
  * @param attempts the maximum number of attempts, at least 1
  * @param firstDelay the delay before the second attempt, which doubles for each further attempt

@@ -93,7 +93,10 @@ final class ScheduleRunner {
         .deleteStarts(program, now - MAX_MISSED_AGE_MILLIS, now - USED_RETENTION_MILLIS);
     for (long due : tables.schedules().dueStarts(program, now)) {
       // Skip the times that belong to another process's schedule.
-      if (next(scheduled, due - 1) == due && tables.schedules().takeStart(program, due)) {
+      if (next(scheduled, due - 1) == due
+          && tables.schedules().takeStart(program, due)
+          && (scheduled.mayOverlap()
+              || !new ExecutionQueries(tables).hasUnfinished(program, now))) {
         StoredExecution blank = newExecution(settings, program, Instant.ofEpochMilli(due));
         ExecutionTransaction execution = new ExecutionTransaction(tables, blank.id(), null, now);
         if (execution.start(blank, EpochMillis.saturatedAdd(now, scheduled.within()))

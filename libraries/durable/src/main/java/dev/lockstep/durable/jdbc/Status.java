@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param worker the worker that is running the execution or ran it last, or null if no worker has
  *     run it
  * @param problem a text that says why the execution is not progressing and what to do about it, or
- *     null if no problem is known
+ *     null if no problem is known. This includes the last failure of a step that is being retried,
+ *     and the failure with which the program has ended
  * @param steps the steps that are recorded in the execution's journal
  */
 public record Status(

@@ -6,14 +6,18 @@ import dev.lockstep.durable.execution.ExecutionStore.Input;
 import dev.lockstep.durable.execution.Message;
 import dev.lockstep.durable.execution.Message.Create;
 import dev.lockstep.durable.jdbc.internal.CountingSignal;
+import dev.lockstep.durable.jdbc.internal.EpochMillis;
 import dev.lockstep.durable.jdbc.internal.table.EventCodec;
 import dev.lockstep.durable.jdbc.internal.table.JournalDetail;
 import dev.lockstep.durable.jdbc.internal.table.StepName;
 import dev.lockstep.durable.jdbc.internal.table.StepName.Kind;
 import dev.lockstep.durable.jdbc.internal.table.StoredExecution;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +77,8 @@ final class StoreClient {
    */
   @Nullable StoredExecution recordInOneTrip(
       StoredExecution known, Message.Done done, boolean isLast) {
-    if (known.recorded() || !store.supportsSingleTripWrites()) {
+    // Only a full transaction removes a failed attempt from the execution's row.
+    if (known.recorded() || known.care().problem() != null || !store.supportsSingleTripWrites()) {
       return null;
     }
     long after = JdbcStore.time(known, 0);
@@ -131,7 +136,7 @@ final class StoreClient {
                     store.change(
                         id,
                         JournalDetail.VALUES,
-                        isRetry ? null : known,
+                        copyOrPrefetch(known, isRetry),
                         transaction -> {
                           if (!known.isSame(transaction.row())) {
                             PromiseId e = new PromiseId(id);
@@ -165,6 +170,76 @@ final class StoreClient {
                           transaction.flush();
                           return new Response(answer, transaction.row());
                         })));
+  }
+
+  /**
+   * Returns the run's copy of an execution if it is reliable. Otherwise reads the journal into the
+   * cache, so that it need not be read under the lock, and returns null.
+   */
+  private @Nullable StoredExecution copyOrPrefetch(StoredExecution known, boolean isRetry) {
+    if (!isRetry && known.hasKnownRevision()) {
+      return known;
+    }
+    if (store.hasMuchToRead(known.id(), JournalDetail.VALUES)) {
+      store.prefetch(known.id(), JournalDetail.VALUES);
+    }
+    return null;
+  }
+
+  /**
+   * A worker's report of a failed attempt.
+   *
+   * @param start the {@link System#nanoTime} at the start of the step's first attempt
+   * @param delay the time until the next attempt
+   */
+  record AttemptReport(
+      int step, String name, int attempt, long start, Duration delay, Throwable failure) {
+
+    /** Returns the attempt to store, given the database's current time. */
+    FailedAttempt at(long time) {
+      return new FailedAttempt(
+          step,
+          name,
+          attempt,
+          time - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start),
+          EpochMillis.saturatedAdd(time, delay),
+          ExecutionProblem.summarize(Failure.of(failure)));
+    }
+  }
+
+  /**
+   * Stores a failed attempt of a step that has attempts left.
+   *
+   * @param known the run's copy of the execution
+   * @param before the worker's local events before the attempt
+   * @param releases whether to release the execution until the next attempt is due
+   * @return the execution, or null if the worker no longer holds it
+   * @throws ExecutionLostError if this process is closing
+   */
+  @Nullable StoredExecution recordAttempt(
+      StoredExecution known,
+      List<EventCodec.WorkerEvent> before,
+      AttemptReport report,
+      boolean releases) {
+    Attempt<Optional<StoredExecution>> change =
+        isRetry ->
+            store.change(
+                known.id(),
+                JournalDetail.VALUES,
+                copyOrPrefetch(known, isRetry),
+                transaction -> {
+                  if (!known.isSame(transaction.row())) {
+                    return Optional.empty();
+                  }
+                  transaction.recordAll(before, isRetry);
+                  if (!transaction.isHeldBy(known)) {
+                    return Optional.empty();
+                  }
+                  transaction.recordAttempt(report.at(transaction.time()), releases);
+                  transaction.flush();
+                  return releases ? Optional.empty() : Optional.of(transaction.get());
+                });
+    return retryUntilDone(known.id(), change).orElse(null);
   }
 
   private static void answerEarly(ExecutionTransaction transaction, Create create)

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param deadline the time by which the execution must end
  * @param worker the worker that is running the execution or ran it last, or null if no worker has
  *     run it
- * @param problem the reason that the execution is halted, or null if it is not halted
+ * @param problem the reason that the execution is halted, the last failure of a step that is being
+ *     retried, or the failure with which the program has ended. It is null in all other cases
  */
 public record Summary(
     String id,

@@ -113,7 +113,7 @@ final class WorkPoller {
     // be newer than the query's result.
     worker.setMayHaveWaitingWork(false);
     int free = slots.availablePermits();
-    int others = claims.mismatchCount();
+    int others = claims.mismatchCount() + claims.prefetchCount();
     List<ExecutionQueries.DueExecution> due =
         store.runStatement(
             tables ->
@@ -125,9 +125,13 @@ final class WorkPoller {
                         free == 0 ? 0 : free + others,
                         begin,
                         BATCH_SIZE + others,
-                        BATCH_SIZE));
+                        BATCH_SIZE + claims.prefetchCount()));
     due.sort(Comparator.comparingLong(ExecutionQueries.DueExecution::inMillis));
-    long pending = due.stream().filter(candidate -> candidate.state() == TaskState.PENDING).count();
+    long pending =
+        due.stream()
+            .filter(
+                candidate -> candidate.state() == TaskState.PENDING && candidate.inMillis() <= 0)
+            .count();
     if (free == 0 || pending >= free) {
       worker.setMayHaveWaitingWork(true);
     }
@@ -135,9 +139,13 @@ final class WorkPoller {
     boolean mayHaveMore = free == 0 && slots.availablePermits() > 0;
     for (ExecutionQueries.DueExecution execution : due) {
       switch (execution.state()) {
-        case PENDING ->
-            mayHaveMore |=
-                !claims.isLeftToOthers(execution.id()) && claims.expireAndClaim(execution.id());
+        case PENDING -> {
+          if (execution.inMillis() > 0) {
+            store.workAlarm().ringWithin(execution.inMillis());
+          } else if (!claims.isLeftToOthers(execution.id())) {
+            mayHaveMore |= claims.expireAndClaim(execution.id());
+          }
+        }
         case HALTED ->
             mayHaveMore |=
                 !claims.isMismatched(execution.id()) && claims.expireAndClaim(execution.id());

@@ -106,7 +106,7 @@ final class Worker {
     public void onEnded(Set<String> codes) {
       for (String id : store.waiters().awaited()) {
         if (codes.contains(PostgresNotifier.idHash(id))) {
-          StoredExecution row = store.findHead(id);
+          StoredExecution row = store.findState(id);
           if (row != null && row.execution().promise().isSettled()) {
             store.waiters().complete(row);
           }
@@ -288,7 +288,7 @@ final class Worker {
       running.remove(run.id(), run);
       slots.release();
     }
-    if (mayHaveWaitingWork || isClosing() || run.isInQueue()) {
+    if (mayHaveWaitingWork || isClosing() || run.isInQueue() || run.thread().isReleased()) {
       store.workAlarm().ringWithin(0);
     }
     if (run.isInQueue()) {

@@ -21,8 +21,9 @@ CREATE TABLE IF NOT EXISTS durable_execution (
   version INTEGER NOT NULL,
   since BIGINT NOT NULL,
   worker VARCHAR(200),
+  -- The end of the lease. While the task is pending, the time of the next attempt of a step, or 0.
   lease_until BIGINT NOT NULL,
-  -- The reason that it is halted.
+  -- The reason that it is halted, or else the last failed attempt of its next step, as JSON.
   problem TEXT,
   recorded BOOLEAN NOT NULL,
   -- Incremented by each change, except for a step that the worker appends.

@@ -217,4 +217,28 @@ class ChildExecutionsTest extends OnEachDatabase {
         });
     assertThat(fixture.problems).isEmpty();
   }
+
+  @Test
+  void a_chain_of_children_is_not_limited_by_the_length_of_an_id() throws InterruptedException {
+    String name = "n".repeat(60);
+    Durable durable =
+        fixture.startRunning(
+            (context, input) ->
+                input.length() == 10
+                    ? input
+                    : context.startChild(name, "p", input + "x", LONG, String.class).await());
+
+    assertThat(durable.<String>run("e", "p", "", LONG).get(TIMEOUT)).hasSize(10);
+    assertThat(durable.find(ExecutionSearch.all())).hasSize(11);
+  }
+
+  @Test
+  void only_an_id_that_is_too_long_is_shortened() {
+    String parent = "p".repeat(198);
+    assertThat(ChildExecutions.idOf(parent, "a")).isEqualTo(parent + "/a");
+    assertThat(ChildExecutions.idOf(parent, "ab"))
+        .isEqualTo("p".repeat(100) + "~8e500deb524e4667ca50e324e8b62164");
+    String pairs = ChildExecutions.idOf("p" + "\uD83D\uDE00".repeat(99), "ab");
+    assertThat(NameValidator.requireValid("the id", pairs)).hasSize(132);
+  }
 }

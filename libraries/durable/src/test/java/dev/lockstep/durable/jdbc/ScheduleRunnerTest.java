@@ -165,4 +165,31 @@ class ScheduleRunnerTest extends OnEachDatabase {
         .extracting(Summary::id)
         .containsExactly("p/1970-01-01T01:00:00Z", "p/1970-01-01T05:17:00Z");
   }
+
+  @Test
+  void a_schedule_without_overlap_skips_the_times_at_which_an_execution_has_not_ended()
+      throws InterruptedException {
+    DurableFixture.ManualClock clock = fixture.new ManualClock();
+    Duration hour = Duration.ofHours(1);
+    DurableBuilder builder =
+        clock
+            .of(fixture.running((c, input) -> c.call("ask", LONG, String.class).await()))
+            .scheduleWithoutOverlap("p", Schedule.every(hour), LONG);
+    for (int hours = 1; hours <= 3; hours++) {
+      String expected = Instant.EPOCH.plus(hour.multipliedBy(hours)).toString();
+      try (Durable durable = builder.start()) {
+        DurableFixture.until(() -> next().equals(expected));
+        if (hours == 3) {
+          durable.cancel("p/1970-01-01T01:00:00Z");
+        }
+      }
+      clock.move(hour);
+    }
+    Durable last = fixture.start(builder);
+    DurableFixture.until(() -> next().equals("1970-01-01T04:00:00Z"));
+
+    assertThat(last.find(ExecutionSearch.all()))
+        .extracting(Summary::id)
+        .containsExactly("p/1970-01-01T01:00:00Z", "p/1970-01-01T03:00:00Z");
+  }
 }

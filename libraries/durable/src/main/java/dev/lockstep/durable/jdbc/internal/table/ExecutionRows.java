@@ -108,6 +108,12 @@ public record ExecutionRows(TableAccess tables) {
     return head(id, "SELECT " + COLUMNS + ", " + tables.nowOfStatement() + FROM);
   }
 
+  /** Returns an execution without its input and journal, or null if there is none. */
+  public @Nullable StoredExecution findWithoutInput(String id) throws SQLException {
+    return head(id, "SELECT " + COLUMNS_WITHOUT_INPUT + ", " + tables.nowOfStatement() + FROM)
+        .row();
+  }
+
   /**
    * Returns an execution that is known to exist, without its journal, within the current
    * transaction.

@@ -20,6 +20,12 @@ public record StepRows(TableAccess tables) {
   static final String COLUMNS =
       "step, kind, name, promise_state, promise_value, deadline, timer, settled_at, awaited";
 
+  /** The condition that a step is after a given step, or may have been settled since a time. */
+  private static final String HAS_NEW_VALUE = "(step > ? OR (kind <> 'RUN' AND settled_at >= ?))";
+
+  /** The approximate size of a step's row without its value. */
+  private static final int ROW_BYTES = 100;
+
   /**
    * Loads the journal of an execution, and returns the execution with it.
    *
@@ -39,15 +45,15 @@ public record StepRows(TableAccess tables) {
   /**
    * Returns the steps that may have changed, by number. These are all steps from {@code last} on,
    * and those from {@code first} on that wake the execution or were settled at or after {@code
-   * time}. A step up to {@code last} that was settled before {@code time} is returned without its
-   * value.
+   * time}. A step up to {@code last} is returned without its value if it is a run, or was settled
+   * before {@code time}.
    *
    * @param awaited receives the numbers of the steps that wake the execution
    */
   SortedMap<Integer, ProgramStep> stepsSince(
       String id, int first, int last, long time, boolean hasValues, SortedSet<Integer> awaited)
       throws SQLException {
-    String value = "CASE WHEN ? AND (step > ? OR settled_at >= ?) THEN promise_value END";
+    String value = "CASE WHEN ? AND " + HAS_NEW_VALUE + " THEN promise_value END";
     return steps(
         "SELECT "
             + COLUMNS.replace("promise_value", value)
@@ -61,6 +67,33 @@ public record StepRows(TableAccess tables) {
         first,
         last,
         time);
+  }
+
+  /**
+   * Estimates the number of bytes that {@link #stepsSince} would read. If {@code first} is 0, the
+   * values include the execution's input.
+   */
+  long bytesSince(String id, int first, int last, long time, boolean hasValues)
+      throws SQLException {
+    return tables
+        .list(
+            "SELECT "
+                + (hasValues && first == 0 ? "OCTET_LENGTH(input) + " : "")
+                + "(SELECT COALESCE(SUM("
+                + (hasValues ? "COALESCE(OCTET_LENGTH(s.promise_value), 0) + " : "")
+                + ROW_BYTES
+                + "), 0) FROM durable_step s WHERE execution = ? AND step >= ? AND "
+                + HAS_NEW_VALUE
+                + ") FROM durable_execution WHERE id = ?",
+            row -> row.getLong(1),
+            id,
+            first,
+            last,
+            time,
+            id)
+        .stream()
+        .findFirst()
+        .orElse(0L);
   }
 
   /** Returns step {@code i} of an execution. The step must exist. */

@@ -195,9 +195,11 @@ public record StoredExecution(
    *
    * @param since the time at which the task entered its current state
    * @param worker the worker that is running the execution, or that ran it last
-   * @param leaseUntil the time at which the worker's lease expires, or 0 if no worker holds the
-   *     execution
-   * @param problem the reason that the execution is halted
+   * @param leaseUntil the time at which the worker's lease expires. For a pending execution, it is
+   *     the time of the next attempt of a step, before which no worker acquires it. Otherwise it is
+   *     0
+   * @param problem the reason that the execution is halted, or else the latest failed attempt of
+   *     its next step
    * @param isMismatched whether the execution is halted because a worker's program does not match
    * @param losses the number of workers that were lost in a row at the same step
    * @param lostAt the length of the journal when they were lost
@@ -228,6 +230,10 @@ public record StoredExecution(
       return new Bookkeeping(since, worker, leaseUntil, why, mismatched, losses, lostAt, early);
     }
 
+    public Bookkeeping withProblem(String text) {
+      return new Bookkeeping(since, worker, leaseUntil, text, isMismatched, losses, lostAt, early);
+    }
+
     public Bookkeeping lost(int times, int at) {
       return new Bookkeeping(since, worker, leaseUntil, problem, isMismatched, times, at, early);
     }
@@ -253,6 +259,10 @@ public record StoredExecution(
   /** Returns a copy whose revision is unknown, so that the next transaction reloads the journal. */
   public StoredExecution withUnknownRevision() {
     return new StoredExecution(id, origin, execution, care, -1, changedAt);
+  }
+
+  public boolean hasKnownRevision() {
+    return revision >= 0;
   }
 
   /** Returns a copy with the next revision and the given time of change. */
@@ -297,7 +307,8 @@ public record StoredExecution(
     TaskState state = execution.state();
     long deadline = execution.promise().deadline();
     return switch (state) {
-      case PENDING, HALTED -> care.since();
+      case PENDING -> Math.max(care.since(), Math.min(deadline, care.leaseUntil()));
+      case HALTED -> care.since();
       case ACQUIRED -> Math.min(deadline, care.leaseUntil());
       case SUSPENDED ->
           execution.awaited().stream()

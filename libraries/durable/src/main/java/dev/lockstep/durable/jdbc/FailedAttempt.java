@@ -1,0 +1,80 @@
+package dev.lockstep.durable.jdbc;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.lockstep.durable.TaskState;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest failed attempt of a step that has attempts left. It is stored as JSON in the column
+ * {@code problem}, until the step is recorded or the execution is halted. The core does not know
+ * about attempts, because they are part of computing the result of a step.
+ *
+ * @param step the number of the step
+ * @param name the name of the step
+ * @param attempt the number of the attempt, counted from 1
+ * @param firstAt the time at which the first attempt began, by the database's clock
+ * @param nextAt the earliest time of the next attempt, by the database's clock
+ * @param failure a description of the exception and its causes
+ */
+record FailedAttempt(
+    int step, String name, int attempt, long firstAt, long nextAt, String failure) {
+
+  /** Escapes all characters that the encoding of a database might lack. */
+  private static final ObjectMapper MAPPER =
+      JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+
+  /** Returns the attempt that the column {@code problem} holds, or null if it holds none. */
+  static @Nullable FailedAttempt read(TaskState state, @Nullable String problem) {
+    if (problem == null || state == TaskState.HALTED) {
+      return null;
+    }
+    try {
+      JsonNode json = MAPPER.readTree(problem);
+      return json.has("attempt")
+          ? new FailedAttempt(
+              json.path("step").asInt(),
+              json.path("name").asText(),
+              json.path("attempt").asInt(),
+              json.path("firstAt").asLong(),
+              json.path("nextAt").asLong(),
+              json.path("failure").asText())
+          : null;
+    } catch (JsonProcessingException notAnAttempt) {
+      return null;
+    }
+  }
+
+  /** Returns the text for the column {@code problem}. */
+  String stored() {
+    try {
+      return MAPPER.writeValueAsString(
+          MAPPER
+              .createObjectNode()
+              .put("step", step)
+              .put("name", name)
+              .put("attempt", attempt)
+              .put("firstAt", firstAt)
+              .put("nextAt", nextAt)
+              .put("failure", failure));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns a description for users, which omits the next attempt if the execution has ended. */
+  String describe(boolean hasEnded) {
+    return "attempt %s of step %s (run \"%s\") failed: %s%s"
+        .formatted(
+            attempt,
+            step,
+            name,
+            failure,
+            hasEnded ? "" : "; the next attempt is due at " + Instant.ofEpochMilli(nextAt));
+  }
+}

@@ -1,0 +1,169 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
+import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
+import static dev.lockstep.durable.jdbc.DurableFixture.assertFails;
+import static dev.lockstep.durable.jdbc.DurableFixture.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.durable.PromiseState;
+import dev.lockstep.durable.TaskState;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests executions that wait for the next attempt of a step, and how failures are shown. */
+@SuppressWarnings("NullAway.Init")
+class RetryTest extends OnEachDatabase {
+
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final Retry HOURLY = new Retry(3, HOUR, HOUR);
+
+  private final AtomicInteger attempts = new AtomicInteger();
+  private DurableFixture.ManualClock clock;
+
+  @BeforeEach
+  void createClock() {
+    clock = fixture.new ManualClock();
+  }
+
+  /** Runs a step that fails as many times as the input says. */
+  private String send(Context context, Retry retry, String failures) {
+    return context.run(
+        "send",
+        retry,
+        String.class,
+        () -> {
+          if (!failures.equals("0") && attempts.incrementAndGet() <= Integer.parseInt(failures)) {
+            throw new IOException("down " + attempts);
+          }
+          return "sent";
+        });
+  }
+
+  private DurableBuilder sending() {
+    return clock.of(fixture.running((context, input) -> send(context, HOURLY, input))).lease(LONG);
+  }
+
+  private static void untilFailed(Durable durable, int attempt) throws InterruptedException {
+    until(() -> String.valueOf(durable.status("e").problem()).startsWith("attempt " + attempt));
+  }
+
+  @Test
+  void a_waiting_execution_takes_no_slot_of_its_process_or_its_queue() throws InterruptedException {
+    Durable durable = fixture.start(sending().concurrency(1).queue("q", 1, "p"));
+    Handle<String> waiting = durable.run("e", "p", "1", LONG);
+    untilFailed(durable, 1);
+
+    assertThat(durable.<String>run("other", "p", "0", LONG).get(TIMEOUT)).isEqualTo("sent");
+    assertThat(waiting.status().problem())
+        .isEqualTo(
+            "attempt 1 of step 1 (run \"send\") failed: java.io.IOException: down 1; the next"
+                + " attempt is due at 1970-01-01T01:16:40Z");
+    assertThat(durable.find(ExecutionSearch.all()))
+        .extracting(Summary::problem)
+        .containsExactly(waiting.status().problem(), null);
+    clock.move(HOUR);
+    assertThat(waiting.get(TIMEOUT)).isEqualTo("sent");
+    assertThat(waiting.status().problem()).isNull();
+    assertThat(fixture.problems).isEmpty();
+  }
+
+  @Test
+  void the_count_and_the_time_of_the_next_attempt_survive_restarts() throws InterruptedException {
+    for (int attempt = 1; attempt <= 2; attempt++) {
+      try (Durable durable = sending().start()) {
+        durable.run("e", "p", "9", LONG);
+        untilFailed(durable, attempt);
+      }
+      clock.move(HOUR.minusMillis(1));
+      try (Durable early = sending().start()) {
+        assertThat(early.<String>run("o" + attempt, "p", "0", LONG).get(TIMEOUT)).isEqualTo("sent");
+        DurableFixture.untilPolled(early);
+        assertThat(early.status("e").attempts()).isEqualTo(attempt);
+      }
+      clock.move(Duration.ofMillis(1));
+    }
+
+    assertFails(fixture.start(sending()).handle("e")).withMessageContaining("down 3");
+    assertThat(attempts).hasValue(3);
+  }
+
+  @Test
+  void many_short_delays_do_not_keep_the_slot() throws InterruptedException {
+    Duration delay = Duration.ofMillis(20);
+    Retry eager = new Retry(Integer.MAX_VALUE, delay, delay);
+    Durable durable =
+        fixture.start(fixture.running((c, input) -> send(c, eager, input)).concurrency(1));
+    durable.run("e", "p", "1000000", LONG);
+
+    assertThat(durable.<String>run("other", "p", "0", LONG).get(TIMEOUT)).isEqualTo("sent");
+  }
+
+  @Test
+  @Tag("ci")
+  void an_answer_does_not_shorten_the_wait_and_the_run_follows_the_spec()
+      throws InterruptedException {
+    DurableProgram<String, String> program =
+        (context, input) -> {
+          Call<String> call = context.call("ask", LONG, String.class);
+          return send(context, new Retry(3, Duration.ofMillis(40), HOUR), input) + call.await();
+        };
+    Durable durable = fixture.start(clock.of(fixture.running(program)).recording());
+    Handle<String> handle = durable.run("e", "p", "2", LONG);
+    untilFailed(durable, 2);
+    durable.resolve("e", "ask", "!");
+    DurableFixture.untilPolled(durable);
+    assertThat(handle.status().attempts()).isOne();
+    clock.move(Duration.ofMillis(80));
+
+    assertThat(handle.get(TIMEOUT)).isEqualTo("sent!");
+    SpecRuns.assertIsRun(durable, "e");
+  }
+
+  @Test
+  void an_execution_that_times_out_while_it_waits_keeps_its_last_failure()
+      throws InterruptedException {
+    Durable durable = fixture.start(sending());
+    durable.run("e", "p", "9", Duration.ofMinutes(1));
+    untilFailed(durable, 1);
+    clock.move(Duration.ofMinutes(1));
+    until(() -> !durable.find(ExecutionSearch.all().state(PromiseState.TIMED_OUT)).isEmpty());
+
+    assertThat(durable.status("e").problem()).endsWith("down 1");
+  }
+
+  @Test
+  void halting_and_resuming_begins_the_attempts_anew() throws InterruptedException {
+    Durable durable = fixture.start(sending());
+    Handle<String> handle = durable.run("e", "p", "1", LONG);
+    untilFailed(durable, 1);
+    durable.halt("e", "{\"attempt\": 7}");
+    assertThat(handle.status().problem()).isEqualTo("{\"attempt\": 7}");
+    durable.resume("e");
+
+    assertThat(handle.get(TIMEOUT)).isEqualTo("sent");
+  }
+
+  @Test
+  void the_failure_of_a_program_is_shown_while_a_call_is_still_open() throws InterruptedException {
+    Durable durable =
+        fixture.startRunning(
+            (context, input) -> {
+              Call<String> call = context.call("ship", LONG, String.class);
+              return send(context, Retry.none(), input) + call.await();
+            });
+    Handle<String> handle = durable.run("e", "p", "1", LONG);
+    until(() -> handle.status().taskState() == TaskState.SUSPENDED);
+
+    assertThat(handle.status().problem())
+        .contains("the program failed", "step 2 (run \"send\")", "down 1", "open calls")
+        .isEqualTo(durable.find(ExecutionSearch.all()).getFirst().problem());
+    durable.reject("e", "ship", "not needed");
+    assertFails(handle);
+    assertThat(durable.find(ExecutionSearch.all()).getFirst().problem()).endsWith("down 1");
+  }
+}
