@@ -77,7 +77,8 @@ class CheckpointTest {
   void a_recovered_check_has_the_same_result_as_an_uninterrupted_one(String config)
       throws Exception {
     SpecSource source = SearchFixture.grid(directory, SIZE, "SPECIFICATION Fair " + config);
-    Result uninterrupted = TestSpecs.check(source);
+    // Only TLC makes checkpoints, and Lockstep's engine may find another loop.
+    Result uninterrupted = TestSpecs.search(source, Search.PLAIN, Engine.TLC).result();
     createCheckpoint(source);
 
     SearchResult recovered = search(source, 1, OptionalLong.empty(), true);
