@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.search;
 
+import java.util.Arrays;
 import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.store.StateBlock;
 import dev.lockstep.evaluator.internal.store.StateStack;
@@ -42,6 +43,7 @@ public final class ModelSearch {
   /** The violations that the search has passed, and has not reported to its control yet. */
   private final Queue<SearchFinding> passed = new ConcurrentLinkedQueue<>();
 
+  private volatile @Nullable ExpansionTimer timer;
   private @Nullable RunRebuilder runs;
   private boolean hasRun;
   private boolean hasInitialWarning;
@@ -129,6 +131,11 @@ public final class ModelSearch {
    */
   public void cancel() {
     pool.cancel();
+  }
+
+  /** Makes the workers time their next expansions. Any thread may call this method. */
+  public void timeWith(ExpansionTimer timer) {
+    this.timer = timer;
   }
 
   /** Returns the current counts. They are exact once {@link #run} has returned. */
@@ -326,9 +333,22 @@ public final class ModelSearch {
 
   private void expand(SearchWorker worker, StateBlock block) {
     for (int i = block.from(); i < block.to() && !isEnding(); i++) {
-      worker.expand(
-          block.values(), i * model.variables(), block.fingerprint(i), block.number(i), level);
+      ExpansionTimer current = timer;
+      if (current == null || current.isComplete()) {
+        expand(worker, block, i);
+      } else {
+        int index = i;
+        int offset = i * model.variables();
+        current.time(
+            Arrays.copyOfRange(block.values(), offset, offset + model.variables()),
+            () -> expand(worker, block, index));
+      }
     }
+  }
+
+  private void expand(SearchWorker worker, StateBlock block, int index) {
+    worker.expand(
+        block.values(), index * model.variables(), block.fingerprint(index), block.number(index), level);
   }
 
   private void reportPassed() {

@@ -1,48 +1,41 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import java.util.Collections;
+import dev.lockstep.evaluator.internal.search.ExpansionTimer;
+import dev.lockstep.evaluator.internal.search.ExpansionTimer.Timing;
 import dev.lockstep.evaluator.internal.search.ModelSearch;
-import dev.lockstep.evaluator.internal.search.SampledState;
 import dev.lockstep.evaluator.internal.search.SearchProgress;
+import dev.lockstep.tlc.engine.internal.exhaustive.PacePolicy.Cost;
 import dev.lockstep.tlc.internal.TimeLimit;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A watchdog that cancels a slow search of Lockstep's engine if TLC would be faster. This can be so
- * where TLC keeps a large set or function lazy, or never evaluates an argument. While the search is
- * slow, the watchdog occasionally times TLC's evaluator on a sample of the expanded states.
+ * where TLC keeps a large set or function lazy, or never evaluates an argument. At the times that
+ * the {@link PacePolicy} chooses, both engines expand the same few states. They are compared by
+ * processor time, so a busy machine favours neither.
  */
 final class PaceWatchdog {
 
-  /** The time per expanded state below which a search is never compared with TLC. */
-  private static final long SLOW_STATE_NANOS = 1_000_000;
+  /** The longest time for which TLC may keep the polling thread from its other duties. */
+  private static final Duration MAX_REPLAY = Duration.ofSeconds(2);
 
-  private static final long FIRST_PROBE_NANOS = 1_000_000_000;
-
-  /**
-   * The maximum time that counts for one advance of the search. A single expensive state or a pause
-   * of the process says nothing about the pace.
-   */
-  private static final long MAX_ADVANCE_NANOS = 300_000_000;
-
-  /** A probe may take the time of the search so far, divided by this number. */
-  private static final int PROBE_DIVISOR = 16;
-
-  /** The factor by which TLC must be faster. */
-  private static final int MIN_ADVANTAGE = 2;
-
-  private static final int MIN_SAMPLE = 4;
+  /** The factor by which the elapsed time of TLC may exceed its processor time. */
+  private static final int MAX_SLOWDOWN = 4;
 
   private final ModelSearch search;
   private final TlcReplay replay;
+  private final PacePolicy policy = new PacePolicy();
+  private final long startNanos = System.nanoTime();
 
-  /** The number of expanded states when the measurement began, or 0 until then. */
-  private long firstExpanded;
+  /** The timer of the comparison that is in progress. */
+  private @Nullable ExpansionTimer timer;
 
-  private long lastExpanded;
-  private long lastAdvanceNanos;
-  private long measuredNanos;
-  private long nextProbeNanos = FIRST_PROBE_NANOS;
   private volatile boolean hasCancelled;
 
   PaceWatchdog(ModelSearch search, TlcReplay replay) {
@@ -52,40 +45,49 @@ final class PaceWatchdog {
 
   /** Measures the pace of the search. One thread must call this method periodically. */
   void poll() {
-    SearchProgress progress = search.progress();
-    long expanded = progress.distinct() - progress.queued();
-    if (expanded <= lastExpanded) {
-      return;
-    }
-    long now = System.nanoTime();
-    if (firstExpanded == 0) {
-      firstExpanded = expanded;
-    } else {
-      measuredNanos += Math.min(now - lastAdvanceNanos, MAX_ADVANCE_NANOS);
-    }
-    lastExpanded = expanded;
-    lastAdvanceNanos = now;
-    if (measuredNanos >= nextProbeNanos) {
-      nextProbeNanos *= 2;
-      long stateNanos = measuredNanos / (expanded - firstExpanded);
-      if (stateNanos >= SLOW_STATE_NANOS && isTlcFaster(stateNanos)) {
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+    if (timer == null) {
+      SearchProgress progress = search.progress();
+      if (policy.startsComparison(elapsed, progress.distinct() - progress.queued())) {
+        timer = new ExpansionTimer(PaceWatchdog::processorNanos);
+        search.timeWith(timer);
+      }
+    } else if (timer.isComplete()) {
+      List<Timing> timings = timer.timings();
+      timer = null;
+      if (!PacePolicy.isTooLate(elapsed) && PacePolicy.prefersTlc(compare(timings))) {
         hasCancelled = true;
         search.cancel();
       }
     }
   }
 
-  /** Returns whether TLC expands the sampled states in a fraction of the search's time. */
-  private boolean isTlcFaster(long stateNanos) {
-    List<SampledState> sample = search.sample();
-    long allowedNanos = stateNanos / MIN_ADVANTAGE;
-    long states = Math.max(MIN_SAMPLE, measuredNanos / PROBE_DIVISOR / allowedNanos);
-    List<SampledState> probed = sample.stream().limit(states).toList();
-    return probed.size() >= MIN_SAMPLE
-        && TimeLimit.within(
-                Duration.ofNanos(allowedNanos * probed.size()),
-                () -> probed.stream().noneMatch(sampled -> replay.stopsAfter(sampled.state())))
-            .orElse(false);
+  /** Lets TLC expand the timed states. Returns no costs if TLC is too slow, or would stop. */
+  private List<Cost> compare(List<Timing> timings) {
+    Duration allowed =
+        PacePolicy.allowance(Duration.ofNanos(timings.stream().mapToLong(Timing::nanos).sum()));
+    long deadline = processorNanos() + allowed.toNanos();
+    // TLC's time per state is known only afterwards, so a limit must interrupt a long evaluation.
+    Duration limit = Collections.min(List.of(allowed.multipliedBy(MAX_SLOWDOWN), MAX_REPLAY));
+    return TimeLimit.within(limit, () -> costs(timings, deadline)).orElse(List.of());
+  }
+
+  private List<Cost> costs(List<Timing> timings, long deadline) {
+    List<Cost> costs = new ArrayList<>();
+    for (Timing timing : timings) {
+      long start = processorNanos();
+      if (start >= deadline || replay.stopsAfter(timing.state())) {
+        return List.of();
+      }
+      costs.add(new Cost(Duration.ofNanos(timing.nanos()), Duration.ofNanos(processorNanos() - start)));
+    }
+    return costs;
+  }
+
+  /** Returns the processor time of this thread, or a constant if the JVM does not measure it. */
+  private static long processorNanos() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    return threads.isCurrentThreadCpuTimeSupported() ? threads.getCurrentThreadCpuTime() : 0;
   }
 
   boolean hasCancelled() {
