@@ -82,6 +82,52 @@ class LivenessUnderReductionTest extends SmallModelTestBase {
     assertHolds(HISTORY, "VIEW View PROPERTY Returns SPECIFICATION " + spec);
   }
 
+  /** Checks a spec whose {@code TLCSet} rules out a second search, so the text alone decides. */
+  private Result checkPartialView(String view, String next, String goal) throws Exception {
+    String body =
+        """
+        VARIABLES x, s
+        Init == x = 0 /\\ s = [past |-> 0, log |-> <<0>>]
+        Flip == x' = 1 - x
+        Count == s' = [s EXCEPT !.past = s.past + 1, !.log[1] = @ + 1]
+        Below(n) == n < 1000000 /\\ Flip
+        Next == TLCSet(1, x) /\\ Count /\\ %s
+        Spec == Init /\\ [][Next]_<<x, s>> /\\ WF_x(Next)
+        View == %s
+        Goal == []<>(%s)
+        """;
+    return check(body.formatted(next, view, goal), "VIEW View SPECIFICATION Spec PROPERTY Goal");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      value = {
+        "<<x, Len(s.log)>>; Flip; s.log[1] < 1000000",
+        "<<x, s.past % 2>>; Below(s.past); x = 0",
+        "<<x, [s EXCEPT !.past = 0, !.log = 0]>>; x' = IF s.past < 1000000 THEN 1 - x ELSE 1; x = 0"
+      })
+  void a_verdict_that_depends_on_a_hidden_part_is_inconclusive(String view, String next, String goal)
+      throws Exception {
+    Result result = checkPartialView(view, next, goal);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.reason()).contains("reads s, which the VIEW leaves out");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "<<x, Len(s.log)>>; Below(Len(s.log)); Len(s.log) > x",
+        "<<x, s.past % 2>>; Below(s.past % 2); s.past % 2 = 0"
+      })
+  void formulas_may_read_the_parts_that_the_view_shows(String view, String next, String goal)
+      throws Exception {
+    assertThat(checkPartialView(view, next, goal).verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
   @Test
   void the_command_line_of_tlc_checks_up_to_the_view() throws Exception {
     Result result =

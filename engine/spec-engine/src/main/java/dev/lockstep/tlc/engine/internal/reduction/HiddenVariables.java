@@ -45,73 +45,10 @@ final class HiddenVariables {
     return variables;
   }
 
-  /**
-   * Returns the hidden variables that a guard of the next-state relation or a fairness condition
-   * reads. The update of a history variable is not a guard.
-   */
-  Set<String> readByGuards() {
-    Set<String> variables = new TreeSet<>();
-    if (tool.getViewSpec() != null) {
-      Stream.concat(Stream.ofNullable(tool.getNextStateSpec()), Stream.of(tool.getTemporals()))
-          .forEach(formula -> addVariablesOfGuards(formula.pred, variables, new HashSet<>()));
-      removeVisible(variables);
-    }
-    return variables;
-  }
-
   private void removeVisible(Set<String> variables) {
     Set<String> visible = new HashSet<>();
     addVariables((ExprNode) tool.getViewSpec(), visible);
     variables.removeAll(visible);
-  }
-
-  /**
-   * Adds the variables of the state predicates among the conjuncts and disjuncts of an action.
-   *
-   * @param visited the definitions that have already been examined
-   */
-  private void addVariablesOfGuards(
-      SemanticNode action, Set<String> variables, Set<OpDefNode> visited) {
-    switch (action) {
-      case LevelNode guard when guard.getLevel() == LevelConstants.VariableLevel ->
-          addVariables(guard, variables);
-      case LetInNode let -> addVariablesOfGuards(let.getBody(), variables, visited);
-      case SubstInNode instance -> {
-        Set<String> inner = new HashSet<>();
-        addVariablesOfGuards(instance.getBody(), inner, new HashSet<>());
-        for (Subst substitution : instance.getSubsts()) {
-          if (inner.contains(substitution.getOp().getName().toString())) {
-            addVariables(substitution.getExpr(), variables);
-          }
-        }
-      }
-      case OpApplNode use ->
-          partsWithGuards(use, visited)
-              .forEach(part -> addVariablesOfGuards(part, variables, visited));
-      default -> {}
-    }
-  }
-
-  private Stream<? extends SemanticNode> partsWithGuards(OpApplNode use, Set<OpDefNode> visited) {
-    return switch (TlcNodes.opcode(use)) {
-      case ToolGlobals.OPCODE_cl,
-          ToolGlobals.OPCODE_land,
-          ToolGlobals.OPCODE_dl,
-          ToolGlobals.OPCODE_lor,
-          ToolGlobals.OPCODE_be,
-          ToolGlobals.OPCODE_bf,
-          ToolGlobals.OPCODE_box,
-          ToolGlobals.OPCODE_diamond ->
-          TlcNodes.children(use).stream();
-      case ToolGlobals.OPCODE_sa, ToolGlobals.OPCODE_aa -> Stream.of(use.getArgs()[0]);
-      case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf -> Stream.of(use.getArgs()[1]);
-      default ->
-          Stream.<SemanticNode>concat(
-              operands(use).filter(part -> part.getLevel() >= LevelConstants.ActionLevel),
-              use.getOperator() instanceof OpDefNode called && visited.add(called)
-                  ? Stream.ofNullable(replacement(called).getBody())
-                  : Stream.empty());
-    };
   }
 
   /**

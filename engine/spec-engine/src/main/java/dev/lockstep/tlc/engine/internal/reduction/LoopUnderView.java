@@ -29,7 +29,7 @@ public final class LoopUnderView {
    */
   public static Optional<String> reasonForDoubt(
       LoadedSpec spec, String property, List<TLCState> run, int loop) {
-    Set<String> hidden = new HiddenVariables(spec.tool()).readBy(property);
+    Set<String> hidden = TemporalViewReview.doubtfulPropertyVariables(spec, property);
     hidden.addAll(TemporalViewReview.doubtfulGuardVariables(spec));
     if (hidden.isEmpty() || (!run.isEmpty() && isCounterexampleWithoutView(spec, run, loop))) {
       return Optional.empty();

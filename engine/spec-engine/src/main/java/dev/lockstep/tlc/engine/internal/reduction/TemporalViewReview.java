@@ -41,7 +41,7 @@ final class TemporalViewReview {
   }
 
   /**
-   * Returns the hidden variables of guards that cast doubt on a verdict. A spec that reads a log or
+   * Returns the variables whose hidden parts can influence the steps. A spec that reads a log or
    * the statistics of the search is exempt, because a trace spec relies on its view.
    */
   static Set<String> doubtfulGuardVariables(LoadedSpec spec) {
@@ -51,7 +51,17 @@ final class TemporalViewReview {
     SideEffects effects = SideEffects.withTemporalFormulas(spec);
     return effects.reads().or(effects::files).isPresent()
         ? Set.of()
-        : new HiddenVariables(spec.tool()).readByGuards();
+        : ViewDependence.of(spec.tool()).ofSteps();
+  }
+
+  /**
+   * Returns the variables whose hidden parts a property reads. If the view is trusted, only the
+   * variables that it does not mention count.
+   */
+  static Set<String> doubtfulPropertyVariables(LoadedSpec spec, String property) {
+    return trustsView()
+        ? new HiddenVariables(spec.tool()).readBy(property)
+        : ViewDependence.of(spec.tool()).ofProperty(property);
   }
 
   /** Reviews a model of which no sample could be evaluated. */
@@ -93,23 +103,22 @@ final class TemporalViewReview {
     return spec.tool().getViewSpec() != null && !spec.tool().livenessIsTrue();
   }
 
-  /** Returns a sentence about a temporal property or a guard that reads a hidden variable. */
+  /** Returns a sentence about a temporal property or an action that reads a hidden variable. */
   private Optional<String> hiddenRead() {
-    HiddenVariables hidden = new HiddenVariables(spec.tool());
     for (String property : new ViolatedProperties(spec.tool()).temporalNames()) {
-      Optional<String> read = reads(property, hidden.readBy(property));
+      Optional<String> read = reads(property, doubtfulPropertyVariables(spec, property));
       if (read.isPresent()) {
         return read;
       }
     }
-    return reads("a guard or a fairness condition", doubtfulGuardVariables(spec));
+    return reads("an action or a fairness condition", doubtfulGuardVariables(spec));
   }
 
   private static Optional<String> reads(String reader, Set<String> variables) {
     return variables.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "%s reads %s, which the VIEW leaves out"
+            "%s reads %s, which the VIEW leaves out wholly or in part"
                 .formatted(reader, String.join(", ", variables)));
   }
 
