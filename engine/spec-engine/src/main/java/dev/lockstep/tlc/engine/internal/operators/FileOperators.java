@@ -36,13 +36,13 @@ public final class FileOperators {
   @TLAPlusOperator(identifier = "javaWriteValue", module = MODULE, warn = false)
   public static Value writeValue(Value value, Value file, Value isCompressed) {
     return DataFiles.writeOrFail(
-        DataFiles.path(file), BinaryValueWriter.bytes(value, OperandValues.truth(isCompressed)));
+        DataFiles.path(file), SerializedValues.bytes(value, OperandValues.truth(isCompressed)));
   }
 
   @Impure
   @TLAPlusOperator(identifier = "javaReadValue", module = MODULE, warn = false)
   public static Value readValue(Value file, Value isCompressed) {
-    return BinaryValueReader.read(DataFiles.path(file), OperandValues.truth(isCompressed));
+    return SerializedValues.read(DataFiles.path(file), OperandValues.truth(isCompressed));
   }
 
   /** Writes a text file. For the format "TXT", a failure is a result and not an error. */
