@@ -330,6 +330,41 @@ class OperatorsInJavaTest {
     assertThat(found.result().distinct()).isEqualTo(6);
   }
 
+  private EngineResult searchWith(String half, String next) throws Exception {
+    compile(Map.of("Half", "import tlc2.value.impl.*;\npublic class Half {" + half + "}"));
+    TestSpecs.writeModule(
+        spec, "Uses", "EXTENDS Naturals, TLCExt, Half\nVARIABLE n\nInit == n = 0\nNext == " + next);
+    return TestSpecs.search(source("INIT Init NEXT Next CHECK_DEADLOCK FALSE"), Search.PLAIN, Engine.AUTO);
+  }
+
+  @Test
+  @Tag("ci")
+  void a_fallback_does_not_confuse_calls_with_different_sets() throws Exception {
+    EngineResult found =
+        searchWith(
+            "public static Value Halve(Value set) { return IntValue.gen(set.size()); }",
+            "\\E k \\in {n} : n < 3 /\\ n' = n + TLCCache(Halve({k}), k) /\\ (n = 1 => Halve(0 .. n) = 2)");
+
+    assertThat(found.result().distinct()).isEqualTo(4);
+  }
+
+  @Test
+  @Tag("ci")
+  void an_override_may_read_the_current_state_through_another_class() throws Exception {
+    String half =
+        """
+        public static Value Halve(Value any) { return Helper.current(); }
+        static class Helper {
+          static Value current() {
+            tlc2.tool.TLCState state = tlc2.util.IdThread.getCurrentState();
+            return state == null ? IntValue.gen(0) : (Value) state.lookup("n");
+          }
+        }
+        """;
+
+    assertThat(searchWith(half, "n < 3 /\\ n' = Halve(n) + 1").result().distinct()).isEqualTo(4);
+  }
+
   @Test
   @Tag("ci")
   void a_symmetry_is_tested_in_a_model_with_an_override() throws Exception {

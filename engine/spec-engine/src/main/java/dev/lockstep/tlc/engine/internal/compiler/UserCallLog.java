@@ -66,7 +66,9 @@ final class UserCallLog {
     }
     List<Object> key = keyOf(arguments);
     Value result = (Value) code.invoke(arguments);
-    add(key, result);
+    if (!key.isEmpty()) {
+      add(key, result);
+    }
     return result;
   }
 
@@ -104,7 +106,7 @@ final class UserCallLog {
     }
   }
 
-  /** Identifies the arguments of a call. The key is empty unless all of them are atoms. */
+  /** Identifies the arguments of a call. The key is empty unless all of them are atoms, and such a call is not recorded. */
   private static List<Object> keyOf(Value[] arguments) {
     List<Object> key = new ArrayList<>(arguments.length);
     for (Value argument : arguments) {

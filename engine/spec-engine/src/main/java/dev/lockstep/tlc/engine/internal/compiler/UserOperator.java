@@ -1,5 +1,8 @@
 package dev.lockstep.tlc.engine.internal.compiler;
 
+import java.util.List;
+import java.util.ArrayList;
+import dev.lockstep.tlc.engine.internal.ConstantPool;
 import dev.lockstep.evaluator.internal.search.ReplayPosition;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
 import dev.lockstep.evaluator.internal.term.ForeignOperator;
@@ -8,10 +11,8 @@ import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Method;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import tlc2.value.IValue;
 import tlc2.value.impl.MethodValue;
@@ -32,6 +33,13 @@ record UserOperator(String name, MethodHandle code, ValueConverter values)
       Pattern.compile(
           "tlc2/(TLC|module/TLC|tool/(?!EvalException)|util/IdThread|value/RandomEnumerable)");
 
+  /** The names of arrays, and of the classes of the JDK and of TLC. */
+  private static final Pattern PROVIDED_CLASSES =
+      Pattern.compile("\\[|(javax?|jdk|sun|tla2sany|util)/|tlc2/(?!overrides/)");
+
+  /** The number of classes that are examined for one operator. */
+  private static final int MAX_CLASSES = 1000;
+
   /** Returns the operator for a method, if Lockstep's evaluator can call it. */
   static UserOperator of(OpValue operator, Method method, ValueConverter values) {
     if (!isCallable(operator, method)) {
@@ -43,21 +51,38 @@ record UserOperator(String name, MethodHandle code, ValueConverter values)
         values);
   }
 
-  /** Returns whether an operator takes values, and its class does not refer to TLC's checker. */
+  /** Returns whether an operator takes values, and its code does not refer to TLC's checker. */
   static boolean isCallable(OpValue operator, Method method) {
-    Class<?> owner = method.getDeclaringClass();
-    if (!(operator instanceof MethodValue) || method.getParameterCount() == 0) {
-      return false;
-    }
-    try (InputStream file =
-        owner.getResourceAsStream("/" + owner.getName().replace('.', '/') + ".class")) {
-      return file != null
-          && !CHECKER_CLASSES
-              .matcher(new String(file.readAllBytes(), StandardCharsets.ISO_8859_1))
-              .find();
+    try {
+      return operator instanceof MethodValue
+          && method.getParameterCount() > 0
+          && !mayUseChecker(method.getDeclaringClass());
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /** Examines a class, and the classes of the user that it uses directly or indirectly. */
+  private static boolean mayUseChecker(Class<?> owner) throws IOException {
+    List<String> classes = new ArrayList<>(List.of(owner.getName().replace('.', '/')));
+    for (int i = 0; i < classes.size(); i++) {
+      Object[] constants = ConstantPool.of(owner.getClassLoader(), classes.get(i));
+      if ((i == 0 && constants.length == 0) || i == MAX_CLASSES) {
+        return true;
+      }
+      for (Object constant : constants) {
+        if (constant instanceof String text && CHECKER_CLASSES.matcher(text).find()) {
+          return true;
+        }
+        if (constant instanceof int[] entry && entry[0] == ConstantPool.CLASS) {
+          String name = (String) constants[entry[1]];
+          if (!PROVIDED_CLASSES.matcher(name).lookingAt() && !classes.contains(name)) {
+            classes.add(name);
+          }
+        }
+      }
+    }
+    return false;
   }
 
   static EvaluationException unsupported(String name, String reason) {

@@ -1,8 +1,7 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
-import java.io.DataInputStream;
+import dev.lockstep.tlc.engine.internal.ConstantPool;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.invoke.MethodType;
 import java.util.Arrays;
 import java.util.List;
@@ -18,12 +17,6 @@ import org.jspecify.annotations.Nullable;
 public final class LinkageCheck {
 
   private static final List<String> TLC_PACKAGES = List.of("tlc2/", "tla2sany/", "util/");
-
-  private static final int UTF8 = 1;
-  private static final int CLASS = 7;
-  private static final int METHOD = 10;
-  private static final int INTERFACE_METHOD = 11;
-  private static final int NAME_AND_TYPE = 12;
 
   private final ClassLoader loader;
   private final Object[] constants;
@@ -44,40 +37,7 @@ public final class LinkageCheck {
     } catch (LinkageError e) {
       return Optional.of(toBinaryName(String.valueOf(e.getMessage())));
     }
-    String file = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
-    try (InputStream bytes = type.getResourceAsStream(file)) {
-      return bytes == null
-          ? Optional.empty()
-          : new LinkageCheck(type.getClassLoader(), readConstantPool(new DataInputStream(bytes)))
-              .findMissing();
-    }
-  }
-
-  /**
-   * Reads the constant pool of a class file. Each relevant entry becomes a string, or an array of
-   * its tag and the indices of other entries.
-   */
-  private static Object[] readConstantPool(DataInputStream in) throws IOException {
-    in.skipNBytes(8);
-    Object[] constants = new Object[in.readUnsignedShort()];
-    for (int i = 1; i < constants.length; i++) {
-      int tag = in.readUnsignedByte();
-      switch (tag) {
-        case UTF8 -> constants[i] = in.readUTF();
-        case CLASS -> constants[i] = new int[] {tag, in.readUnsignedShort()};
-        case METHOD, INTERFACE_METHOD, NAME_AND_TYPE ->
-            constants[i] = new int[] {tag, in.readUnsignedShort(), in.readUnsignedShort()};
-        case 8, 16, 19, 20 -> in.skipNBytes(2);
-        case 15 -> in.skipNBytes(3);
-        case 5, 6 -> {
-          in.skipNBytes(8);
-          // A long or a double takes two slots.
-          i++;
-        }
-        default -> in.skipNBytes(4);
-      }
-    }
-    return constants;
+    return new LinkageCheck(type.getClassLoader(), ConstantPool.of(type.getClassLoader(), type.getName())).findMissing();
   }
 
   private Optional<String> findMissing() {
@@ -90,13 +50,13 @@ public final class LinkageCheck {
 
   private Optional<String> findMissing(int[] constant) {
     return switch (constant[0]) {
-      case CLASS -> {
+      case ConstantPool.CLASS -> {
         String name = text(constant[1]);
         yield isTlcClass(name) && loadClassOrNull(name) == null
             ? Optional.of(toBinaryName(name))
             : Optional.empty();
       }
-      case METHOD, INTERFACE_METHOD -> {
+      case ConstantPool.METHOD, ConstantPool.INTERFACE_METHOD -> {
         String owner = text(((int[]) constants[constant[1]])[1]);
         int[] named = (int[]) constants[constant[2]];
         yield findMissing(owner, text(named[1]), text(named[2]));
