@@ -69,6 +69,7 @@ final class Patches {
           "RecordedSteps",
           "RecursiveFormula",
           "ReplacedConstant",
+          "SelectByJavaOperator",
           "SharedExcept",
           "SortedWhileRead",
           "StateLevel",

@@ -1,5 +1,6 @@
 package dev.lockstep.value;
 
+import dev.lockstep.value.internal.DeferredSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -65,9 +66,11 @@ public sealed interface TlaValue {
   record SetOf(SortedSet<TlaValue> elements) implements TlaValue {
     /** Copies the elements. */
     public SetOf {
-      SortedSet<TlaValue> copy = new TreeSet<>(ORDER);
-      copy.addAll(elements);
-      elements = Collections.unmodifiableSortedSet(copy);
+      if (!(elements instanceof DeferredSet)) {
+        SortedSet<TlaValue> copy = new TreeSet<>(ORDER);
+        copy.addAll(elements);
+        elements = Collections.unmodifiableSortedSet(copy);
+      }
     }
 
     /** Compares the elements pairwise, which is enough because both sets are sorted. */

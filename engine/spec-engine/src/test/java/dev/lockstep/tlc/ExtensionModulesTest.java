@@ -112,6 +112,21 @@ class ExtensionModulesTest {
         .isEqualTo(examples.size() + 1);
   }
 
+  @Test
+  void a_set_as_the_content_of_a_json_file_has_the_error_of_tlc() throws Exception {
+    String body =
+        """
+        WrongContent == "The second argument of JsonSerialize should be a sequence or record, but instead it is:\\n{1}"
+        ASSUME AssertError(WrongContent, JsonSerialize("never-written.json", {1}))
+        VARIABLE v
+        Init == v = 0
+        Next == v' = v
+        """;
+
+    assertThat(check(source(DEFINITIONS + body, ""), Engine.AUTO).verdict())
+        .isEqualTo(Verdict.HOLDS);
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"LOCKSTEP", "TLC"})
   void a_spec_sees_its_trace_and_its_counterexample(Engine engine) throws Exception {

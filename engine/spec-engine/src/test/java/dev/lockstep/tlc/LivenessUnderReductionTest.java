@@ -95,8 +95,9 @@ class LivenessUnderReductionTest extends SmallModelTestBase {
         Spec == Init /\\ [][Next]_<<x, s>> /\\ WF_x(Next)
         View == %s
         Goal == []<>(%s)
-        """;
-    return check(body.formatted(next, view, goal), "VIEW View SPECIFICATION Spec PROPERTY Goal");
+        """
+            .formatted(next, view, goal);
+    return check(body, "VIEW View SPECIFICATION Spec PROPERTY Goal");
   }
 
   @ParameterizedTest
@@ -108,8 +109,8 @@ class LivenessUnderReductionTest extends SmallModelTestBase {
         "<<x, s.past % 2>>; Below(s.past); x = 0",
         "<<x, [s EXCEPT !.past = 0, !.log = 0]>>; x' = IF s.past < 1000000 THEN 1 - x ELSE 1; x = 0"
       })
-  void a_verdict_that_depends_on_a_hidden_part_is_inconclusive(String view, String next, String goal)
-      throws Exception {
+  void a_verdict_that_depends_on_a_hidden_part_is_inconclusive(
+      String view, String next, String goal) throws Exception {
     Result result = checkPartialView(view, next, goal);
 
     assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
@@ -126,6 +127,13 @@ class LivenessUnderReductionTest extends SmallModelTestBase {
   void formulas_may_read_the_parts_that_the_view_shows(String view, String next, String goal)
       throws Exception {
     assertThat(checkPartialView(view, next, goal).verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
+  void a_loop_under_a_view_that_bounds_a_growing_value_is_a_violation() throws Exception {
+    Result result = checkPartialView("<<x, s.past % 2>>", "Flip", "s.past < 0");
+
+    assertThat(result.verdict()).isEqualTo(Verdict.VIOLATED);
   }
 
   @Test

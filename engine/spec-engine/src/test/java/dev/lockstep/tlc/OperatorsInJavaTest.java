@@ -334,7 +334,8 @@ class OperatorsInJavaTest {
     compile(Map.of("Half", "import tlc2.value.impl.*;\npublic class Half {" + half + "}"));
     TestSpecs.writeModule(
         spec, "Uses", "EXTENDS Naturals, TLCExt, Half\nVARIABLE n\nInit == n = 0\nNext == " + next);
-    return TestSpecs.search(source("INIT Init NEXT Next CHECK_DEADLOCK FALSE"), Search.PLAIN, Engine.AUTO);
+    return TestSpecs.search(
+        source("INIT Init NEXT Next CHECK_DEADLOCK FALSE"), Search.PLAIN, Engine.AUTO);
   }
 
   @Test
@@ -343,7 +344,8 @@ class OperatorsInJavaTest {
     EngineResult found =
         searchWith(
             "public static Value Halve(Value set) { return IntValue.gen(set.size()); }",
-            "\\E k \\in {n} : n < 3 /\\ n' = n + TLCCache(Halve({k}), k) /\\ (n = 1 => Halve(0 .. n) = 2)");
+            "\\E k \\in {n} : n < 3 /\\ n' = n + TLCCache(Halve({k}), k) /\\ (n = 1 => Halve(0 .."
+                + " n) = 2)");
 
     assertThat(found.result().distinct()).isEqualTo(4);
   }

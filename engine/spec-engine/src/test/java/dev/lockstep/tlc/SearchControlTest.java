@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.tlc.ModelChecker.Kind;
+import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
@@ -205,6 +206,25 @@ final class SearchControlTest extends SmallModelTestBase {
             "Small[[1, 0], [3, 0], [3, 1], [3, 2]]",
             "Early[[1, 0], [3, 0], [3, 1], [3, 2]]",
             "ended 25 12, queue 0, depth 4");
+  }
+
+  @Test
+  void several_workers_are_left_to_tlc_if_they_read_the_registers_of_all() throws Exception {
+    String body =
+        """
+        EXTENDS Integers, TLC
+        VARIABLE x
+        ASSUME TLCSet(1, 0)
+        Init == x = 0
+        Next == x' = TLCGet("all")[1][2]
+        """;
+    SpecSource source = TestSpecs.sourceOf(directory, "M", body, "INIT Init NEXT Next");
+
+    var found =
+        ModelChecker.search(
+            source, Options.deterministic().withWorkers(2), Search.PLAIN, Engine.AUTO);
+
+    assertThat(found.fallback().orElseThrow()).contains("the registers of other workers");
   }
 
   private Result run(Engine engine, String config, Flag... flags) throws Exception {

@@ -73,6 +73,20 @@ class TlcFaultsTest extends SmallModelTestBase {
   }
 
   @Test
+  @Patch("SelectByJavaOperator")
+  @Tag("ci")
+  void the_test_of_a_selection_may_be_written_in_java() throws Exception {
+    String body =
+        """
+        VARIABLE x
+        Init == x = Len(SelectSeq(<<{1}, Nat, {}>>, IsFiniteSet))
+        Next == x' = 2
+        """;
+
+    assertThat(assertHolds(body, STEPS)).isEqualTo(1);
+  }
+
+  @Test
   @Patch("SubsetAssignment")
   @Tag("ci")
   void an_inclusion_assigns_a_variable() throws Exception {

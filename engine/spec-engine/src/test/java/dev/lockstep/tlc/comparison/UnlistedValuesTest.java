@@ -3,6 +3,7 @@ package dev.lockstep.tlc.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TestSpecs;
 import java.nio.file.Path;
@@ -125,6 +126,42 @@ class UnlistedValuesTest {
 
     assertThat(ComparableOutcome.assertSameAsTlc(source, Engine.LOCKSTEP).verdict())
         .isEqualTo("VIOLATED");
+  }
+
+  @Test
+  void a_large_power_set_in_a_counterexample_equals_the_listed_one() throws Exception {
+    String body =
+        """
+        EXTENDS Integers
+        VARIABLES lazy, listed
+        Init == lazy = SUBSET (1..15) /\\ listed = {s : s \\in SUBSET (1..15)}
+        Next == FALSE /\\ UNCHANGED <<lazy, listed>>
+        """;
+    SpecSource source = TestSpecs.sourceOf(folder, "M", body, "INIT Init NEXT Next");
+
+    var state =
+        TestSpecs.search(source, Search.PLAIN, Engine.TLC).result().trace().getFirst().state();
+
+    assertThat(state.get("lazy"))
+        .hasSameHashCodeAs(state.get("listed"))
+        .isEqualTo(state.get("listed"));
+  }
+
+  @Test
+  void a_cached_expression_that_reads_a_register_is_evaluated_once() throws Exception {
+    String body =
+        """
+        EXTENDS Integers, TLC, TLCExt
+        VARIABLE x
+        ASSUME TLCSet(1, 0)
+        Step == TLCCache(IF TLCSet(1, TLCGet(1) + 1) THEN TLCGet(1) ELSE 0, "key")
+        Init == x = 0
+        Next == x' = (x + Step) % 5
+        """;
+    SpecSource source = TestSpecs.sourceOf(folder, "M", body, "INIT Init NEXT Next");
+
+    assertThat(ComparableOutcome.assertSameAsTlc(source, Engine.LOCKSTEP).counts())
+        .containsExactly(5L, 6L);
   }
 
   @Test

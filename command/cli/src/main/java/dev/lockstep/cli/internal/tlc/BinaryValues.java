@@ -30,7 +30,8 @@ final class BinaryValues implements BinaryReader.Factory<TlaValue> {
   }
 
   /** Writes a value, and closes {@code output}. */
-  static void write(TlaValue value, List<String> modelValues, OutputStream output) throws IOException {
+  static void write(TlaValue value, List<String> modelValues, OutputStream output)
+      throws IOException {
     try (BinaryWriter out = new BinaryWriter(output, /* isCompressed= */ true)) {
       new BinaryValues(modelValues).write(value, out);
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.evaluator.internal.search;
 
-import java.util.Arrays;
 import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.store.StateBlock;
 import dev.lockstep.evaluator.internal.store.StateStack;
@@ -8,6 +7,7 @@ import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -348,7 +348,11 @@ public final class ModelSearch {
 
   private void expand(SearchWorker worker, StateBlock block, int index) {
     worker.expand(
-        block.values(), index * model.variables(), block.fingerprint(index), block.number(index), level);
+        block.values(),
+        index * model.variables(),
+        block.fingerprint(index),
+        block.number(index),
+        level);
   }
 
   private void reportPassed() {

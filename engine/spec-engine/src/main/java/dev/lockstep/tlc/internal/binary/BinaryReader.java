@@ -61,8 +61,10 @@ public final class BinaryReader<V> {
   }
 
   /** Reads a value, and closes {@code input}. */
-  public static <V> V read(InputStream input, boolean isCompressed, Factory<V> factory) throws IOException {
-    try (input; InputStream in = isCompressed ? new GZIPInputStream(input) : input) {
+  public static <V> V read(InputStream input, boolean isCompressed, Factory<V> factory)
+      throws IOException {
+    try (input;
+        InputStream in = isCompressed ? new GZIPInputStream(input) : input) {
       return new BinaryReader<>(in, factory).value();
     } catch (IndexOutOfBoundsException e) {
       throw new IOException("it is damaged, or belongs to another configuration", e);

@@ -9,16 +9,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Writes the format that {@link BinaryReader} and TLC 1.8 read. The caller begins a composite value,
- * and then writes its parts. Collections are marked as unsorted, because the reading process may
- * order values differently.
+ * Writes the format that {@link BinaryReader} and TLC 1.8 read. The caller begins a composite
+ * value, and then writes its parts. Collections are marked as unsorted, because the reading process
+ * may order values differently.
  */
 public final class BinaryWriter implements Closeable {
 
   private final DataOutputStream out;
 
   public BinaryWriter(OutputStream out, boolean isCompressed) throws IOException {
-    this.out = new DataOutputStream(new BufferedOutputStream(isCompressed ? new GZIPOutputStream(out) : out));
+    this.out =
+        new DataOutputStream(
+            new BufferedOutputStream(isCompressed ? new GZIPOutputStream(out) : out));
   }
 
   public void bool(boolean value) throws IOException {

@@ -212,6 +212,13 @@ public final class TlcDescriptions {
         .map(this::step);
   }
 
+  /** Returns whether the name of a step is enough to find the action of TLC that has taken it. */
+  public boolean identifiesAction(Optional<ActionCall> call) {
+    List<Action> all = List.of(tool.getActions());
+    return all.size() == 1
+        || (call.isPresent() && filter(all, each -> is(each, call.get())).size() == 1);
+  }
+
   private static List<Action> filter(List<Action> actions, Predicate<Action> condition) {
     return actions.stream().filter(condition).toList();
   }

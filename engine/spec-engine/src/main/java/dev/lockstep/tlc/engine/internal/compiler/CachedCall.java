@@ -5,6 +5,7 @@ import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.ReachabilityWalk;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,12 +68,27 @@ public final class CachedCall implements ForeignOperator {
   }
 
   /**
-   * Returns whether the expression of a call is still constant if {@code TLCGet} and the
-   * replacements of the configuration are taken into account.
+   * Returns whether the expression of a call is still constant under the replacements of the
+   * configuration. {@code TLCGet} counts as a variable in {@code TLCEval}, but not in {@code
+   * TLCCache}, whose second argument says on what the value depends.
    */
   public static boolean staysConstant(OpApplNode call, Tool tool) {
-    return tool.getLevelBound(call.getArgs()[0], Context.Empty, tool.getId())
-        == LevelConstants.ConstantLevel;
+    if (kindOf(call) == Kind.EVAL) {
+      return tool.getLevelBound(call.getArgs()[0], Context.Empty, tool.getId())
+          == LevelConstants.ConstantLevel;
+    }
+    List<OpDefNode> used = new ArrayList<>();
+    ReachabilityWalk walk = new ReachabilityWalk();
+    walk.add(call.getArgs()[0]);
+    walk.run(
+        (name, use) -> {
+          if (tool.lookup(name, Context.Empty, false) instanceof OpDefNode meant
+              && meant.getBody() != null) {
+            used.add(meant);
+            walk.add(meant.getBody());
+          }
+        });
+    return used.stream().allMatch(meant -> meant.getLevel() == LevelConstants.ConstantLevel);
   }
 
   /**

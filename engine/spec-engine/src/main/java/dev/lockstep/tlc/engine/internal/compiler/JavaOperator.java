@@ -134,6 +134,15 @@ record JavaOperator(
     return arguments;
   }
 
+  /**
+   * Returns whether a value is a name under which {@code TLCGet} provides all workers' registers.
+   */
+  static boolean isAllRegisters(@Nullable Value name) {
+    return name != null
+        && name.kind() == Value.STRING
+        && (name.text().equals("all") || name.text().equals("all:named"));
+  }
+
   /** Returns whether a value is the name under which {@code TLCGet} provides the level. */
   static boolean isLevel(@Nullable Value name) {
     return name != null && name.kind() == Value.STRING && name.text().equals("level");

@@ -76,6 +76,9 @@ final class JavaOperatorTranslator {
     if (name.equals("TLCGet") && JavaOperator.isLevel(args[0].constant())) {
       purity = Purity.READS_LEVEL;
     }
+    if (name.equals("TLCGet") && JavaOperator.isAllRegisters(args[0].constant())) {
+      translator.readsAllRegisters = true;
+    }
     if (purity == Purity.PURE) {
       JavaOperator operator =
           new JavaOperator(

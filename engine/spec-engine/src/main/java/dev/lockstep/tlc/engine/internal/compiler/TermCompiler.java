@@ -85,6 +85,9 @@ public final class TermCompiler {
   /** The name of the innermost operator that has been entered while {@link #marks} was set. */
   private String markedOperator = "";
 
+  /** See {@link #readsAllRegisters()}. */
+  boolean readsAllRegisters;
+
   public TermCompiler(FastTool tool) {
     this(tool, new ValueConverter());
   }
@@ -375,5 +378,10 @@ public final class TermCompiler {
   /** Translates expressions that share a scope. */
   public List<Term> expressions(List<? extends SemanticNode> nodes, NameScope scope) {
     return nodes.stream().map(node -> expression(node, scope)).toList();
+  }
+
+  /** Returns whether a translated formula reads the registers of all workers. */
+  public boolean readsAllRegisters() {
+    return readsAllRegisters;
   }
 }

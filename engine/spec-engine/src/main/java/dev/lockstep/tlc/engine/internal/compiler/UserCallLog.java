@@ -106,7 +106,10 @@ final class UserCallLog {
     }
   }
 
-  /** Identifies the arguments of a call. The key is empty unless all of them are atoms, and such a call is not recorded. */
+  /**
+   * Identifies the arguments of a call. The key is empty unless all of them are atoms, and such a
+   * call is not recorded.
+   */
   private static List<Object> keyOf(Value[] arguments) {
     List<Object> key = new ArrayList<>(arguments.length);
     for (Value argument : arguments) {

@@ -1,18 +1,18 @@
 package dev.lockstep.tlc.engine.internal.compiler;
 
-import java.util.List;
-import java.util.ArrayList;
-import dev.lockstep.tlc.engine.internal.ConstantPool;
 import dev.lockstep.evaluator.internal.search.ReplayPosition;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
 import dev.lockstep.evaluator.internal.term.ForeignOperator;
 import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.engine.internal.ConstantPool;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import tlc2.value.IValue;
 import tlc2.value.impl.MethodValue;

@@ -166,6 +166,10 @@ final class CompiledCheck implements ModelChecker.Run {
 
   /** Checks the translated model. */
   Result check(TermCompiler translator, SearchModel model) throws SpecException {
+    if (workers > 1 && translator.readsAllRegisters()) {
+      // Such a model may wait for another worker, and the search wakes them only for a wide level.
+      throw EvaluationException.unsupported("reading the registers of other workers in a search");
+    }
     long graphBytes = memoryBytes / 3;
     try (TemporalCheck temporal =
         TemporalCheck.of(spec, translator, model, directory, graphBytes, workers)) {

@@ -192,11 +192,15 @@ final class CounterexampleReporter {
         };
     // TLC's format shows only TLC's own action, and finding Lockstep's name for it is expensive.
     boolean isDescribed = CheckSettings.current().has(Flag.DESCRIBE);
+    TlcDescriptions descriptions = new TlcDescriptions(spec);
     ActionCallFinder names = new ActionCallFinder(spec);
     List<TraceStep> trace = new ArrayList<>();
     for (TraceStep step : plain) {
       Optional<ActionCall> action =
-          trace.isEmpty() || (isDescribed && generated.actionOf(trace.size()).isPresent())
+          trace.isEmpty()
+                  || (isDescribed
+                      && (generated.actionOf(trace.size()).isPresent()
+                          || descriptions.identifiesAction(step.action())))
               ? Optional.empty()
               : names.find(
                   spec.state(trace.getLast().state()), to -> to.values().equals(step.state()));
@@ -206,7 +210,7 @@ final class CounterexampleReporter {
         TlcCompatibility.keywords().contains("ALIAS")
             ? trace
             : spec.withAliases(trace, states(printed), loop);
-    return new TlcDescriptions(spec).trace(aliased, states(printed), loop, generated);
+    return descriptions.trace(aliased, states(printed), loop, generated);
   }
 
   private Map<String, TlaValue> values(TLCStateInfo info) {

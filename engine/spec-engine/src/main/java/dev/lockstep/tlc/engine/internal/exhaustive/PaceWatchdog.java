@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import java.util.Collections;
 import dev.lockstep.evaluator.internal.search.ExpansionTimer;
 import dev.lockstep.evaluator.internal.search.ExpansionTimer.Timing;
 import dev.lockstep.evaluator.internal.search.ModelSearch;
@@ -11,6 +10,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +79,8 @@ final class PaceWatchdog {
       if (start >= deadline || replay.stopsAfter(timing.state())) {
         return List.of();
       }
-      costs.add(new Cost(Duration.ofNanos(timing.nanos()), Duration.ofNanos(processorNanos() - start)));
+      costs.add(
+          new Cost(Duration.ofNanos(timing.nanos()), Duration.ofNanos(processorNanos() - start)));
     }
     return costs;
   }

@@ -2,9 +2,12 @@ package dev.lockstep.tlc.engine.internal.interpreted;
 
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.value.TlaValue;
+import dev.lockstep.value.internal.DeferredSet;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -232,8 +235,33 @@ final class TlcValues {
           names.computeIfAbsent(model.val, name -> new TlaValue.ModelValue(name.toString()));
       case LazyValue lazy when TlcCompatibility.cachedValue(lazy).isPresent() ->
           fromTlc(TlcCompatibility.cachedValue(lazy).orElseThrow());
+      case SubsetValue sets
+          when sets.isFinite()
+              && sets.set.size() > MAX_POWER_SET_BASE_SIZE
+              && sets.set.size() < Integer.SIZE - 1 ->
+          deferredPowerSet(((TlaValue.SetOf) fromTlc(sets.set)).elements());
       default -> convertCachedByIdentity((Value) value);
     };
+  }
+
+  /**
+   * Returns a large power set without listing it. TLC's format, for example, shows only its base.
+   */
+  private static TlaValue deferredPowerSet(Set<TlaValue> base) {
+    int size = 1 << base.size();
+    // The hash code of a set is the sum over its elements, and each is in half of the subsets.
+    int hash = size / 2 * base.hashCode();
+    return new TlaValue.SetOf(
+        new DeferredSet<>(size, hash, () -> powerSet(List.copyOf(base)).elements()));
+  }
+
+  private static TlaValue.SetOf powerSet(List<TlaValue> base) {
+    List<TlaValue> subsets = new ArrayList<>();
+    for (int members = 0; members < 1 << base.size(); members++) {
+      subsets.add(
+          TlaValue.set(BitSet.valueOf(new long[] {members}).stream().mapToObj(base::get).toList()));
+    }
+    return (TlaValue.SetOf) TlaValue.set(subsets);
   }
 
   /** Converts a value through the identity cache. It usually hits, as states share most values. */

@@ -37,7 +37,9 @@ public final class LinkageCheck {
     } catch (LinkageError e) {
       return Optional.of(toBinaryName(String.valueOf(e.getMessage())));
     }
-    return new LinkageCheck(type.getClassLoader(), ConstantPool.of(type.getClassLoader(), type.getName())).findMissing();
+    return new LinkageCheck(
+            type.getClassLoader(), ConstantPool.of(type.getClassLoader(), type.getName()))
+        .findMissing();
   }
 
   private Optional<String> findMissing() {

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import tlc2.output.EC;
 import tlc2.overrides.TLAPlusOperator;
+import tlc2.tool.EvalException;
+import tlc2.value.Values;
 import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.FcnRcdValue;
 import tlc2.value.impl.IntervalValue;
@@ -65,7 +68,7 @@ public final class JsonOperators {
   public static Value writeJson(Value file, Value value) {
     String text = JsonValueWriter.text(value);
     if (value.toTuple() == null && value.toRcd() == null) {
-      throw OperandValues.expected("a sequence or a record for JsonSerialize", value);
+      throw wrongContent("JsonSerialize", "sequence or record", value);
     }
     return write(DataFiles.path(file), text);
   }
@@ -73,7 +76,18 @@ public final class JsonOperators {
   @Impure(isAlwaysTrue = true)
   @TLAPlusOperator(identifier = "javaWriteJsonLines", module = MODULE, warn = false)
   public static Value writeJsonLines(Value file, Value sequence) {
+    if (sequence.toTuple() == null
+        && !(sequence.toFcnRcd() instanceof FcnRcdValue function && function.values.length == 0)) {
+      throw wrongContent("ndJsonSerialize", "sequence", sequence);
+    }
     return write(DataFiles.path(file), JsonValueWriter.lines(sequence));
+  }
+
+  /** Returns TLC's error for a wrong argument, whose text {@code AssertError} can observe. */
+  private static EvalException wrongContent(String operator, String expected, Value value) {
+    return new EvalException(
+        EC.TLC_MODULE_ARGUMENT_ERROR,
+        new String[] {"second", operator, expected, Values.ppr(value.toString())});
   }
 
   /** Returns whether later reads of a file may return this very object again. */

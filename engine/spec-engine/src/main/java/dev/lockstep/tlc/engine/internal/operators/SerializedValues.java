@@ -29,7 +29,8 @@ final class SerializedValues implements BinaryReader.Factory<Value> {
   /** Reads the value in a file, which may be compressed with gzip. */
   static Value read(Path file, boolean isCompressed) {
     try {
-      return BinaryReader.read(new ByteArrayInputStream(DataFiles.read(file)), isCompressed, new SerializedValues());
+      return BinaryReader.read(
+          new ByteArrayInputStream(DataFiles.read(file)), isCompressed, new SerializedValues());
     } catch (IOException e) {
       throw OperandValues.error(
           "%s is not a complete %s file of IOSerialize for this model"
@@ -136,6 +137,7 @@ final class SerializedValues implements BinaryReader.Factory<Value> {
 
   @Override
   public Value functionFrom(int low, List<Value> values) {
-    return new FcnRcdValue(new IntervalValue(low, low + values.size() - 1), values.toArray(Value[]::new));
+    return new FcnRcdValue(
+        new IntervalValue(low, low + values.size() - 1), values.toArray(Value[]::new));
   }
 }

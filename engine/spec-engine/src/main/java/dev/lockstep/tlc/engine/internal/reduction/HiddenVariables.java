@@ -9,14 +9,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprNode;
-import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.LevelNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
-import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.Subst;
-import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
@@ -40,6 +36,15 @@ final class HiddenVariables {
     Set<String> variables = new TreeSet<>();
     if (definition != null && tool.getViewSpec() != null) {
       addVariablesOutsideOfSubscripts(replacement(definition).getBody(), variables);
+      removeVisible(variables);
+    }
+    return variables;
+  }
+
+  /** Returns the hidden variables among the given ones. */
+  Set<String> among(Set<String> candidates) {
+    Set<String> variables = new TreeSet<>(candidates);
+    if (!variables.isEmpty()) {
       removeVisible(variables);
     }
     return variables;

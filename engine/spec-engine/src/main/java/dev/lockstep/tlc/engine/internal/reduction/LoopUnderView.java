@@ -29,8 +29,11 @@ public final class LoopUnderView {
    */
   public static Optional<String> reasonForDoubt(
       LoadedSpec spec, String property, List<TLCState> run, int loop) {
-    Set<String> hidden = TemporalViewReview.doubtfulPropertyVariables(spec, property);
-    hidden.addAll(TemporalViewReview.doubtfulGuardVariables(spec));
+    HiddenVariables variables = new HiddenVariables(spec.tool());
+    Set<String> hidden = variables.readBy(property);
+    // A view that makes a growing value finite leaves no loop that closes exactly. Such a view
+    // mentions the variable, and its counterexamples stand, with a warning.
+    hidden.addAll(variables.among(TemporalViewReview.doubtfulGuardVariables(spec)));
     if (hidden.isEmpty() || (!run.isEmpty() && isCounterexampleWithoutView(spec, run, loop))) {
       return Optional.empty();
     }

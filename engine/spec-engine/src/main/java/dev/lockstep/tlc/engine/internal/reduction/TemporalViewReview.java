@@ -58,7 +58,7 @@ final class TemporalViewReview {
    * Returns the variables whose hidden parts a property reads. If the view is trusted, only the
    * variables that it does not mention count.
    */
-  static Set<String> doubtfulPropertyVariables(LoadedSpec spec, String property) {
+  private Set<String> doubtfulPropertyVariables(String property) {
     return trustsView()
         ? new HiddenVariables(spec.tool()).readBy(property)
         : ViewDependence.of(spec.tool()).ofProperty(property);
@@ -106,7 +106,7 @@ final class TemporalViewReview {
   /** Returns a sentence about a temporal property or an action that reads a hidden variable. */
   private Optional<String> hiddenRead() {
     for (String property : new ViolatedProperties(spec.tool()).temporalNames()) {
-      Optional<String> read = reads(property, doubtfulPropertyVariables(spec, property));
+      Optional<String> read = reads(property, doubtfulPropertyVariables(property));
       if (read.isPresent()) {
         return read;
       }

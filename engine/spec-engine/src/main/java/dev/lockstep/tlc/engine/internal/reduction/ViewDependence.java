@@ -1,12 +1,10 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
-import java.util.Arrays;
-import tlc2.value.impl.OpValue;
-import tlc2.value.impl.LazyValue;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.reduction.VisibleParts.Part;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +28,8 @@ import tla2sany.semantic.SymbolNode;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
+import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.OpValue;
 
 /**
  * Finds, from the text of a spec, the variables of which a formula reads more than the VIEW shows.
@@ -135,7 +135,10 @@ final class ViewDependence {
   private boolean addOperands(OpApplNode use, Scope scope, ViewDependence blind) {
     List<SemanticNode> operands = Arrays.asList(use.getArgs());
     switch (TlcNodes.opcode(use)) {
-      case ToolGlobals.OPCODE_tup, ToolGlobals.OPCODE_rc, ToolGlobals.OPCODE_pair, ToolGlobals.OPCODE_fc ->
+      case ToolGlobals.OPCODE_tup,
+          ToolGlobals.OPCODE_rc,
+          ToolGlobals.OPCODE_pair,
+          ToolGlobals.OPCODE_fc ->
           operands.forEach(operand -> addComponents(operand, scope, blind));
       case ToolGlobals.OPCODE_exc -> {
         Part base = blind.partOf(operands.getFirst(), scope);
@@ -163,7 +166,9 @@ final class ViewDependence {
     return true;
   }
 
-  /** Returns whether a selection has an index that does not range over a set, as in {@code f[1]}. */
+  /**
+   * Returns whether a selection has an index that does not range over a set, as in {@code f[1]}.
+   */
   private static boolean hasFixedIndex(SemanticNode node) {
     if (!(node instanceof OpApplNode use) || use.getArgs().length == 0) {
       return false;
@@ -184,7 +189,9 @@ final class ViewDependence {
       return readsOfCall(operator.getOp(), List.of(), scope);
     } else if (node instanceof OpApplNode use) {
       Set<String> variables = readsOfOperator(use, scope);
-      return variables.isEmpty() || (visible.areSummarised(variables) && isSummary(use)) ? Set.of() : variables;
+      return variables.isEmpty() || (visible.areSummarised(variables) && isSummary(use))
+          ? Set.of()
+          : variables;
     }
     return node instanceof AtNode ? Set.of() : readsOfAll(TlcNodes.children(node), scope);
   }
@@ -209,7 +216,8 @@ final class ViewDependence {
     return switch (TlcNodes.opcode(use)) {
       case ToolGlobals.OPCODE_sa, ToolGlobals.OPCODE_aa -> reads(use.getArgs()[0], scope);
       case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf -> reads(use.getArgs()[1], scope);
-      case ToolGlobals.OPCODE_unchanged -> scope.assigns() ? Set.of() : reads(use.getArgs()[0], scope);
+      case ToolGlobals.OPCODE_unchanged ->
+          scope.assigns() ? Set.of() : reads(use.getArgs()[0], scope);
       case ToolGlobals.OPCODE_ite ->
           updatesOnlyHiddenParts(use, scope) ? Set.of() : readsOfAll(TlcNodes.children(use), scope);
       default -> readsOfCall(use.getOperator(), TlcNodes.children(use), scope);
@@ -271,11 +279,14 @@ final class ViewDependence {
       }
     } else if (opcode == ToolGlobals.OPCODE_rc) {
       for (SemanticNode field : operands) {
-        variables.addAll(readsOfUpdate(part.select(selector(operand(field, 0))), operand(field, 1), scope));
+        variables.addAll(
+            readsOfUpdate(part.select(selector(operand(field, 0))), operand(field, 1), scope));
       }
     } else if (opcode == ToolGlobals.OPCODE_ite) {
       variables.addAll(reads(operands.getFirst(), scope));
-      operands.subList(1, 3).forEach(branch -> variables.addAll(readsOfUpdate(part, branch, scope)));
+      operands
+          .subList(1, 3)
+          .forEach(branch -> variables.addAll(readsOfUpdate(part, branch, scope)));
     } else {
       // The text cannot show that x' = x + 1 preserves the view x % 2. The sample tests that.
       variables.addAll(reads(value, scope));
@@ -307,7 +318,8 @@ final class ViewDependence {
   private @Nullable Part assignedBy(OpApplNode use, Scope scope) {
     Part part =
         scope.assigns()
-                && (TlcNodes.opcode(use) == ToolGlobals.OPCODE_eq || TlcNodes.opcode(use) == ToolGlobals.OPCODE_in)
+                && (TlcNodes.opcode(use) == ToolGlobals.OPCODE_eq
+                    || TlcNodes.opcode(use) == ToolGlobals.OPCODE_in)
                 && use.getArgs()[0] instanceof OpApplNode left
                 && TlcNodes.opcode(left) == ToolGlobals.OPCODE_prime
             ? partOf(left.getArgs()[0], scope)
@@ -378,15 +390,23 @@ final class ViewDependence {
     for (int i = 0; i < operands.size(); i++) {
       Argument argument = argument(operands.get(i), scope);
       // A recursion could select ever smaller parts.
-      names.put(called.getParams()[i], called.getInRecursive() ? new Argument(null, argument.reads()) : argument);
+      names.put(
+          called.getParams()[i],
+          called.getInRecursive() ? new Argument(null, argument.reads()) : argument);
     }
-    names.entrySet().removeIf(name -> name.getValue().equals(CONSTANT) && name.getKey().getKind() != ASTConstants.VariableDeclKind);
+    names
+        .entrySet()
+        .removeIf(
+            name ->
+                name.getValue().equals(CONSTANT)
+                    && name.getKey().getKind() != ASTConstants.VariableDeclKind);
     return new Scope(names, scope.assigns());
   }
 
   /** Returns the definition in TLA+ that TLC uses for an operator, or null if there is none. */
   private @Nullable OpDefNode definition(SymbolNode operator) {
-    return tool.lookup(operator, Context.Empty, false) instanceof OpDefNode meant && meant.getBody() != null
+    return tool.lookup(operator, Context.Empty, false) instanceof OpDefNode meant
+            && meant.getBody() != null
         ? meant
         : null;
   }

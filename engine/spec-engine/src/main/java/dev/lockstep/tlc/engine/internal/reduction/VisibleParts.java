@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -83,7 +83,9 @@ final class VisibleParts {
                     && each.overwritten().stream().noneMatch(part::mayOverlap));
   }
 
-  /** Returns whether {@code part} is the domain of a function of which the view shows each value. */
+  /**
+   * Returns whether {@code part} is the domain of a function of which the view shows each value.
+   */
   private static boolean isDomainOf(Part part, Part value) {
     int last = part.selectors().size() - 1;
     return part.selectors().get(last).equals(Part.SIZE)

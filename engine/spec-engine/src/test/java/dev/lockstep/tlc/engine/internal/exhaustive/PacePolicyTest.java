@@ -18,7 +18,9 @@ class PacePolicyTest {
   private static long[] comparisons(long statesPerSecond) {
     PacePolicy policy = new PacePolicy();
     return LongStream.iterate(0, millis -> millis < 3_600_000, millis -> millis + 250)
-        .filter(millis -> policy.startsComparison(Duration.ofMillis(millis), millis * statesPerSecond / 1000))
+        .filter(
+            millis ->
+                policy.startsComparison(Duration.ofMillis(millis), millis * statesPerSecond / 1000))
         .toArray();
   }
 
@@ -48,7 +50,12 @@ class PacePolicyTest {
     "the JVM does not measure processor time,       0,    0,      0,      0, false"
   })
   void tlc_takes_over_only_if_it_is_faster_in_total_and_in_most_states(
-      String situation, long lockstep, long tlc, long firstLockstep, long firstTlc, boolean takesOver) {
+      String situation,
+      long lockstep,
+      long tlc,
+      long firstLockstep,
+      long firstTlc,
+      boolean takesOver) {
     List<Cost> costs = new ArrayList<>(Collections.nCopies(7, cost(lockstep, tlc)));
     costs.addFirst(cost(firstLockstep, firstTlc));
 
