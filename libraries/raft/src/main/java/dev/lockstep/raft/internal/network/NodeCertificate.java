@@ -65,10 +65,14 @@ public final class NodeCertificate {
   /** Logs a warning if the certificate expires soon, and repeats the check while the loop runs. */
   public void watchExpiry(EventLoop loop) {
     loop.schedule(CHECK_INTERVAL.toNanos(), () -> watchExpiry(loop));
-    expiry()
+    expiryWarning().ifPresent(LOG::warn);
+  }
+
+  /** Returns a warning if the certificate expires soon. */
+  Optional<String> expiryWarning() {
+    return expiry()
         .filter(expiry -> expiry.isBefore(Instant.now().plus(WARNING_PERIOD)))
-        .ifPresent(
-            expiry -> LOG.warn("The certificate of {} expires at {}: renew it", name, expiry));
+        .map(expiry -> "The certificate of %s expires at %s: renew it".formatted(name, expiry));
   }
 
   private List<X509Certificate> chain() throws IOException {

@@ -1,8 +1,10 @@
 package dev.lockstep.raft.internal.node;
 
 import dev.lockstep.raft.internal.io.FrameConnection;
+import dev.lockstep.raft.internal.runtime.NodeSettings;
 import dev.lockstep.raft.internal.runtime.TaskRunner;
 import dev.lockstep.raft.internal.wire.ClientFrame;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A node's end of the connection to one client, with its share of the {@link ResultBacklog}. */
@@ -12,6 +14,7 @@ final class ClientConnection {
   private final TaskRunner tasks;
   private final ResultBacklog backlog;
   private final AtomicLong unsentBytes = new AtomicLong();
+  private final AtomicInteger openRequests = new AtomicInteger();
   private volatile boolean open = true;
 
   /** The part of {@link #unsentBytes} that has been passed to the connection. */
@@ -36,6 +39,26 @@ final class ClientConnection {
   /** Returns whether the client has read enough of its results for a further request to start. */
   boolean keepsUp() {
     return unsentBytes() < backlog.windowBytes();
+  }
+
+  /** Returns whether the client is behind, and has read nothing for an election timeout. */
+  boolean hasStoppedReading() {
+    return !keepsUp() && stalledTicks > NodeSettings.TICKS_PER_TIMEOUT;
+  }
+
+  /** Returns whether the client waits for the state machine, and is not itself the cause. */
+  boolean isWaiting() {
+    return openRequests.get() > 0 && keepsUp();
+  }
+
+  /** Counts a request for the state machine. */
+  void onRequestReceived() {
+    openRequests.incrementAndGet();
+  }
+
+  /** Records that a counted request was answered or declined. Any thread may call this method. */
+  void onRequestEnded() {
+    openRequests.decrementAndGet();
   }
 
   void send(ClientFrame frame) {

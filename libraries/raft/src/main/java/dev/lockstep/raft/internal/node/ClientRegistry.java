@@ -31,7 +31,7 @@ final class ClientRegistry {
    * The maximum number of clients that send commands or queries. It is below the transport's limit
    * on connections, which leaves room for other nodes and for administration.
    */
-  private static final int MAX_DATA_CLIENTS = 4_000;
+  static final int MAX_DATA_CLIENTS = 4_000;
 
   private final NodeId name;
   private final TaskRunner tasks;
@@ -69,11 +69,12 @@ final class ClientRegistry {
         case ClientFrame.FindLeader() -> caller.send(leader.get());
         case ClientFrame.Request request -> {
           check(request);
+          PendingRequest pending =
+              new PendingRequest(caller, request.operation(), frame, tasks.nanos());
           if (!request.operation().isAdministrative() && !admitDataClient(caller)) {
             caller.close();
-          } else if (!accept.test(
-              new PendingRequest(caller, request.operation(), frame, tasks.nanos()))) {
-            caller.send(new ClientFrame.Retry(request.id()));
+          } else if (!accept.test(pending)) {
+            pending.decline();
           }
         }
         default -> throw new MalformedDataException("only nodes send it");
@@ -90,6 +91,15 @@ final class ClientRegistry {
       dataClients.remove(caller);
       caller.close();
     }
+  }
+
+  /** Sends the heartbeats, and disconnects the clients that have delayed others for too long. */
+  void tick() {
+    announceLeader();
+    // The state machine of a node that no longer leads has to keep up with the new leader.
+    backlog.tick(
+        () ->
+            !leader.get().isSender() || dataClients.stream().anyMatch(ClientConnection::isWaiting));
   }
 
   /** Tells all clients which node is the leader. The frame also serves as a heartbeat. */
@@ -110,7 +120,7 @@ final class ClientRegistry {
       return false;
     }
     dataClients.add(caller);
-    backlog.onRequest(caller);
+    caller.onRequestReceived();
     return true;
   }
 

@@ -163,6 +163,9 @@ final class EntryApplier {
         state.apply(
             (ClientFrame.Request) ClientFrame.decode(frames.get(i)),
             waiting == null ? answer -> {} : waiting.get(i)::post);
+        if (waiting != null) {
+          waiting.get(i).onRequestEnded();
+        }
       }
     }
   }

@@ -177,8 +177,7 @@ public final class NodeEngine implements ConnectionListener {
     } else {
       server.tick();
     }
-    clients.announceLeader();
-    clients.backlog().tick();
+    clients.tick();
     tasks.schedule(settings.electionTimeoutNanos() / NodeSettings.TICKS_PER_TIMEOUT, this::tick);
   }
 

@@ -30,6 +30,14 @@ record PendingRequest(
     return (ClientFrame.Request) ClientFrame.decode(frame);
   }
 
+  /** Tells the client to send the request again later. */
+  void decline() {
+    caller.send(new ClientFrame.Retry(request().id()));
+    if (!operation.isAdministrative()) {
+      caller.onRequestEnded();
+    }
+  }
+
   void reply(CallResult result) {
     caller.send(new ClientFrame.Reply(request().id(), 0, List.of(result)));
   }

@@ -14,7 +14,8 @@ import java.util.List;
 /**
  * The commands that are waiting at a leader to be appended to the log. Requests that arrive while
  * the log is being synced to disk are batched into the next entry. The requests of a client that is
- * behind with reading its results stay in the queue, and others overtake them.
+ * behind with reading its results stay in the queue, and others overtake them. If it has
+ * stopped reading, they are declined, because they could otherwise keep the queue full for ever.
  */
 final class ProposalQueue {
 
@@ -86,8 +87,14 @@ final class ProposalQueue {
     for (; taken > 0; taken--) {
       bytes -= waiting.remove().size();
     }
-    postponed.reversed().forEach(waiting::addFirst);
-    bytes += PendingRequest.size(postponed);
+    for (PendingRequest request : postponed.reversed()) {
+      if (request.caller().hasStoppedReading()) {
+        request.decline();
+      } else {
+        waiting.addFirst(request);
+        bytes += request.size();
+      }
+    }
     return !frames.isEmpty();
   }
 }

@@ -57,10 +57,16 @@ final class QueryScheduler {
     List<Query> ready = new ArrayList<>();
     List<Query> blocked = new ArrayList<>();
     for (Query query : waiting) {
-      (query.index() <= dispatchedIndex && hasRoom(query) ? ready : blocked).add(query);
+      if (query.pending().caller().hasStoppedReading()) {
+        // The requests of such clients could otherwise keep the queue full for ever.
+        query.pending().decline();
+        bytes -= query.pending().size();
+      } else {
+        (query.index() <= dispatchedIndex && hasRoom(query) ? ready : blocked).add(query);
+      }
     }
+    waiting = blocked;
     if (!ready.isEmpty()) {
-      waiting = blocked;
       running = true;
       tasks.compute(
           NodeWorker.APPLY,
@@ -83,6 +89,7 @@ final class QueryScheduler {
         postponed.add(query);
       } else if (query.pending().caller().isOpen()) {
         answer(query.pending(), end);
+        query.pending().caller().onRequestEnded();
       }
     }
     return postponed;

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * </ol>
  *
  * <p>The last two stages delay all clients, so a client that causes them for too long is
- * disconnected. The methods run on the event loop unless their comments say otherwise.
+ * disconnected if others are waiting. The methods run on the event loop unless their comments say otherwise.
  */
 final class ResultBacklog {
 
@@ -42,7 +43,6 @@ final class ResultBacklog {
   private final AtomicLong bytes = new AtomicLong();
   private final Set<ClientConnection> sending = new LinkedHashSet<>();
   private boolean isPollScheduled;
-  private boolean delaysOtherClients;
   private int delayTicks;
 
   ResultBacklog(NodeSettings settings, TaskRunner tasks) {
@@ -85,19 +85,15 @@ final class ResultBacklog {
     }
   }
 
-  /** Records that a client has sent a command or a query. */
-  void onRequest(ClientConnection caller) {
-    delaysOtherClients |= isAlmostFull() && caller.keepsUp();
-  }
-
-  void tick() {
+  /** Advances the time, given a test of whether others are waiting for the state machine. */
+  void tick(BooleanSupplier othersWait) {
     releaseSentBytes();
-    delaysOtherClients &= isAlmostFull();
-    delayTicks = delaysOtherClients ? delayTicks + 1 : 0;
+    boolean delaysOthers = isAlmostFull() && (delayTicks > 0 || othersWait.getAsBoolean());
+    delayTicks = delaysOthers ? delayTicks + 1 : 0;
     for (ClientConnection caller : sending) {
       boolean isStalled = caller.countStalledTick() > MAX_STALLED_TICKS;
       boolean isTooSlow = delayTicks > MAX_DELAY_TICKS && caller.unsentBytes() > MAX_BYTES / 2;
-      if (isAlmostFull() && (isStalled || isTooSlow)) {
+      if (delaysOthers && (isStalled || isTooSlow)) {
         LOG.warn(
             "{} closes the connection of a client that reads its results too slowly",
             settings.name());

@@ -71,6 +71,16 @@ class CertificateRenewalTest {
   }
 
   @Test
+  void a_node_warns_in_the_last_two_weeks_of_its_certificate() throws Exception {
+    install(issue("a", -1, 13));
+    NodeCertificate own = new NodeCertificate(context(), "shop", "a");
+    assertThat(own.expiryWarning())
+        .contains("The certificate of a expires at " + now.plus(13, DAYS) + ": renew it");
+    install(issue("a", -1, 15));
+    assertThat(own.expiryWarning()).isEmpty();
+  }
+
+  @Test
   void a_running_end_can_move_to_another_authority() throws Exception {
     install(issue("a", -1, 1));
     TestCertificateAuthority next = new TestCertificateAuthority(folder);

@@ -4,15 +4,20 @@ import static dev.lockstep.raft.internal.simulation.SimulationScheduler.MILLI;
 import static dev.lockstep.raft.internal.simulation.SimulationScheduler.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.raft.internal.io.ConnectionListener;
+import dev.lockstep.raft.internal.io.FrameConnection;
 import dev.lockstep.raft.internal.runtime.NodeLimits;
 import dev.lockstep.raft.internal.runtime.NodeWorker;
 import dev.lockstep.raft.internal.wire.CallResult;
 import dev.lockstep.raft.internal.wire.ClientFrame;
+import dev.lockstep.raft.internal.wire.ClientOperation;
 import dev.lockstep.raft.internal.wire.ClusterChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests a cluster of three nodes with overloaded, restoring or hung state machines. */
 final class OverloadScenariosTest {
@@ -157,6 +162,41 @@ final class OverloadScenariosTest {
     assertThat(slow.failed).isZero();
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"SUBMIT", "QUERY"})
+  void a_client_that_has_stopped_reading_does_not_keep_the_queues_full(ClientOperation operation) {
+    List<ClientFrame> answers = new ArrayList<>();
+    FrameConnection stalled = connectToLeader("stalled", answers);
+    cluster.network.link(leader.name, "stalled").cut();
+    stalled.send(request(ClientOperation.QUERY, 1, LIMITS.windowBytes()));
+    scheduler.run(TIMEOUT / 4);
+    stalled.send(request(operation, 2, LIMITS.queueBytes()));
+    scheduler.run(TIMEOUT / 4);
+
+    user.query(0);
+    write(0);
+    cluster.network.heal();
+    scheduler.run(TIMEOUT);
+    assertThat(answers).contains(new ClientFrame.Retry(2));
+  }
+
+  @Test
+  void a_client_whose_batches_have_all_timed_out_can_write_to_the_next_leader() {
+    SimulatedUser writer = cluster.addUser(TIMEOUT);
+    writer.submit(0);
+    cluster.await("it has a session", () -> writer.open == 0);
+    leader.slowness.put(NodeWorker.APPLY, FOREVER);
+    for (int i = 0; i < 20; i++) {
+      writer.submit(0);
+      scheduler.run(TIMEOUT / 10);
+    }
+    cluster.await("all calls time out", () -> writer.open == 0);
+    write(0);
+
+    writer.submit(0);
+    cluster.await("it can write again", () -> writer.done == 2);
+  }
+
   @Test
   void timeouts_do_not_let_a_client_add_to_the_leaders_backlog() {
     SimulatedUser writer = cluster.addUser(TIMEOUT);
@@ -175,6 +215,27 @@ final class OverloadScenariosTest {
 
     writer.submit(0);
     cluster.await("it can write again", () -> writer.done == 2);
+  }
+
+  private FrameConnection connectToLeader(String host, List<ClientFrame> answers) {
+    return cluster
+        .network
+        .transport(host, new SimulatedProcess(scheduler))
+        .connect(
+            leader.name,
+            new ConnectionListener() {
+              @Override
+              public void received(FrameConnection from, byte[] frame) {
+                answers.add(ClientFrame.decode(frame));
+              }
+
+              @Override
+              public void closed(FrameConnection connection, String reason) {}
+            });
+  }
+
+  private static byte[] request(ClientOperation operation, long id, int bytes) {
+    return new ClientFrame.Request(operation, id, 0, 1, 1, List.of(new byte[bytes])).encode();
   }
 
   private static void restartWithoutEndOfRestore(SimulatedHost host) {
