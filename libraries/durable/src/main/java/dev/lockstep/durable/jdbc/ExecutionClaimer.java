@@ -245,7 +245,9 @@ final class ExecutionClaimer {
       return null;
     }
     if (transaction.get().care().leaseUntil() > transaction.time()) {
-      // The next attempt of a step is not due yet.
+      // The next attempt of a step is not due yet. A process of an earlier release may have stored
+      // the row as due, and it would then hide other executions from the poller until that time.
+      transaction.forceWrite();
       return null;
     }
     String queue = row.queue();

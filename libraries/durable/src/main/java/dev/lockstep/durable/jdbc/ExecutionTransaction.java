@@ -278,6 +278,11 @@ final class ExecutionTransaction {
     return isStored;
   }
 
+  /** Makes the next {@link #flush} write the row even if the execution has not changed. */
+  void forceWrite() {
+    mustWriteTime = true;
+  }
+
   /** Returns the tables, within this uncommitted transaction. */
   TableAccess tables() {
     return tables;

@@ -49,21 +49,22 @@ final class ProgramReplayActions {
 
   void run(int i, StepName step, Retry retry, Type type, Callable<?> action) {
     TimedAttempt before = thread.abandonedIn(i);
-    long start = before == null ? startOfFirstAttempt(i) : before.position().start();
+    long start = before == null ? startOfFirstAttempt(i, step) : before.position().start();
     Result result = runAttempts(i, step, retry, type, action, start, before);
     reportStepEnded(step.name(), result.state(), start);
     boolean unused = journal.recordStep(i, step, result, /* isLast= */ false);
   }
 
   /** Returns the latest attempt of step {@code i} that failed in an earlier run, or null. */
-  private @Nullable FailedAttempt failedEarlier(int i) {
+  private @Nullable FailedAttempt failedEarlier(int i, StepName step) {
     FailedAttempt failed = FailedAttempt.read(row.execution().state(), row.care().problem());
-    return failed != null && failed.step() == i ? failed : null;
+    // The step is not in the journal yet, so a new deployment may have put another in its place.
+    return failed != null && failed.step() == i && failed.name().equals(step.name()) ? failed : null;
   }
 
   /** Returns the {@link System#nanoTime} at which the first attempt of step {@code i} began. */
-  private long startOfFirstAttempt(int i) {
-    FailedAttempt failed = failedEarlier(i);
+  private long startOfFirstAttempt(int i, StepName step) {
+    FailedAttempt failed = failedEarlier(i, step);
     long millisAgo = failed == null ? 0 : row.changedAt() - failed.firstAt();
     return System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(millisAgo);
   }
@@ -89,7 +90,7 @@ final class ProgramReplayActions {
     String where = where(i, name);
     // Take the note first, because the action may modify the objects that it has captured.
     String note = orderGuard.note(OrderGuard.variablesOf(action));
-    int attempt = before == null ? resumeAttempts(i) : before.position().attempt();
+    int attempt = before == null ? resumeAttempts(i, name) : before.position().attempt();
     Throwable failure = before == null ? null : before.failure(null);
     // In a queue, the abandoned attempt still holds the slot that the next attempt would need.
     if (failure != null && (attempt >= retry.attempts() || replay.isInQueue())) {
@@ -150,8 +151,8 @@ final class ProgramReplayActions {
    * Returns the number of attempts of step {@code i} that failed in earlier runs, after waiting for
    * the rest of a short delay that such a run did not complete.
    */
-  private int resumeAttempts(int i) {
-    FailedAttempt failed = failedEarlier(i);
+  private int resumeAttempts(int i, StepName step) {
+    FailedAttempt failed = failedEarlier(i, step);
     if (failed == null) {
       return 0;
     }

@@ -93,6 +93,43 @@ class RetryTest extends OnEachDatabase {
   }
 
   @Test
+  void a_waiting_execution_that_an_earlier_release_has_rewritten_blocks_no_other()
+      throws InterruptedException {
+    Durable durable = fixture.start(sending().queue("q", 1, "p"));
+    durable.run("e", "p", "1", LONG);
+    untilFailed(durable, 1);
+    // Release 9e96f2d3 writes this when it stores an early answer for a pending execution.
+    fixture.execute("UPDATE durable_execution SET due_at = since, revisions = revisions + 1");
+    clock.move(Duration.ofSeconds(1));
+
+    assertThat(durable.<String>run("other", "p", "0", LONG).get(TIMEOUT)).isEqualTo("sent");
+    assertThat(attempts).hasValue(1);
+  }
+
+  @Test
+  void a_step_does_not_inherit_the_attempts_of_the_step_that_it_replaces()
+      throws InterruptedException {
+    try (Durable durable = sending().start()) {
+      durable.run("e", "p", "9", LONG);
+      untilFailed(durable, 1);
+    }
+    clock.move(HOUR);
+    DurableProgram<String, String> replacement =
+        (context, input) ->
+            context.run(
+                "post",
+                HOURLY,
+                String.class,
+                () -> {
+                  throw new IOException("closed");
+                });
+    Durable durable = fixture.start(clock.of(fixture.running(replacement)));
+    until(() -> String.valueOf(durable.status("e").problem()).contains("closed"));
+
+    assertThat(durable.status("e").problem()).startsWith("attempt 1 of step 1 (run \"post\")");
+  }
+
+  @Test
   void many_short_delays_do_not_keep_the_slot() throws InterruptedException {
     Duration delay = Duration.ofMillis(20);
     Retry eager = new Retry(Integer.MAX_VALUE, delay, delay);
