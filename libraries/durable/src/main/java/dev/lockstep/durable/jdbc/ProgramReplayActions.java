@@ -59,7 +59,9 @@ final class ProgramReplayActions {
   private @Nullable FailedAttempt failedEarlier(int i, StepName step) {
     FailedAttempt failed = FailedAttempt.read(row.execution().state(), row.care().problem());
     // The step is not in the journal yet, so a new deployment may have put another in its place.
-    return failed != null && failed.step() == i && failed.name().equals(step.name()) ? failed : null;
+    return failed != null && failed.step() == i && failed.name().equals(step.name())
+        ? failed
+        : null;
   }
 
   /** Returns the {@link System#nanoTime} at which the first attempt of step {@code i} began. */

@@ -14,8 +14,8 @@ import java.util.List;
 /**
  * The commands that are waiting at a leader to be appended to the log. Requests that arrive while
  * the log is being synced to disk are batched into the next entry. The requests of a client that is
- * behind with reading its results stay in the queue, and others overtake them. If it has
- * stopped reading, they are declined, because they could otherwise keep the queue full for ever.
+ * behind with reading its results stay in the queue, and others overtake them. If it has stopped
+ * reading, they are declined, because they could otherwise keep the queue full for ever.
  */
 final class ProposalQueue {
 

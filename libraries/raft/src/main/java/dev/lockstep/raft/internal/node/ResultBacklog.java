@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * </ol>
  *
  * <p>The last two stages delay all clients, so a client that causes them for too long is
- * disconnected if others are waiting. The methods run on the event loop unless their comments say otherwise.
+ * disconnected if others are waiting. The methods run on the event loop unless their comments say
+ * otherwise.
  */
 final class ResultBacklog {
 

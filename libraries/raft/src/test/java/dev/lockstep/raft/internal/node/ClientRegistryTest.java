@@ -27,7 +27,8 @@ final class ClientRegistryTest {
   private boolean isLeader = true;
   private final ClientRegistry clients =
       new ClientRegistry(
-          new NodeSettings("test", A, Map.of(), Map.of(), 1, 1, Optional.empty(), NodeLimits.DEFAULT),
+          new NodeSettings(
+              "test", A, Map.of(), Map.of(), 1, 1, Optional.empty(), NodeLimits.DEFAULT),
           new TaskRunner(
               new DirectLoop(),
               worker -> Runnable::run,
