@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -25,6 +26,12 @@ record ExampleModel(
   private static final Pattern MODULE = Pattern.compile("(?ms)^-{4,} *MODULE (\\w+).*?^={4,}");
   private static final Path BUNDLED =
       Path.of("engine/spec-engine/src/main/resources/dev/lockstep/tlc/modules").toAbsolutePath();
+
+  /**
+   * The modules that both checkers evaluate from their original definitions. Unmodified TLC does
+   * not get the Java operators that Lockstep's versions of these modules need.
+   */
+  private static final Set<String> FROM_CHECKOUT = Set.of("DyadicRationals", "Graphs", "Relation");
 
   /**
    * Matches the definition of GCD in DyadicRationals. It is replaced, because TLC would spend
@@ -83,7 +90,7 @@ record ExampleModel(
     }
     for (String library : libraries) {
       String file = library + ".tla";
-      if (!Files.exists(BUNDLED.resolve(file))) {
+      if (FROM_CHECKOUT.contains(library)) {
         Path original =
             checkout("TLA_COMMUNITY_MODULES", "CommunityModules", "modules").resolve(file);
         Files.writeString(
