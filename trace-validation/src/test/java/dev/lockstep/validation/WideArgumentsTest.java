@@ -51,6 +51,7 @@ class WideArgumentsTest {
 
   private static final String MOVES = "\\E a, b, c \\in 0 .. 5000 : Move(a, b, c)";
 
+  @Tag("ci")
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',

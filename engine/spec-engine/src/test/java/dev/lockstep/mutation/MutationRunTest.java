@@ -103,6 +103,7 @@ class MutationRunTest {
         .isEqualTo(report.results().size());
   }
 
+  @Tag("ci")
   @Test
   void an_unreachable_probe_and_changed_state_counts_are_detected() throws Exception {
     MutationModel small = model("small", "INVARIANT Bounded CHECK_DEADLOCK FALSE");

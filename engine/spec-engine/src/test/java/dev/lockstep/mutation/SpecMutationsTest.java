@@ -84,6 +84,7 @@ class SpecMutationsTest {
     }
   }
 
+  @Tag("ci")
   @Test
   void a_spec_with_unicode_symbols_has_the_same_mutants() throws Exception {
     String symbols =

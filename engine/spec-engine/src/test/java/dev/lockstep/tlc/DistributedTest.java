@@ -185,6 +185,7 @@ class DistributedTest {
   }
 
   /** The step that violates {@code NeverBack} leads to a state that was visited before. */
+  @Tag("ci")
   @ParameterizedTest
   @ValueSource(strings = {"INVARIANT NotThere", "PROPERTY NeverBack"})
   void a_distributed_check_finds_the_same_violation_with_a_valid_counterexample(String config)

@@ -183,6 +183,7 @@ final class TemporalPropertiesTest {
     assertThat(check(source, engine, 1).property()).contains("OnlyOnce");
   }
 
+  @Tag("ci")
   @ParameterizedTest
   @EnumSource(names = {"LOCKSTEP", "TLC"})
   void a_violation_is_found_with_several_workers(Engine engine) throws Exception {

@@ -193,6 +193,7 @@ final class RaftNodeTest {
     assertThatThrownBy(own::join).hasMessageContaining("thenCompose");
   }
 
+  @Tag("ci")
   @Test
   void close_returns_although_a_callback_of_stopped_waits_for_it() throws Exception {
     RaftNode node = start(builder("a").newMemberAt(address("a")));
