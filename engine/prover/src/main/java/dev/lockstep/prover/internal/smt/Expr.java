@@ -68,6 +68,13 @@ public final class Expr {
    */
   @Nullable Expr negation;
 
+  /**
+   * An object that this expression shares only with expressions that were found equal to it.
+   * Without it, a comparison would visit a shared subterm once for each path that leads to it. A
+   * race only causes a comparison to be repeated.
+   */
+  private @Nullable Object equalityToken;
+
   Expr(Op op, Sort sort, List<Expr> operands) {
     this(op, "", sort, operands);
   }
@@ -78,22 +85,38 @@ public final class Expr {
     this.sort = sort;
     this.operands = List.copyOf(operands);
     int mixed = (op.hashCode() * 31 + label.hashCode()) * 31 + this.operands.hashCode();
+    mixed = mixed * 31 + sort.name().hashCode();
     this.hash = Integer.rotateLeft(mixed * 0x9E3779B9, 13);
     int highest = label instanceof Quantifiers.BoundName bound ? bound.height() : 0;
-    List<Expr> variables = new ArrayList<>();
-    for (Expr operand : operands) {
+    List<Expr> variables = List.of();
+    for (int i = 0; i < this.operands.size(); i++) {
+      Expr operand = this.operands.get(i);
       highest = Math.max(highest, operand.height);
-      for (Expr variable : operand.free()) {
-        if (!variables.contains(variable)) {
-          variables.add(variable);
-        }
-      }
+      variables = union(variables, operand.free);
     }
     if (isBinder()) {
+      variables = new ArrayList<>(variables);
       variables.removeAll(bound());
     }
     this.height = highest;
-    this.free = List.copyOf(variables);
+    this.free = op == Op.VARIABLE ? List.of(this) : List.copyOf(variables);
+  }
+
+  /** Returns the union of two lists, which is one of them if the other adds nothing. */
+  private static List<Expr> union(List<Expr> first, List<Expr> second) {
+    if (first.isEmpty()) {
+      return second;
+    }
+    List<Expr> all = null;
+    for (int i = 0; i < second.size(); i++) {
+      if (!first.contains(second.get(i))) {
+        if (all == null) {
+          all = new ArrayList<>(first);
+        }
+        all.add(second.get(i));
+      }
+    }
+    return all == null ? first : all;
   }
 
   /** Returns a fresh variable. If it remains free, a script treats it as a constant. */
@@ -164,7 +187,7 @@ public final class Expr {
 
   /** Returns the free variables in the order of their first occurrence. */
   public List<Expr> free() {
-    return op == Op.VARIABLE ? List.of(this) : free;
+    return free;
   }
 
   /**
@@ -230,13 +253,25 @@ public final class Expr {
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return this == other
-        || (other instanceof Expr that
-            && hash == that.hash
-            && op == that.op
-            && label.equals(that.label)
-            && sort.equals(that.sort)
-            && operands.equals(that.operands));
+    return this == other || (other instanceof Expr that && hash == that.hash && matches(that));
+  }
+
+  private boolean matches(Expr that) {
+    Object own = equalityToken;
+    Object theirs = that.equalityToken;
+    if (own != null && own.equals(theirs)) {
+      return true;
+    }
+    if (op != that.op
+        || !label.equals(that.label)
+        || !sort.equals(that.sort)
+        || !operands.equals(that.operands)) {
+      return false;
+    }
+    Object shared = theirs != null ? theirs : own != null ? own : new Object();
+    equalityToken = shared;
+    that.equalityToken = shared;
+    return true;
   }
 
   @Override

@@ -81,15 +81,12 @@ final class NormalForms {
    * instantiation.
    */
   static Expr withShifts(Expr formula) {
-    if (formula.op() == Op.AND || formula.op() == Op.OR) {
-      return formula.map(NormalForms::withShifts);
-    }
-    if (!formula.isBinder() || formula.body().op() == Op.TRIGGERED) {
-      return formula;
-    }
-    List<Expr> variables = new ArrayList<>();
-    Expr body = withShifts(open(formula, variables));
-    if (formula.op() == Op.EXISTS) {
+    return QuantifierRewriter.rewrite(
+        formula, (op, variables, body, nested) -> withShifts(op, variables, nested.apply(body)));
+  }
+
+  private static Expr withShifts(Op op, List<Expr> variables, Expr body) {
+    if (op == Op.EXISTS) {
       return Quantifiers.exists(variables, body);
     }
     Stream<Expr> shifted =

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,7 +46,9 @@ final class TriggerMarkers {
 
   /** Returns a formula with markers added to its quantifiers and for its ground terms. */
   Expr addTo(Expr formula) {
-    return and(and(projections(formula, formula.free())), atQuantifiers(formula));
+    return and(
+        and(projections(formula, formula.free())),
+        QuantifierRewriter.rewrite(formula, this::atQuantifier));
   }
 
   /**
@@ -63,15 +66,7 @@ final class TriggerMarkers {
             .toList());
   }
 
-  private Expr atQuantifiers(Expr formula) {
-    if (formula.op() == Op.AND || formula.op() == Op.OR) {
-      return formula.map(this::atQuantifiers);
-    }
-    if (!formula.isBinder() || formula.body().op() == Op.TRIGGERED) {
-      return formula;
-    }
-    List<Expr> variables = Expr.variables(Expr.sorts(formula.bound()));
-    Expr body = Quantifiers.instantiate(formula, variables);
+  private Expr atQuantifier(Op op, List<Expr> variables, Expr body, UnaryOperator<Expr> nested) {
     List<Expr> covering =
         TriggerStrategy.candidates(body, variables).stream()
             .filter(term -> !TriggerStrategy.isType(term))
@@ -81,17 +76,16 @@ final class TriggerMarkers {
             .filter(v -> covering.stream().noneMatch(term -> term.free().contains(v)))
             .toList();
     List<Expr> marks =
-        new ArrayList<>(
-            projections(body, (everywhere || formula.op() == Op.EXISTS) ? variables : lacking));
+        new ArrayList<>(projections(body, (everywhere || op == Op.EXISTS) ? variables : lacking));
     for (Expr variable : lacking) {
       if (variable.sort().equals(Sort.INT)
           && marks.stream().noneMatch(mark -> mark.operands().contains(variable))) {
         marks.add(anyNumber(variable));
       }
     }
-    return formula.op() == Op.EXISTS
-        ? Quantifiers.exists(variables, and(and(marks), atQuantifiers(body)))
-        : Quantifiers.forall(variables, implies(and(marks), atQuantifiers(body)));
+    return op == Op.EXISTS
+        ? Quantifiers.exists(variables, and(and(marks), nested.apply(body)))
+        : Quantifiers.forall(variables, implies(and(marks), nested.apply(body)));
   }
 
   /**
