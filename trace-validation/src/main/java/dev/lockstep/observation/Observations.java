@@ -84,6 +84,9 @@ public final class Observations {
    * variables suffice to rule out most steps, and converting a large value is slow.
    */
   private List<VariableObservation> byVariable(TraceEvent event, SpecState sample) {
+    if (event.state().isEmpty() && event.delta().isEmpty()) {
+      return List.of();
+    }
     SortedMap<String, List<Map.Entry<Place, LoggedValue>>> places = new TreeMap<>();
     event.delta().keySet().forEach(variable -> places.put(variable, new ArrayList<>()));
     for (Map.Entry<Place, LoggedValue> observed : event.state().entrySet()) {

@@ -82,6 +82,20 @@ final class EventOmissionCounter {
     return omitted;
   }
 
+  /** Returns whether a call has a value for each of its arguments. */
+  static boolean givesAllArguments(LoggedCall call) {
+    if (call.arguments().isEmpty()) {
+      return false;
+    }
+    List<LoggedValue> given = call.arguments().get();
+    for (int index = 0; index < given.size(); index++) {
+      if (given.get(index) instanceof LoggedValue.Nothing) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** Records a step that agrees with an event. */
   @SuppressWarnings("ReferenceEquality") // two equal lines are distinct events
   void note(TraceEvent event, long number, SpecState from, SpecState to) {
@@ -99,10 +113,14 @@ final class EventOmissionCounter {
   }
 
   private void read(TraceEvent event, long number) {
-    if (event.steps().equals(Steps.ANY)) {
+    List<LoggedCall> calls = event.steps().calls();
+    if (calls.isEmpty() && event.steps().equals(Steps.ANY)) {
       unnamed.add(event, number);
     }
-    for (LoggedCall call : event.steps().calls()) {
+    for (LoggedCall call : calls) {
+      if (givesAllArguments(call)) {
+        continue;
+      }
       for (String parameter : arguments(call, parameters)) {
         arguments
             .computeIfAbsent(
@@ -112,8 +130,18 @@ final class EventOmissionCounter {
     }
     BitSet given = givenByAction.computeIfAbsent(event.action(), ignored -> new BitSet());
     mentioned.clear();
-    event.delta().keySet().forEach(variable -> mark(mentioned, variable));
+    if (!event.delta().isEmpty() || !event.state().isEmpty() || !event.claims().isEmpty()) {
+      markMentions(event, given);
+    }
+    for (int index = given.nextSetBit(0); index >= 0; index = given.nextSetBit(index + 1)) {
+      if (!mentioned.get(index)) {
+        values[index].add(event, number);
+      }
+    }
+  }
 
+  private void markMentions(TraceEvent event, BitSet given) {
+    event.delta().keySet().forEach(variable -> mark(mentioned, variable));
     for (Place place : event.state().keySet()) {
       mark(mentioned, place.variable());
       if (place.path().isEmpty() && event.action().isPresent()) {
@@ -123,11 +151,6 @@ final class EventOmissionCounter {
     everMentioned.or(mentioned);
     // A claim is partial by design, so a variable that has only claims is never counted.
     event.claims().forEach(claim -> mark(mentioned, claim.place().variable()));
-    for (int index = given.nextSetBit(0); index >= 0; index = given.nextSetBit(index + 1)) {
-      if (!mentioned.get(index)) {
-        values[index].add(event, number);
-      }
-    }
   }
 
   private void mark(BitSet set, String variable) {

@@ -14,6 +14,7 @@ final class SearchLevel {
 
   private final long number;
   private final SequencedMap<Cut, NodeFrontier> frontiers = new LinkedHashMap<>();
+  private long size;
 
   SearchLevel(long number) {
     this.number = number;
@@ -25,7 +26,10 @@ final class SearchLevel {
   }
 
   void add(Cut cut, Node node) {
-    frontiers.computeIfAbsent(cut, ignored -> new NodeFrontier()).add(node);
+    NodeFrontier frontier = frontiers.computeIfAbsent(cut, ignored -> new NodeFrontier());
+    size -= frontier.size();
+    frontier.add(node);
+    size += frontier.size();
   }
 
   boolean isEmpty() {
@@ -45,10 +49,6 @@ final class SearchLevel {
   }
 
   long size() {
-    long size = 0;
-    for (NodeFrontier frontier : frontiers.values()) {
-      size += frontier.size();
-    }
     return size;
   }
 

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Detects whether a false {@code Supported} guard has cut off a path of the search. Such a guard
@@ -94,11 +93,13 @@ final class UnsupportedSteps {
       return spec.actions().getOrDefault(call.action(), List.of()).isEmpty();
     }
     List<LoggedValue> arguments = call.arguments().get();
-    return IntStream.range(0, arguments.size())
-        .allMatch(
-            index ->
-                !(arguments.get(index) instanceof LoggedValue.Nothing)
-                    || (call.like().containsKey(index) && isOneValue(call.like().get(index))));
+    for (int index = 0; index < arguments.size(); index++) {
+      if (arguments.get(index) instanceof LoggedValue.Nothing
+          && !(call.like().containsKey(index) && isOneValue(call.like().get(index)))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean isOneValue(ValuePattern pattern) {

@@ -46,7 +46,10 @@ public final class Window<E> {
     }
     head += (int) gone;
     first += gone;
-    if (head > elements.size() / 2) {
+    if (head == elements.size()) {
+      elements.clear();
+      head = 0;
+    } else if (head > elements.size() / 2) {
       elements.subList(0, head).clear();
       head = 0;
     }

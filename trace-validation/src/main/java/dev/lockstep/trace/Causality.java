@@ -27,7 +27,10 @@ public record Causality(
 
   /** Copies the collections. */
   public Causality {
-    vector = Collections.unmodifiableSortedMap(new TreeMap<>(vector));
+    vector =
+        vector.isEmpty()
+            ? Collections.emptySortedMap()
+            : Collections.unmodifiableSortedMap(new TreeMap<>(vector));
     sent = List.copyOf(sent);
     received = List.copyOf(received);
   }

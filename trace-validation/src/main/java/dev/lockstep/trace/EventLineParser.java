@@ -165,7 +165,7 @@ final class EventLineParser {
       }
       return Steps.refused(call.get());
     }
-    List<LoggedCall> calls = steps.orElse(call.map(List::of).orElse(List.of()));
+    List<LoggedCall> calls = call.isPresent() ? List.of(call.get()) : steps.orElse(List.of());
     if (steps.isPresent() && calls.isEmpty()) {
       if (optional) {
         throw json.fail("\"steps\":[] says that there was no step; leave out \"optional\"", null);

@@ -161,15 +161,19 @@ public final class JsonLine implements AutoCloseable {
    * from 1, as text.
    */
   public void array(String what, FieldReader reader) throws TraceException {
-    if (token() != JsonToken.START_ARRAY) {
-      throw unexpected(what, "an array");
-    }
+    requireArray(what);
     advance();
     int index = 1;
     while (token() != JsonToken.END_ARRAY) {
       reader.read(Integer.toString(index++));
     }
     advance();
+  }
+
+  private void requireArray(String what) throws TraceException {
+    if (token() != JsonToken.START_ARRAY) {
+      throw unexpected(what, "an array");
+    }
   }
 
   /** Reads a string. */
@@ -217,33 +221,53 @@ public final class JsonLine implements AutoCloseable {
 
   /** Reads an array of any values. */
   public List<LoggedValue> values(String what) throws TraceException {
-    List<LoggedValue> values = new ArrayList<>();
-    array(what, index -> values.add(value(what)));
+    requireArray(what);
+    List<LoggedValue> values = elements(what);
+    advance();
     return values;
   }
 
   /** Reads any value. */
   public LoggedValue value(String what) throws TraceException {
-    LoggedValue value;
-    switch (token()) {
-      case START_OBJECT -> {
-        SortedMap<String, LoggedValue> fields = new TreeMap<>();
-        object(what, name -> fields.put(name, value(what)));
-        return new LoggedValue.Fields(fields);
-      }
-      case START_ARRAY -> {
-        return new LoggedValue.Items(values(what));
-      }
-      case VALUE_STRING -> value = new LoggedValue.Text(textOfToken());
-      case VALUE_TRUE -> value = new LoggedValue.Truth(true);
-      case VALUE_FALSE -> value = new LoggedValue.Truth(false);
-      case VALUE_NULL -> value = new LoggedValue.Nothing();
-      case VALUE_NUMBER_INT -> value = whole(what);
-      case VALUE_NUMBER_FLOAT -> value = wholeWithFraction(what);
-      default -> throw unexpected(what, "a value");
-    }
+    LoggedValue value = valueUpToLastToken(what);
     advance();
     return value;
+  }
+
+  /**
+   * Reads a value, and stops at its last token. Callers cannot ask for the positions of the earlier
+   * tokens, so these are not recorded.
+   */
+  private LoggedValue valueUpToLastToken(String what) throws TraceException {
+    return switch (token()) {
+      case START_OBJECT -> new LoggedValue.Fields(fields(what));
+      case START_ARRAY -> new LoggedValue.Items(elements(what));
+      case VALUE_STRING -> new LoggedValue.Text(textOfToken());
+      case VALUE_TRUE -> new LoggedValue.Truth(true);
+      case VALUE_FALSE -> new LoggedValue.Truth(false);
+      case VALUE_NULL -> new LoggedValue.Nothing();
+      case VALUE_NUMBER_INT -> whole(what);
+      case VALUE_NUMBER_FLOAT -> wholeWithFraction(what);
+      default -> throw unexpected(what, "a value");
+    };
+  }
+
+  private List<LoggedValue> elements(String what) throws TraceException {
+    List<LoggedValue> values = new ArrayList<>();
+    for (nextToken(); token() != JsonToken.END_ARRAY; nextToken()) {
+      values.add(valueUpToLastToken(what));
+    }
+    return values;
+  }
+
+  private SortedMap<String, LoggedValue> fields(String what) throws TraceException {
+    SortedMap<String, LoggedValue> fields = new TreeMap<>();
+    for (nextToken(); token() == JsonToken.FIELD_NAME; nextToken()) {
+      String name = textOfToken();
+      nextToken();
+      fields.put(name, valueUpToLastToken(what));
+    }
+    return fields;
   }
 
   /** Returns whether the next value is an object. */
@@ -419,8 +443,12 @@ public final class JsonLine implements AutoCloseable {
   }
 
   private void advance() throws TraceException {
+    last = parser.currentTokenLocation();
+    nextToken();
+  }
+
+  private void nextToken() throws TraceException {
     try {
-      last = parser.currentTokenLocation();
       parser.nextToken();
     } catch (IOException e) {
       throw broken(e);

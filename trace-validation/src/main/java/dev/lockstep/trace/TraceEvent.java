@@ -45,10 +45,11 @@ public record TraceEvent(
 
   /** Copies lists and maps. */
   public TraceEvent {
-    state = Collections.unmodifiableSortedMap(new TreeMap<>(state));
-    SortedMap<String, List<Change>> copy = new TreeMap<>();
-    delta.forEach((variable, changes) -> copy.put(variable, List.copyOf(changes)));
-    delta = Collections.unmodifiableSortedMap(copy);
+    state =
+        state.isEmpty()
+            ? Collections.emptySortedMap()
+            : Collections.unmodifiableSortedMap(new TreeMap<>(state));
+    delta = delta.isEmpty() ? Collections.emptySortedMap() : copyOfDelta(delta);
     claims = List.copyOf(claims);
   }
 
@@ -61,6 +62,13 @@ public record TraceEvent(
       SortedMap<Place, LoggedValue> state,
       SortedMap<String, List<Change>> delta) {
     this(origin, node, causality, steps, state, delta, List.of(), TiedSteps.NONE);
+  }
+
+  private static SortedMap<String, List<Change>> copyOfDelta(
+      SortedMap<String, List<Change>> delta) {
+    SortedMap<String, List<Change>> copy = new TreeMap<>();
+    delta.forEach((variable, changes) -> copy.put(variable, List.copyOf(changes)));
+    return Collections.unmodifiableSortedMap(copy);
   }
 
   /** Returns the line of this event, counted from 1, or 0 if it was not read from a file. */

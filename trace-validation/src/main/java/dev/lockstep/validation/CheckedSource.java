@@ -55,14 +55,18 @@ final class CheckedSource extends DerivedSource implements ReportsOmissions {
     Activity.enter("an event was validated");
     if (next.isPresent()) {
       TraceEvent event = next.get();
-      check(event.line(), event.state().keySet());
+      if (!event.state().isEmpty()) {
+        check(event.line(), event.state().keySet());
+      }
       if (!event.claims().isEmpty()) {
         check(event.line(), event.claims().stream().map(Claim::place).toList());
       }
-      for (String variable : event.delta().keySet()) {
-        check(event.line(), variable);
+      if (!event.delta().isEmpty()) {
+        for (String variable : event.delta().keySet()) {
+          check(event.line(), variable);
+          observed.add(variable);
+        }
       }
-      observed.addAll(event.delta().keySet());
       lines.add(event);
       hasNamedAction |= !event.steps().calls().isEmpty();
     }

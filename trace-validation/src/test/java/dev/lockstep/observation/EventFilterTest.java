@@ -6,8 +6,10 @@ import dev.lockstep.testing.TestSpec;
 import dev.lockstep.testing.Walk;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.Sketch;
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.trace.LoggedCall;
@@ -25,6 +27,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests that logged arguments prune the quantifier bindings of the next-state relation without
@@ -67,9 +71,10 @@ class EventFilterTest {
       ====
       """;
 
-  @AutoClose
-  private final Spec spec =
-      TestSpec.load(TestSpec.source(POST, "INIT Init NEXT Next CONSTANT Node = {n1, n2}", INNER));
+  private final SpecSource source =
+      TestSpec.source(POST, "INIT Init NEXT Next CONSTANT Node = {n1, n2}", INNER);
+
+  @AutoClose private final Spec spec = TestSpec.load(source);
 
   @Test
   void a_filter_yields_exactly_the_matching_steps_in_their_original_order() throws Exception {
@@ -93,27 +98,36 @@ class EventFilterTest {
     }
   }
 
-  @Test
-  void only_bindings_that_fit_the_arguments_are_looked_at() throws Exception {
-    Map<String, TlaValue> values = new TreeMap<>(spec.initialStates().getFirst().values());
-    values.put("size", TlaValue.of(100));
-    SpecState large = spec.state(values);
-    TlaValue n1 = new TlaValue.ModelValue("n1");
-    TlaValue n2 = new TlaValue.ModelValue("n2");
-    TlaValue range = TlaValue.sequence(List.of(TlaValue.of(7), TlaValue.of(9)));
+  @ParameterizedTest
+  @EnumSource(names = {"TLC", "LOCKSTEP"})
+  void only_bindings_that_fit_the_arguments_are_looked_at(Engine engine) throws Exception {
+    // The engine AUTO repeats a slow query to time TLC, so its counts depend on the machine's load.
+    try (Spec fixed = Spec.load(source, engine)) {
+      Map<String, TlaValue> values = new TreeMap<>(fixed.initialStates().getFirst().values());
+      values.put("size", TlaValue.of(100));
+      SpecState large = fixed.state(values);
+      TlaValue n1 = new TlaValue.ModelValue("n1");
+      TlaValue n2 = new TlaValue.ModelValue("n2");
+      TlaValue range = TlaValue.sequence(List.of(TlaValue.of(7), TlaValue.of(9)));
+      TlaValue message = TlaValue.record(Map.of("to", n2));
+      LoggedCall toSend = logged(new ActionCall("Send", List.of(n1, n2, range)), 0b111);
+      LoggedCall toTake = logged(new ActionCall("Take", List.of(n2, n2)), 0b01);
+      LoggedCall toReceive = partly(new ActionCall("Receive", List.of(message)), 0b1);
+      // TLC repeats the first, second and fourth query about an action as a cross-check.
+      for (LoggedCall call : List.of(toSend, toSend, toTake, toTake, toReceive, toReceive)) {
+        fixed.successors(large, new EventFilter(call));
+      }
+      Counting send = new Counting(toSend);
+      Counting take = new Counting(toTake);
+      Counting receive = new Counting(toReceive);
 
-    Counting send = new Counting(logged(new ActionCall("Send", List.of(n1, n2, range)), 0b111));
-    Counting take = new Counting(logged(new ActionCall("Take", List.of(n2, n2)), 0b01));
-
-    TlaValue message = TlaValue.record(Map.of("to", n2));
-    Counting receive = new Counting(partly(new ActionCall("Receive", List.of(message)), 0b1));
-
-    assertThat(spec.successors(large, receive)).hasSize(2);
-    assertThat(receive.asked).as("of two messages").isEqualTo(1);
-    assertThat(spec.successors(large, send)).hasSize(1);
-    assertThat(send.asked).as("of 40,004 instances").isEqualTo(1);
-    assertThat(spec.successors(large, take)).hasSize(1);
-    assertThat(take.asked).as("of two messages").isEqualTo(1);
+      assertThat(fixed.successors(large, receive)).hasSize(2);
+      assertThat(receive.asked).as("of two messages").isEqualTo(1);
+      assertThat(fixed.successors(large, send)).hasSize(1);
+      assertThat(send.asked).as("of 40,004 instances").isEqualTo(1);
+      assertThat(fixed.successors(large, take)).hasSize(1);
+      assertThat(take.asked).as("of two messages").isEqualTo(1);
+    }
   }
 
   private static boolean fits(EventFilter filter, SpecStep step) {

@@ -14,7 +14,7 @@ public final class SketchFilter {
 
   /** Returns the values that may match the pattern, in their original order. */
   public static Value[] fitting(Sketch sketch, Value[] values) {
-    Value[] kept = new Value[2];
+    Value[] kept = new Value[1];
     int count = 0;
     for (Value value : values) {
       if (fits(sketch, value)) {
@@ -24,7 +24,7 @@ public final class SketchFilter {
         kept[count++] = value;
       }
     }
-    return Sets.copy(kept, count);
+    return count == kept.length ? kept : Sets.copy(kept, count);
   }
 
   private static boolean fits(Sketch sketch, Value value) {

@@ -38,6 +38,10 @@ public final class TlaValueConverter {
   }
 
   public TlaValue toTla(Value value) {
+    if (value.kind() == Value.INTEGER) {
+      // A lookup would take longer, and the counters of a long log would fill the cache.
+      return TlaValue.of(value.asInteger());
+    }
     ValueRepresentations forms = ValueRepresentations.of(value);
     if (forms.tla() != null) {
       return forms.tla();

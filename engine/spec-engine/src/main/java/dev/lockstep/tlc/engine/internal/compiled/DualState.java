@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tlc2.tool.TLCState;
 
 /**
  * A state that can be represented for both Lockstep's evaluator and TLC. It starts in the
@@ -21,6 +22,9 @@ public final class DualState implements SpecState, InterpretedState.Convertible 
   private volatile Value @Nullable [] vector;
   private volatile @Nullable InterpretedState reference;
 
+  /** The values of the state from which TLC computed this one, until this one is converted. */
+  private volatile Value @Nullable [] source;
+
   /** The cached hash, or 0 if it is not yet computed. */
   private long hash;
 
@@ -29,6 +33,12 @@ public final class DualState implements SpecState, InterpretedState.Convertible 
     this.states = states;
     this.vector = vector;
     this.reference = reference;
+  }
+
+  /** Creates a state that TLC has computed from {@code source}. */
+  DualState(InterpretedState reference, DualState source) {
+    this(source.states, null, reference);
+    this.source = source.vector;
   }
 
   /**
@@ -40,8 +50,14 @@ public final class DualState implements SpecState, InterpretedState.Convertible 
     Value[] known = vector;
     if (known == null) {
       states.spec.lock().checkOpen();
-      known = states.converter.fromTlc(toInterpreted().state());
+      TLCState state = toInterpreted().state();
+      Value[] before = source;
+      known =
+          before == null
+              ? states.converter.fromTlc(state)
+              : states.successors.fromTlc(state, before);
       vector = known;
+      source = null;
     }
     return known;
   }

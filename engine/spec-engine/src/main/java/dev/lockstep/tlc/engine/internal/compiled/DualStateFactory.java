@@ -21,6 +21,7 @@ public final class DualStateFactory {
 
   final LoadedSpec spec;
   final ValueConverter converter;
+  final SuccessorConverter successors;
   final TlaValueConverter values;
 
   /**
@@ -34,6 +35,7 @@ public final class DualStateFactory {
   public DualStateFactory(LoadedSpec spec) {
     this.spec = spec;
     this.converter = new CachingConverter();
+    this.successors = new SuccessorConverter(converter);
     Map<String, Value> modelValues = new HashMap<>();
     for (Map.Entry<String, ModelValue> model : spec.modelValues().entrySet()) {
       modelValues.put(model.getKey(), converter.fromTlc(model.getValue()));
@@ -52,6 +54,11 @@ public final class DualStateFactory {
   /** Wraps a state that TLC has created, without converting it yet. */
   public DualState of(SpecState reference) {
     return new DualState(this, null, spec.toInterpreted(reference));
+  }
+
+  /** Wraps a state that TLC has computed from {@code source}, without converting it yet. */
+  DualState successorOf(DualState source, SpecState reference) {
+    return new DualState(spec.toInterpreted(reference), source);
   }
 
   /** Returns the state with the given values. The map must contain every variable. */

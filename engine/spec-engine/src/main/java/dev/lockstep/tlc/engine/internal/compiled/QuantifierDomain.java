@@ -7,18 +7,17 @@ import dev.lockstep.tlc.engine.internal.compiler.NameScope;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.interpreted.CandidateEnumerator;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.interpreted.NameConstraints;
 import dev.lockstep.tlc.engine.internal.interpreted.QuantifierBindings;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import dev.lockstep.tlc.internal.sessions.LazyTerm;
 import dev.lockstep.tlc.internal.sessions.SketchFilter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LevelConstants;
-import tla2sany.semantic.SymbolNode;
 import tlc2.tool.TLCState;
 import tlc2.util.Context;
 import tlc2.value.IValue;
@@ -39,7 +38,8 @@ import tlc2.value.impl.ValueEnumeration;
  *
  * <p>If there is a sketch, this class therefore lets TLC evaluate the set. If TLC turns out to
  * enumerate the set anyway, this class switches to Lockstep's evaluator. It tries TLC again
- * whenever the set has doubled in size.
+ * whenever the set has doubled in size. If the set never changes, TLC evaluates it once, and an
+ * {@link ElementBuilder} then constructs each element that a sketch describes completely.
  *
  * <p>This class is thread-safe.
  */
@@ -63,6 +63,9 @@ final class QuantifierDomain {
 
   /** Whether the set is the same in all states, or null until TLC first evaluates it. */
   private volatile @Nullable Boolean isConstant;
+
+  /** The builder of the set's elements, or null until TLC first evaluates the set. */
+  private volatile @Nullable ElementBuilder builder;
 
   QuantifierDomain(
       StepTree.Exists quantifier,
@@ -98,7 +101,7 @@ final class QuantifierDomain {
    */
   Value[] elements(
       EvaluatorSession session,
-      Map<SymbolNode, Sketch> constraints,
+      NameConstraints constraints,
       DualState state,
       @Nullable BoundValue binding) {
     Sketch sketch = constraints.isEmpty() ? Sketch.ANY : sketch(constraints);
@@ -107,7 +110,9 @@ final class QuantifierDomain {
     }
     int limit = enumerationLimit;
     if (limit == 0) {
-      return candidates(sketch, state, binding);
+      ElementBuilder known = builder;
+      Value only = known == null ? null : known.build(sketch);
+      return only != null ? new Value[] {only} : candidates(sketch, state, binding);
     }
     Value[] all = elements(session);
     if (all.length > limit) {
@@ -152,13 +157,13 @@ final class QuantifierDomain {
     }
   }
 
-  private Sketch sketch(Map<SymbolNode, Sketch> constraints) {
+  private Sketch sketch(NameConstraints constraints) {
     if (!isTuple) {
-      return constraints.getOrDefault(names[0], Sketch.ANY);
+      return constraints.of(names[0]);
     }
     List<Sketch> items = new ArrayList<>();
     for (FormalParamNode name : names) {
-      items.add(constraints.getOrDefault(name, Sketch.ANY));
+      items.add(constraints.of(name));
     }
     return new Sketch.Items(items);
   }
@@ -173,6 +178,12 @@ final class QuantifierDomain {
       } else if (value instanceof IntervalValue range
           && (long) range.high - range.low < SMALL_SET_SIZE) {
         enumerationLimit = SMALL_SET_SIZE;
+      }
+      if (builder == null) {
+        builder =
+            !isTuple && FixedExpressions.isFixed(spec.tool(), set, quantifier.context(binding))
+                ? ElementBuilder.of(value, state.states.converter)
+                : new ElementBuilder.Unsupported();
       }
       boolean isRefused = isTuple && QuantifierBindings.hasOtherLength(value, names.length);
       ValueEnumeration fitting =

@@ -3,16 +3,14 @@ package dev.lockstep.tlc.engine.internal.compiled;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.tlc.Sketch;
+import dev.lockstep.tlc.engine.internal.interpreted.NameConstraints;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import dev.lockstep.value.TlaValue;
 import java.util.AbstractList;
 import java.util.List;
-import java.util.Map;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
-import tla2sany.semantic.SymbolNode;
 
 /**
  * One traversal of the {@link StepTree} (the next-state relation) for a given state. It visits the
@@ -107,8 +105,8 @@ public abstract class StepWalk {
    */
   private void quantify(
       StepTree.Exists exists, @Nullable BoundValue outer, @Nullable Path path, boolean isSelected) {
-    Map<SymbolNode, Sketch> constraints =
-        isSelected ? Map.of() : selection.constraints(exists.node);
+    NameConstraints constraints =
+        isSelected ? NameConstraints.None.INSTANCE : selection.constraints(exists.node);
     QuantifierDomain[] domains = exists.domains;
     Value[][] elements = new Value[domains.length][];
     boolean hasMore = true;

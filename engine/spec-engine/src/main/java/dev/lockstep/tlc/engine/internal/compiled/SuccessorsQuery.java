@@ -90,8 +90,9 @@ final class SuccessorsQuery implements QueryDispatcher.Query<List<SpecStep>> {
     DualStateFactory states = from.states;
     List<SpecStep> steps = new ArrayList<>();
     for (SpecStep step :
-        states.spec.successors(from, selection.filter(), target -> test.test(states.of(target)))) {
-      steps.add(new SpecStep(step.calls(), states.of(step.target())));
+        states.spec.successors(
+            from, selection.filter(), target -> test.test(states.successorOf(from, target)))) {
+      steps.add(new SpecStep(step.calls(), states.successorOf(from, step.target())));
     }
     return Collections.unmodifiableList(steps);
   }

@@ -154,7 +154,7 @@ public class ValueConverter implements Function<String, Value> {
     return converted;
   }
 
-  Value[] strings(UniqueString[] texts) {
+  public Value[] strings(UniqueString[] texts) {
     Value[] converted = new Value[texts.length];
     for (int i = 0; i < texts.length; i++) {
       converted[i] = string(texts[i]);

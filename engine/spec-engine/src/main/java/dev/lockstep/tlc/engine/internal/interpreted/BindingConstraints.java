@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
-import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Sketch;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Call;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Choice;
@@ -13,7 +12,9 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.NumeralNode;
@@ -48,28 +49,46 @@ final class BindingConstraints {
   private static final int MAX_DEFINITION_DEPTH = 4;
 
   private final FastTool tool;
-  private final ActionFilter filter;
-  private final List<String> names;
+  private final IntFunction<List<Sketch>> sketchesOf;
   private final BitSet wanted;
   private final IdentityHashMap<Exists, Map<SymbolNode, Sketch>> cache = new IdentityHashMap<>(4);
+
+  /** Whether every sketch so far was passed on as a whole, and never met a different one. */
+  private boolean isOnlyPassedOn = true;
 
   /**
    * Creates the constraints for a filter.
    *
-   * @param names the names of all operators, indexed by operator number
+   * @param sketchesOf returns the sketches of the arguments of the operator with a given number
    * @param wanted the numbers of the operators that the filter may accept
    */
-  BindingConstraints(FastTool tool, ActionFilter filter, List<String> names, BitSet wanted) {
+  BindingConstraints(FastTool tool, IntFunction<List<Sketch>> sketchesOf, BitSet wanted) {
     this.tool = tool;
-    this.filter = filter;
-    this.names = names;
+    this.sketchesOf = sketchesOf;
     this.wanted = wanted;
   }
 
   /**
    * Returns the constraints on the names in the body of a quantifier that contains a wanted call.
    */
-  Map<SymbolNode, Sketch> inBodyOf(Exists exists) {
+  NameConstraints inBodyOf(Exists exists) {
+    Map<SymbolNode, Sketch> constraints = ofBody(exists);
+    return constraints.isEmpty()
+        ? NameConstraints.None.INSTANCE
+        : name -> constraints.getOrDefault(name, Sketch.ANY);
+  }
+
+  /**
+   * Returns the constraints for all quantifiers that contain a wanted call, provided that each
+   * constraint is the sketch of one argument, and that no constraint depends on the content of a
+   * sketch.
+   */
+  Optional<Map<Exists, Map<SymbolNode, Sketch>>> ifOnlyPassedOn(Node root) {
+    of(root);
+    return isOnlyPassedOn ? Optional.of(cache) : Optional.empty();
+  }
+
+  private Map<SymbolNode, Sketch> ofBody(Exists exists) {
     Map<SymbolNode, Sketch> constraints = cache.get(exists);
     if (constraints == null) {
       constraints = of(exists.body());
@@ -83,7 +102,7 @@ final class BindingConstraints {
       return of(call);
     }
     if (node instanceof Exists exists) {
-      Map<SymbolNode, Sketch> outside = new HashMap<>(inBodyOf(exists));
+      Map<SymbolNode, Sketch> outside = new HashMap<>(ofBody(exists));
       for (FormalParamNode[] bound : exists.quantifier().getBdedQuantSymbolLists()) {
         List.of(bound).forEach(outside::remove);
       }
@@ -107,7 +126,7 @@ final class BindingConstraints {
   private Map<SymbolNode, Sketch> of(Call call) {
     Map<SymbolNode, Sketch> own = new HashMap<>();
     if (wanted.get(call.name())) {
-      List<Sketch> sketches = filter.sketches(names.get(call.name()));
+      List<Sketch> sketches = sketchesOf.apply(call.name());
       for (int i = 0; i < Math.min(sketches.size(), call.arguments().size()); i++) {
         add(own, call.arguments().get(i), sketches.get(i), 0);
       }
@@ -125,8 +144,9 @@ final class BindingConstraints {
     return wanted.get(call.name()) ? either(own, below) : below;
   }
 
-  private static Map<SymbolNode, Sketch> either(
+  private Map<SymbolNode, Sketch> either(
       Map<SymbolNode, Sketch> one, Map<SymbolNode, Sketch> other) {
+    isOnlyPassedOn &= one.equals(other);
     Map<SymbolNode, Sketch> common = new HashMap<>();
     one.forEach(
         (name, sketch) ->
@@ -148,8 +168,10 @@ final class BindingConstraints {
     SymbolNode operator = application.getOperator();
     ExprOrOpArgNode[] parts = application.getArgs();
     int code = BuiltInOPs.getOpCode(operator.getName());
+    isOnlyPassedOn &= code == 0 && parts.length == 0;
     if (code == 0 && parts.length == 0) {
       if (operator instanceof FormalParamNode) {
+        isOnlyPassedOn &= !constraints.containsKey(operator);
         constraints.merge(operator, sketch, SketchMatching::both);
       } else if (definitions < MAX_DEFINITION_DEPTH
           && tool.lookup(operator, Context.Empty, false) instanceof OpDefNode definition

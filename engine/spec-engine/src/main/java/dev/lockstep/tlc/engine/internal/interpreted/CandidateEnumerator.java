@@ -207,7 +207,7 @@ public final class CandidateEnumerator {
   }
 
   /** Returns the set S of {@code Seq(S)}, which TLC keeps in a private field. */
-  private static Value range(Sequences sequences) throws NotEnumerableException {
+  public static Value range(Sequences sequences) throws NotEnumerableException {
     try {
       Field range = Sequences.class.getDeclaredField("range");
       range.setAccessible(true);

@@ -20,12 +20,14 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.RandomAccess;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -157,6 +159,10 @@ public final class NextRelation {
 
   /** The names below which this tree has actions that the tree of the model does not name. */
   private final Set<String> subdivided = new HashSet<>();
+
+  /** The positions of the arguments for each operator that a filter has selected, by its number. */
+  private final Map<Integer, Optional<ArgumentPositions>> argumentPositions =
+      new ConcurrentHashMap<>();
 
   private int nodes;
 
@@ -699,6 +705,13 @@ public final class NextRelation {
     private final ActionFilter filter;
     private final BitSet wanted = new BitSet();
     private final boolean isAll;
+
+    /** The sketches of the first wanted operator. */
+    private final List<Sketch> sketches;
+
+    private final @Nullable ArgumentPositions positions;
+
+    /** The traced constraints, if there are sketches for which positions do not suffice. */
     private final @Nullable BindingConstraints constraints;
 
     // ALL is a singleton, and need not be asked about each name
@@ -711,8 +724,27 @@ public final class NextRelation {
         }
       }
       this.isAll = filter.wantsName(rootName) && filter.wants(rootName, List.of());
+      int first = wanted.nextSetBit(0);
+      this.sketches = first < 0 ? List.of() : filter.sketches(names.get(first));
+      this.positions =
+          !sketches.isEmpty() && wanted.nextSetBit(first + 1) < 0 ? positionsOf(first) : null;
       this.constraints =
-          hasSketches(filter, wanted) ? new BindingConstraints(tool, filter, names, wanted) : null;
+          positions == null && hasSketches()
+              ? new BindingConstraints(tool, this::sketchesOf, wanted)
+              : null;
+    }
+
+    private List<Sketch> sketchesOf(int operator) {
+      return operator == wanted.nextSetBit(0) ? sketches : filter.sketches(names.get(operator));
+    }
+
+    private boolean hasSketches() {
+      for (int i = wanted.nextSetBit(0); i >= 0; i = wanted.nextSetBit(i + 1)) {
+        if (!sketchesOf(i).isEmpty()) {
+          return true;
+        }
+      }
+      return false;
     }
 
     public ActionFilter filter() {
@@ -732,18 +764,21 @@ public final class NextRelation {
     /**
      * Returns the constraints that bound names must meet to reach a wanted call below a quantifier.
      */
-    public Map<SymbolNode, Sketch> constraints(Exists exists) {
-      return constraints == null ? Map.of() : constraints.inBodyOf(exists);
+    public NameConstraints constraints(Exists exists) {
+      if (positions != null) {
+        return positions.inBodyOf(exists, sketches);
+      }
+      return constraints == null ? NameConstraints.None.INSTANCE : constraints.inBodyOf(exists);
     }
   }
 
-  private boolean hasSketches(ActionFilter filter, BitSet wanted) {
-    for (int i = wanted.nextSetBit(0); i >= 0; i = wanted.nextSetBit(i + 1)) {
-      if (!filter.sketches(names.get(i)).isEmpty()) {
-        return true;
-      }
+  private @Nullable ArgumentPositions positionsOf(int operator) {
+    Optional<ArgumentPositions> known = argumentPositions.get(operator);
+    if (known == null) {
+      known = root == null ? Optional.empty() : ArgumentPositions.of(tool, root, operator);
+      argumentPositions.put(operator, known);
     }
-    return false;
+    return known.orElse(null);
   }
 
   private final class Walk {
@@ -793,7 +828,8 @@ public final class NextRelation {
 
     private void quantify(Exists exists, Context context, Path path, boolean isSelected)
         throws SpecException {
-      Map<SymbolNode, Sketch> constraints = isSelected ? Map.of() : selection.constraints(exists);
+      NameConstraints constraints =
+          isSelected ? NameConstraints.None.INSTANCE : selection.constraints(exists);
       IContextEnumerator bindings = bindings(exists, context, path, constraints);
       Context binding = next(bindings, exists, context);
       if (binding == null && constraints.isEmpty() && sample == null) {
@@ -817,7 +853,7 @@ public final class NextRelation {
     }
 
     private IContextEnumerator bindings(
-        Exists exists, Context context, Path path, Map<SymbolNode, Sketch> constraints)
+        Exists exists, Context context, Path path, NameConstraints constraints)
         throws SpecException {
       OpApplNode quantifier = exists.quantifier();
       try {
@@ -833,7 +869,7 @@ public final class NextRelation {
     }
 
     private IContextEnumerator guardedBindings(
-        Exists exists, Map<SymbolNode, Sketch> constraints, Context context) {
+        Exists exists, NameConstraints constraints, Context context) {
       try {
         return bindings(exists.quantifier(), constraints, context);
       } catch (RuntimeException | StackOverflowError e) {
@@ -845,7 +881,7 @@ public final class NextRelation {
     }
 
     private IContextEnumerator bindings(
-        OpApplNode quantifier, Map<SymbolNode, Sketch> constraints, Context context) {
+        OpApplNode quantifier, NameConstraints constraints, Context context) {
       if (constraints.isEmpty() && sample == null) {
         return QuantifierBindings.all(tool, quantifier, context, state);
       }

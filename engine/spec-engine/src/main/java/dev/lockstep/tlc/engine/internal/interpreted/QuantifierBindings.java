@@ -3,11 +3,9 @@ package dev.lockstep.tlc.engine.internal.interpreted;
 import dev.lockstep.tlc.Sketch;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.SymbolNode;
 import tlc2.tool.EvalControl;
 import tlc2.tool.IContextEnumerator;
 import tlc2.tool.TLCState;
@@ -38,7 +36,7 @@ public final class QuantifierBindings {
   static IContextEnumerator of(
       FastTool tool,
       OpApplNode quantifier,
-      Map<SymbolNode, Sketch> constraints,
+      NameConstraints constraints,
       CandidateEnumerator candidates,
       Context context,
       TLCState state)
@@ -49,8 +47,7 @@ public final class QuantifierBindings {
     for (int i = 0; i < bound.length; i++) {
       Value domain = (Value) tool.eval(quantifier.getBdedQuantBounds()[i], context, state);
       if (quantifier.isBdedQuantATuple()[i]) {
-        List<Sketch> items =
-            Stream.of(bound[i]).map(name -> constraints.getOrDefault(name, Sketch.ANY)).toList();
+        List<Sketch> items = Stream.of(bound[i]).map(constraints::of).toList();
         names.add(bound[i]);
         values.add(
             candidates.enumerate(
@@ -59,7 +56,7 @@ public final class QuantifierBindings {
       } else {
         for (FormalParamNode name : bound[i]) {
           names.add(name);
-          values.add(candidates.enumerate(domain, constraints.getOrDefault(name, Sketch.ANY)));
+          values.add(candidates.enumerate(domain, constraints.of(name)));
         }
       }
     }
