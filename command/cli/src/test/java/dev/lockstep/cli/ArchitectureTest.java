@@ -242,7 +242,7 @@ class ArchitectureTest {
         + " recording",
     "simulation,  operators loading interpreted checking compiler temporal compiled behaviours"
         + " recording",
-    "distributed, loading interpreted checking behaviours reduction"
+    "distributed, loading interpreted checking compiler compiled behaviours reduction exhaustive"
   })
   void an_engine_package_has_only_the_allowed_dependencies(String name, String used) {
     String internal = "dev.lockstep.tlc.engine.internal";

@@ -12,7 +12,9 @@ import java.util.function.Consumer;
 /**
  * A worker of a {@linkplain Search.Distributed distributed check}. A worker connects to the server
  * and receives the model from it. The worker does not listen on any port itself. It evaluates
- * whatever spec the server sends. Several workers may run in one JVM.
+ * whatever spec the server sends. Several workers may run in one JVM. If the environment variable
+ * {@code LOCKSTEP_SECRET} is set, the worker and the server prove to each other that they have the
+ * same value.
  *
  * <p>Alternatively, a worker can store fingerprints of the states that the check has visited. Such
  * a worker receives no model and explores no states.
@@ -86,8 +88,8 @@ public final class CheckWorker {
   /**
    * Runs a worker until the check is over, the server is gone, or the job is stopped.
    *
-   * @throws SpecException if no server responds, if the server's TLC or model differs from the
-   *     worker's, or if the server needs no fingerprint set
+   * @throws SpecException if no server responds, if the server's secret, TLC or model differs from
+   *     the worker's, or if the server needs no fingerprint set
    * @throws InterruptedException if the calling thread was interrupted. The worker has then been
    *     stopped
    */

@@ -572,9 +572,6 @@ public final class ModelChecker {
     if (!tlcCopy.isBundled()) {
       return Optional.of("a TLC other than the bundled one is in use");
     }
-    if (search instanceof Search.Distributed) {
-      return Optional.of("only TLC distributes a search");
-    }
     if (search instanceof Search.Exhaustive plan && plan.checkpoints().isPresent()) {
       return Optional.of("only TLC makes checkpoints");
     }

@@ -47,14 +47,16 @@ public sealed interface Search {
    * A distributed search. TLC's server runs in this JVM and keeps the queue of states. {@link
    * CheckWorker}s explore the states, and may join and leave at any time. The search waits while
    * there is no worker. A model is rejected if it has temporal properties, or any other feature
-   * that workers would not handle correctly.
+   * that workers would not handle correctly. The workers use the evaluator of the search's {@link
+   * Engine}.
    *
    * @param address the address to listen on; port 0 selects a free port. Connections are not
-   *     authenticated, so the address must not be reachable by untrusted parties
+   *     encrypted. They are authenticated if the environment variable {@code LOCKSTEP_SECRET} is
+   *     set. Otherwise the address must not be reachable by untrusted parties
    * @param listening receives the address, with its actual port, once workers and fingerprint sets
    *     can connect
-   * @param notes receives a message whenever a worker or fingerprint set joins or leaves; may be
-   *     called by any thread
+   * @param notes receives a message whenever a worker or fingerprint set joins, leaves or is
+   *     refused; may be called by any thread
    * @param fingerprintSets the number of {@link CheckWorker}s that share the fingerprints of the
    *     known states, or 0 to keep them in this JVM. The search starts when all of them have
    *     joined, and is inconclusive if one leaves afterwards

@@ -77,7 +77,7 @@ class DistributedTest {
           worker.complete(threads.submit(() -> CheckWorker.work(job(address), ofWorker)));
         };
     Search search = new Search.Distributed(ANY_PORT, listening, note -> {});
-    return ModelChecker.search(source, OPTIONS, search, Engine.TLC, world(), used -> {}).result();
+    return ModelChecker.search(source, OPTIONS, search, Engine.AUTO, world(), used -> {}).result();
   }
 
   @Test
@@ -172,12 +172,14 @@ class DistributedTest {
 
   private static byte[] sendRequest(Socket socket, String kind, byte[] body) throws IOException {
     DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-    out.writeBytes("lockstp1");
+    out.writeBytes("lockstp2");
+    out.writeBoolean(false);
     out.writeUTF(kind);
     out.writeInt(body.length);
     out.write(body);
     DataInputStream in = new DataInputStream(socket.getInputStream());
     in.readLong();
+    in.readBoolean();
     while (in.readUTF().equals("ALIVE")) {
       in.readInt();
     }
@@ -233,7 +235,7 @@ class DistributedTest {
               () ->
                   CheckWorker.work(job((InetSocketAddress) other.getLocalSocketAddress()), world()))
           .withMessageContaining("is not this release of Lockstep");
-      assertThat(heard.get()).asString(StandardCharsets.UTF_8).isEqualTo("lockstp1");
+      assertThat(heard.get()).asString(StandardCharsets.UTF_8).isEqualTo("lockstp2");
     }
   }
 }

@@ -229,10 +229,12 @@ class FingerprintSetsTest {
     private final DataOutputStream out = new DataOutputStream(socket.getOutputStream());
 
     FakeFingerprintSet() throws IOException {
-      out.writeBytes("lockstp1");
+      out.writeBytes("lockstp2");
+      out.writeBoolean(false);
       out.writeUTF("SET");
       out.writeInt(0);
       in.readLong();
+      in.readBoolean();
       assertThat(receive().kind()).isEqualTo("SET");
     }
 

@@ -12,19 +12,23 @@ import java.nio.file.Path;
 public final class ServerRun extends DistributedCheck {
 
   private ServerRun(
-      SpecSource source, Path directory, long fingerprintBytes, Search.Distributed plan)
+      SpecSource source,
+      Path directory,
+      long fingerprintBytes,
+      Search.Distributed plan,
+      Engine engine)
       throws SpecException {
-    super(source, directory, fingerprintBytes, plan);
+    super(source, directory, fingerprintBytes, plan, engine);
   }
 
   /** Loads the model, and rejects it if it uses a feature that the workers would not check. */
   public static ModelChecker.Run load(
       SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
       throws SpecException {
-    return new ServerRun(source, directory, fingerprintBytes, (Search.Distributed) search);
+    return load(source, directory, workers, fingerprintBytes, search, Engine.TLC);
   }
 
-  /** Loads the model. The engine is ignored, because a distributed search always uses TLC. */
+  /** Loads the model for workers that use an engine's evaluator. */
   public static ModelChecker.Run load(
       SpecSource source,
       Path directory,
@@ -33,6 +37,6 @@ public final class ServerRun extends DistributedCheck {
       Search search,
       Engine engine)
       throws SpecException {
-    return load(source, directory, workers, fingerprintBytes, search);
+    return new ServerRun(source, directory, fingerprintBytes, (Search.Distributed) search, engine);
   }
 }

@@ -25,15 +25,24 @@ public final class EngineErrors {
         ("Lockstep's engine and TLC disagree about %s: %s. This is a bug in Lockstep, so there is"
                 + " no verdict. Please report it with the spec and its configuration, and set"
                 + " LOCKSTEP_ENGINE=tlc until it is fixed")
-            .formatted(module, difference));
+            .formatted(module, difference),
+        difference);
   }
 
   /** Thrown when TLC's evaluator contradicts Lockstep's. */
   public static final class Disagreement extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
-    private Disagreement(String message) {
+    private final String difference;
+
+    private Disagreement(String message, String difference) {
       super(message);
+      this.difference = difference;
+    }
+
+    /** Returns the part of the message that says how the engines differ. */
+    public String difference() {
+      return difference;
     }
   }
 }

@@ -188,7 +188,10 @@ public final class CheckCommand implements Callable<Integer> {
     verdicts = new CheckXml(subject);
     int code;
     try {
-      code = settings().<Integer, Exception, Exception>during(this::check);
+      code =
+          settings()
+              .<Integer, Exception, Exception>during(
+                  () -> searchOptions.secret.during(this::check));
     } catch (InputException | SpecException e) {
       InputException error =
           e instanceof SpecException failure ? InputException.of(failure) : (InputException) e;

@@ -21,6 +21,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -134,6 +135,8 @@ final class CheckSearchOptions {
               + " the fingerprints of the visited states (default: the check stores them itself).")
   Optional<Integer> fingerprintSets = Optional.empty();
 
+  @Mixin SecretOption secret = new SecretOption();
+
   /** Returns the name of an option that changes the search and that the user gave, if any. */
   Optional<String> givenOption() {
     return exclusiveOptions().stream().findFirst().or(() -> nameIfGiven(coverage, "--coverage"));
@@ -174,6 +177,7 @@ final class CheckSearchOptions {
         "--checkpoint-seconds requires --checkpoint");
     requireAtLeast("--checkpoint-seconds", checkpointSeconds.orElse(DEFAULT_CHECKPOINT_SECONDS), 1);
     rejectIf(distributed && coverage, "--distributed and --coverage exclude each other");
+    rejectIf(secret.file.isPresent() && !distributed, "--secret-file requires --distributed");
     rejectIf(listen.isPresent() && !distributed, "--listen requires --distributed");
     rejectIf(
         fingerprintSets.isPresent() && !distributed, "--fingerprint-sets requires --distributed");
@@ -267,9 +271,5 @@ final class CheckSearchOptions {
                     "waiting for %s: `%s --fingerprints`"
                         .formatted(CommandOutput.count(sets, "fingerprint set"), command))));
     output.progressNote(ProgramName.substitute("waiting for workers: `" + command + "`"));
-    if (!address.getAddress().isLoopbackAddress()) {
-      output.progressNote(
-          "anyone who can reach this port can read the spec and falsify the verdict");
-    }
   }
 }

@@ -12,6 +12,7 @@ import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.tlc.CheckWorker;
 import dev.lockstep.tlc.CheckWorker.Job;
 import dev.lockstep.tlc.CheckWorker.Outcome;
+import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -48,6 +49,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  lockstep worker 127.0.0.1:10997",
       "  lockstep worker 127.0.0.1:10997 --workers 8 --wait-seconds 600",
+      "  lockstep worker 127.0.0.1:10997 --secret-file secret.txt",
       "  lockstep worker 127.0.0.1:10997 --fingerprints"
     })
 public final class WorkerCommand implements Callable<Integer> {
@@ -85,8 +87,14 @@ public final class WorkerCommand implements Callable<Integer> {
               + " temporary files.")
   boolean fingerprints;
 
+  @Mixin SecretOption secret = new SecretOption();
+
   @Override
   public Integer call() throws Exception {
+    return secret.during(this::work);
+  }
+
+  private int work() throws InputException, SpecException, InterruptedException {
     if (fingerprints && (workers.isPresent() || !path.isEmpty())) {
       throw InputException.of(
               "--fingerprints and %s exclude each other"

@@ -14,7 +14,7 @@ import tlc2.value.impl.StringValue;
  * therefore share their unchanged parts, both as TLC's values and as Lockstep's. This class is
  * thread-safe.
  */
-class CachingConverter extends ValueConverter {
+public class CachingConverter extends ValueConverter {
 
   private static final int CACHE_SIZE = 1 << 12;
 

@@ -17,7 +17,7 @@ import tlc2.value.impl.Value;
  * {@code ToString} distinguishes {@code 1..2} from <code>{1, 2}</code>. Lockstep's states do not
  * record the representation, so TLC must evaluate a spec that uses such an operator.
  */
-final class RepresentationSensitivity {
+public final class RepresentationSensitivity {
 
   private final FastTool tool;
   private final ReachabilityWalk walk = new ReachabilityWalk();
@@ -32,7 +32,7 @@ final class RepresentationSensitivity {
    * parameters are searched, because queries may be about definitions that the configuration does
    * not name.
    */
-  static @Nullable String find(FastTool tool) {
+  public static @Nullable String find(FastTool tool) {
     RepresentationSensitivity search = new RepresentationSensitivity(tool);
     for (OpDefNode definition : tool.getSpecProcessor().getRootModule().getOpDefs()) {
       if (definition.getArity() == 0) {

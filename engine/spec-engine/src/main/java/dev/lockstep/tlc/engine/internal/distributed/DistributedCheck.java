@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
@@ -21,6 +22,8 @@ import dev.lockstep.tlc.engine.internal.distributed.RemoteWorker.FailureReport;
 import dev.lockstep.tlc.engine.internal.interpreted.ActionCallFinder;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
+import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.SharedSecret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -52,6 +55,14 @@ public abstract class DistributedCheck implements ModelChecker.Run {
   private final StepChecker steps;
   private final RemoteWorker.Totals totals = new RemoteWorker.Totals();
   private final FingerprintSetPool sets;
+  private final Optional<SharedSecret> secret;
+  private final boolean mayFallBack;
+
+  /** The reason why the workers use TLC from the start although it was not chosen, if they do. */
+  private final Optional<String> needsTlc;
+
+  private final Engine engine;
+  private final StateFingerprinter fingerprinter;
   private volatile @Nullable EmbeddedTlcServer server;
   private volatile @Nullable WorkerAcceptor acceptor;
   private volatile boolean cancelled;
@@ -64,8 +75,13 @@ public abstract class DistributedCheck implements ModelChecker.Run {
 
   /** Loads the model, and rejects it if it uses a feature that the workers cannot check. */
   protected DistributedCheck(
-      SpecSource source, Path directory, long fingerprintBytes, Search.Distributed plan)
+      SpecSource source,
+      Path directory,
+      long fingerprintBytes,
+      Search.Distributed plan,
+      Engine wanted)
       throws SpecException {
+    this.secret = SharedSecret.current();
     this.printed = new PrintBuffer();
     TlcCompatibility.redirectOutput(printed);
     this.spec = LoadedSpec.forSearch(source);
@@ -76,6 +92,17 @@ public abstract class DistributedCheck implements ModelChecker.Run {
     this.steps = new StepChecker(spec);
     this.sets = new FingerprintSetPool(plan.fingerprintSets(), plan.notes());
     UnsupportedFeatures.check(spec, source);
+    this.mayFallBack = wanted != Engine.LOCKSTEP;
+    this.needsTlc = wanted == Engine.TLC ? Optional.empty() : UnsupportedFeatures.needsTlc(spec);
+    if (needsTlc.isPresent() && !mayFallBack) {
+      throw refusal(needsTlc.get());
+    }
+    this.engine = wanted == Engine.TLC || needsTlc.isPresent() ? Engine.TLC : Engine.LOCKSTEP;
+    this.fingerprinter = new StateFingerprinter(spec, engine);
+  }
+
+  private SpecException refusal(String reason) {
+    return new SpecException(source.module(), 0, 0, EngineErrors.refusal(reason), null);
   }
 
   @Override
@@ -95,13 +122,20 @@ public abstract class DistributedCheck implements ModelChecker.Run {
       EmbeddedTlcServer embedded =
           EmbeddedTlcServer.of(
               spec.tool(),
+              fingerprinter,
               directory,
               plan.fingerprintSets() > 0
                   ? sets.asSingleSet()
                   : FingerprintSetService.onDisk(directory, fingerprintBytes));
       server = embedded;
+      SharedSecret.warningIfExposed(
+              plan.address(),
+              secret,
+              "anyone who can reach this port can read the spec and falsify the verdict")
+          .ifPresent(plan.notes());
       try (sets;
-          WorkerAcceptor listening = WorkerAcceptor.listenAt(plan.address(), sets, plan.notes())) {
+          WorkerAcceptor listening =
+              WorkerAcceptor.listenAt(plan.address(), secret, sets, plan.notes())) {
         acceptor = listening;
         search(embedded, listening);
       } finally {
@@ -129,7 +163,7 @@ public abstract class DistributedCheck implements ModelChecker.Run {
 
   private void search(EmbeddedTlcServer tlc, WorkerAcceptor listening)
       throws SpecException, IOException, InterruptedException {
-    ModelMessage model = ModelMessage.of(spec, source);
+    ModelMessage model = ModelMessage.of(spec, source, engine);
     // Each worker thread increments this count when it registers.
     TLCGlobals.setNumWorkers(0);
     boolean hasSets = plan.fingerprintSets() > 0;
@@ -155,11 +189,24 @@ public abstract class DistributedCheck implements ModelChecker.Run {
     listening.open(
         model,
         connection ->
-            tlc.registerWorker(new RemoteWorker(spec, connection, tlc.fpSetManager, totals)));
+            tlc.registerWorker(
+                new RemoteWorker(spec, connection, tlc.fpSetManager, fingerprinter, totals)));
     if (!hasSets) {
       plan.listening().accept(listening.address());
     }
+    awaitEnd(tlc);
+  }
+
+  private void awaitEnd(EmbeddedTlcServer tlc) throws InterruptedException {
+    boolean hasFallenBack = false;
     while (!cancelled && tlcFailure == null && sets.loss().isEmpty()) {
+      if (!hasFallenBack && totals.fallback.get() != null) {
+        if (!mayFallBack) {
+          return;
+        }
+        hasFallenBack = true;
+        fallback().ifPresent(plan.notes());
+      }
       synchronized (tlc) {
         if (!tlc.isRunning()) {
           return;
@@ -216,6 +263,14 @@ public abstract class DistributedCheck implements ModelChecker.Run {
   }
 
   private Result verdict(EmbeddedTlcServer tlc) throws SpecException, IOException {
+    String difference = totals.disagreement.get();
+    if (difference != null) {
+      throw EngineErrors.disagreement(spec.module(), difference);
+    }
+    String fallback = totals.fallback.get();
+    if (fallback != null && !mayFallBack) {
+      throw refusal(fallback);
+    }
     FailureReport suspect = totals.failureReport.get();
     if (suspect != null) {
       return reproduce(suspect, tlc);
@@ -315,6 +370,19 @@ public abstract class DistributedCheck implements ModelChecker.Run {
   public void cancel() {
     cancelled = true;
     sets.stop();
+  }
+
+  @Override
+  public Engine engine() {
+    return engine;
+  }
+
+  @Override
+  public Optional<String> fallback() {
+    return needsTlc.or(
+        () ->
+            Optional.ofNullable(totals.fallback.get())
+                .map(reason -> "a worker has fallen back to TLC: " + reason));
   }
 
   @Override

@@ -1,8 +1,11 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
+import dev.lockstep.evaluator.internal.search.SearchModel;
+import dev.lockstep.evaluator.internal.search.StateExpander;
 import dev.lockstep.tlc.CheckWorker;
 import dev.lockstep.tlc.CheckWorker.Job;
 import dev.lockstep.tlc.CheckWorker.Outcome;
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
@@ -10,8 +13,12 @@ import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StringTable;
+import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.distributed.PeerConnection.Kind;
+import dev.lockstep.tlc.engine.internal.exhaustive.ModelTranslation;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.internal.SharedSecret;
+import dev.lockstep.tlc.internal.ThreadStacks;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +28,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -30,6 +38,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import util.UniqueString;
 
 /**
@@ -44,7 +55,13 @@ public abstract class DistributedWorker implements CheckWorker.Run {
   /** A value that is not the number of any string. It wakes a thread that waits for a number. */
   private static final int NO_ANSWER = -1;
 
+  /** The share of the heap for the caches of Lockstep's evaluator, which all threads divide. */
+  private static final double CACHE_FRACTION = 0.08;
+
+  private static final long MAX_CACHE_BYTES_PER_THREAD = 256 << 20;
+
   private final Job job;
+  private volatile Optional<SharedSecret> secret = Optional.empty();
   private final List<PeerConnection> connections = new ArrayList<>();
   private final BlockingQueue<Integer> numbers = new LinkedBlockingQueue<>();
   private final LongAdder states = new LongAdder();
@@ -61,6 +78,10 @@ public abstract class DistributedWorker implements CheckWorker.Run {
 
   @Override
   public Outcome work() throws SpecException, InterruptedException {
+    secret = SharedSecret.current();
+    SharedSecret.warningIfExposed(
+            job.server(), secret, "this worker obeys any program that answers there")
+        .ifPresent(job.notes());
     try (TemporaryDirectory files = TemporaryDirectory.create("lockstep-worker-")) {
       if (job.fingerprintBytes().isEmpty()) {
         start("worker", () -> runWorker(files.path()));
@@ -129,7 +150,7 @@ public abstract class DistributedWorker implements CheckWorker.Run {
             end.completeExceptionally(e);
           }
         };
-    return Thread.ofPlatform().daemon().name(name).start(guarded);
+    return Thread.ofPlatform().daemon().name(name).stackSize(ThreadStacks.bytes()).start(guarded);
   }
 
   /**
@@ -193,15 +214,52 @@ public abstract class DistributedWorker implements CheckWorker.Run {
     start("worker-listens", () -> listen(first));
     LoadedSpec spec = loadModel(model, directory, first);
     job.notes().accept("working on " + model.module());
+    StateFingerprinter[] fingerprinters = new StateFingerprinter[job.threads()];
+    // These evaluate the symmetry with TLC, which must happen before other threads use the spec.
+    Arrays.setAll(fingerprinters, i -> new StateFingerprinter(spec, model.engine()));
+    var compiler = model.engine() == Engine.TLC ? null : compile(spec);
     for (int i = 0; i < job.threads(); i++) {
-      int number = i;
-      start("worker-" + number, () -> join(spec, model, number));
+      StateFingerprinter fingerprinter = fingerprinters[i];
+      start(
+          "worker-" + i,
+          () ->
+              join(
+                  model,
+                  new TlcStepEvaluator(spec, fingerprinter),
+                  compiler == null ? null : () -> compiler.apply(fingerprinter)));
     }
   }
 
-  private void join(LoadedSpec spec, ModelMessage model, int number) throws IOException {
+  /**
+   * Translates the model, and returns a function that creates the evaluator of a thread. If the
+   * translation has failed, that function throws the reason, so that each thread falls back to TLC.
+   */
+  private Function<StateFingerprinter, CompiledStepEvaluator> compile(LoadedSpec spec) {
+    long bytes = (long) (Runtime.getRuntime().maxMemory() * CACHE_FRACTION / job.threads());
+    try {
+      TermCompiler translator = new TermCompiler(spec.tool());
+      Supplier<StateExpander> expanders =
+          StateExpander.factory(
+              translate(spec, translator), Math.min(bytes, MAX_CACHE_BYTES_PER_THREAD));
+      return fingerprinter ->
+          new CompiledStepEvaluator(spec, expanders.get(), translator.values(), fingerprinter);
+    } catch (RuntimeException | StackOverflowError e) {
+      return fingerprinter -> {
+        throw e;
+      };
+    }
+  }
+
+  /** Returns the formulas that Lockstep's evaluator explores and checks. */
+  protected SearchModel translate(LoadedSpec spec, TermCompiler translator) {
+    return ModelTranslation.of(spec, translator, translator::next);
+  }
+
+  private void join(
+      ModelMessage model, TlcStepEvaluator tlc, @Nullable Supplier<CompiledStepEvaluator> compiler)
+      throws IOException {
     PeerConnection connection = connect(PeerConnection.READ_TIMEOUT_MILLIS);
-    WorkerService thread = new WorkerService(spec, connection, number);
+    WorkerService thread = new WorkerService(connection, tlc, compiler);
     connection.send(Kind.JOIN, out -> StringTable.write(model.checkId(), out));
     thread.work(states);
   }
@@ -228,7 +286,9 @@ public abstract class DistributedWorker implements CheckWorker.Run {
       socket.close();
       throw e;
     }
-    PeerConnection connection = PeerConnection.handshake(socket, greetingMillis);
+    PeerConnection connection =
+        PeerConnection.handshake(
+            socket, new Authentication(Authentication.Side.WORKER, secret), greetingMillis);
     synchronized (connections) {
       connections.add(connection);
       if (end.isDone()) {
@@ -318,7 +378,11 @@ public abstract class DistributedWorker implements CheckWorker.Run {
   }
 
   private SpecException noAnswer(IOException e) {
-    return rejection("no distributed check answers there: " + PeerConnection.describeFailure(e));
+    String reason = PeerConnection.describeFailure(e);
+    return rejection(
+        e instanceof Authentication.RefusedException
+            ? reason
+            : "no distributed check answers there: " + reason);
   }
 
   private SpecException rejection(String reason) {

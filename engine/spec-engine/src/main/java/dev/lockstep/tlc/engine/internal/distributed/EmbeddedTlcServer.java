@@ -1,19 +1,21 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.engine.internal.exhaustive.TlcStateFinder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.rmi.NotBoundException;
 import java.util.ArrayList;
 import java.util.List;
-import tlc2.tool.ITool;
+import java.util.Optional;
 import tlc2.tool.TLCState;
-import tlc2.tool.TLCStateInfo;
 import tlc2.tool.distributed.TLCApp;
 import tlc2.tool.distributed.TLCServer;
 import tlc2.tool.distributed.fp.FPSetRMI;
 import tlc2.tool.distributed.fp.IFPSetManager;
 import tlc2.tool.distributed.fp.NonDistributedFPSetManager;
+import tlc2.tool.impl.FastTool;
 import tlc2.util.BitVector;
 import tlc2.util.BufferedRandomAccessFile;
 import tlc2.util.LongVec;
@@ -36,18 +38,22 @@ abstract class EmbeddedTlcServer extends TLCServer {
    */
   private static final int BATCH_SIZE = 1024;
 
-  private final ITool tool;
+  private final FastTool tool;
+  private final StateFingerprinter fingerprinter;
   private final Path traceFile;
   private final List<TLCState> initial = new ArrayList<>();
   private LongVec initialFingerprints = new LongVec();
 
-  private EmbeddedTlcServer(TLCApp app) throws IOException, NotBoundException {
+  private EmbeddedTlcServer(TLCApp app, StateFingerprinter fingerprinter)
+      throws IOException, NotBoundException {
     super(app);
-    this.tool = app.tool;
+    this.tool = (FastTool) app.tool;
+    this.fingerprinter = fingerprinter;
     this.traceFile = Path.of(app.getMetadir(), app.getFileName() + ".st");
   }
 
-  static EmbeddedTlcServer of(ITool tool, Path directory, FPSetRMI fingerprints)
+  static EmbeddedTlcServer of(
+      FastTool tool, StateFingerprinter fingerprinter, Path directory, FPSetRMI fingerprints)
       throws IOException {
     try {
       // Every constructor of TLCApp would load the spec a second time, into the same static fields.
@@ -56,7 +62,7 @@ abstract class EmbeddedTlcServer extends TLCServer {
       TlcInternals.set(TLCApp.class, "metadir", app, directory.toString());
       // TLC's constructor calls this method before any field of a subclass is initialized, so an
       // anonymous class captures the set.
-      return new EmbeddedTlcServer(app) {
+      return new EmbeddedTlcServer(app, fingerprinter) {
         @Override
         protected IFPSetManager getFPSetManagerImpl(TLCApp work, String folder, int sets)
             throws IOException {
@@ -73,8 +79,9 @@ abstract class EmbeddedTlcServer extends TLCServer {
    * called before any worker is registered.
    */
   void addInitialState(TLCState state) throws IOException {
-    initialFingerprints.addElement(state.fingerPrint());
-    initial.add(state);
+    WorkerState<TLCState> identified = fingerprinter.identify(state);
+    initialFingerprints.addElement(identified.fingerPrint());
+    initial.add(identified.state);
     if (initial.size() == BATCH_SIZE) {
       flush();
     }
@@ -123,13 +130,38 @@ abstract class EmbeddedTlcServer extends TLCServer {
     }
     List<TLCState> run = new ArrayList<>();
     for (long fingerprint : fingerprints.reversed()) {
-      TLCStateInfo found =
-          run.isEmpty() ? tool.getState(fingerprint) : tool.getState(fingerprint, run.getLast());
-      if (found == null) {
+      Optional<TLCState> found =
+          run.isEmpty() ? initialState(fingerprint) : successor(run.getLast(), fingerprint);
+      if (found.isEmpty()) {
         return List.of();
       }
-      run.add(found.state);
+      run.add(found.get());
     }
     return run;
+  }
+
+  private Optional<TLCState> initialState(long fingerprint) {
+    return TlcStateFinder.findInitial(
+            tool, state -> tool.isInModel(state) && hasFingerprint(state, fingerprint))
+        .map(found -> found.state);
+  }
+
+  private Optional<TLCState> successor(TLCState from, long fingerprint) {
+    Optional<TLCState> found =
+        StepChecker.findSuccessor(
+            tool,
+            from,
+            to ->
+                tool.isInModel(to)
+                    && tool.isInActions(from, to)
+                    && hasFingerprint(to, fingerprint));
+    found.ifPresent(to -> TlcInternals.call(TlcInternals.setPredecessorMethod(), to, from));
+    return found;
+  }
+
+  private boolean hasFingerprint(TLCState state, long fingerprint) {
+    // A counterexample shows normalised states, whichever fingerprints the check uses.
+    state.deepNormalize();
+    return fingerprinter.identify(state).fingerPrint() == fingerprint;
   }
 }

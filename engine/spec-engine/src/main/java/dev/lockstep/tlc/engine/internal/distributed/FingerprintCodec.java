@@ -22,7 +22,7 @@ final class FingerprintCodec {
   }
 
   static LongVec read(DataInputStream in) throws IOException {
-    int count = StateCodec.readCount(in);
+    int count = PeerConnection.readCount(in);
     LongVec fingerprints = new LongVec(count + 1);
     for (int i = 0; i < count; i++) {
       fingerprints.addElement(in.readLong());

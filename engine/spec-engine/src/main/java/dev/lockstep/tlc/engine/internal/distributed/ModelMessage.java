@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
+import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
 import dev.lockstep.tlc.engine.internal.checking.StringTable;
@@ -26,6 +27,7 @@ import java.util.UUID;
  *     byte of the file
  * @param digests the digests that the model must have once the worker has loaded it
  * @param strings the strings that the server's TLC had interned after it loaded the model
+ * @param engine the engine whose evaluator and fingerprints the workers use
  */
 record ModelMessage(
     String checkId,
@@ -33,9 +35,10 @@ record ModelMessage(
     String config,
     Map<String, String> modules,
     Map<String, String> digests,
-    List<String> strings) {
+    List<String> strings,
+    Engine engine) {
 
-  static ModelMessage of(LoadedSpec spec, SpecSource source) throws IOException {
+  static ModelMessage of(LoadedSpec spec, SpecSource source, Engine engine) throws IOException {
     Map<String, String> modules = new TreeMap<>();
     for (Path file : spec.diagnostics().modules()) {
       modules.put(
@@ -47,7 +50,8 @@ record ModelMessage(
         source.config(),
         modules,
         ModelDigests.of(spec, source),
-        StringTable.all());
+        StringTable.all(),
+        engine);
   }
 
   void write(DataOutput out) throws IOException {
@@ -62,6 +66,7 @@ record ModelMessage(
       }
     }
     StringTable.write(strings, out);
+    out.writeBoolean(engine == Engine.TLC);
   }
 
   static ModelMessage read(DataInput in) throws IOException {
@@ -72,7 +77,8 @@ record ModelMessage(
             StringTable.read(in),
             readMap(in),
             readMap(in),
-            StringTable.readAll(in));
+            StringTable.readAll(in),
+            in.readBoolean() ? Engine.TLC : Engine.LOCKSTEP);
     // Validate the names, because they become file names.
     if (!model.module.matches("\\w+")
         || !model.modules.keySet().stream().allMatch(name -> name.matches("\\w+\\.tla"))) {

@@ -46,6 +46,10 @@ final class PeerConnection implements AutoCloseable {
     UNSEEN,
     /** A worker reports a violation or an error in a step from one of its states. */
     FOUND,
+    /** A worker thread gives the reason why it uses TLC's evaluator from now on. */
+    FALLBACK,
+    /** A worker reports that TLC's evaluator contradicts Lockstep's. */
+    DISAGREEMENT,
     /**
      * A fingerprint set announces that it is ready, and the server responds with the set's number.
      */
@@ -67,7 +71,7 @@ final class PeerConnection implements AutoCloseable {
   }
 
   /** The handshake value: "lockstp" followed by the protocol version, in ASCII. */
-  private static final long GREETING = 0x6c6f636b73747031L;
+  private static final long GREETING = 0x6c6f636b73747032L;
 
   private static final int HEARTBEAT_INTERVAL_SECONDS = 5;
 
@@ -85,16 +89,15 @@ final class PeerConnection implements AutoCloseable {
     this.out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
   }
 
-  /** Performs the handshake on a socket, and closes the socket if the handshake fails. */
-  static PeerConnection handshake(Socket socket) throws IOException {
-    return handshake(socket, READ_TIMEOUT_MILLIS);
-  }
-
   /**
-   * Performs the handshake on a socket with the given timeout, and closes the socket if the
-   * handshake fails.
+   * Exchanges the greetings on a socket and authenticates the peer. Closes the socket if that
+   * fails.
+   *
+   * @param greetingMillis the time to wait for each part of the handshake
+   * @throws Authentication.RefusedException if the two sides do not have the same secret
    */
-  static PeerConnection handshake(Socket socket, int greetingMillis) throws IOException {
+  static PeerConnection handshake(Socket socket, Authentication authentication, int greetingMillis)
+      throws IOException {
     try {
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(greetingMillis);
@@ -104,6 +107,7 @@ final class PeerConnection implements AutoCloseable {
       if (connection.in.readLong() != GREETING) {
         throw new ProtocolException("the program at that address is not this release of Lockstep");
       }
+      authentication.perform(connection.in, connection.out);
       socket.setSoTimeout(READ_TIMEOUT_MILLIS);
       Thread.ofPlatform().daemon().name("wire-alive").start(connection::sendHeartbeats);
       return connection;
@@ -156,7 +160,7 @@ final class PeerConnection implements AutoCloseable {
           throw new EOFException();
         }
       } catch (IllegalArgumentException e) {
-        throw new ProtocolException("a malformed message");
+        throw malformed();
       }
       if (kind != Kind.ALIVE) {
         return new Message(kind, new DataInputStream(new ByteArrayInputStream(body)));
@@ -170,6 +174,22 @@ final class PeerConnection implements AutoCloseable {
       throw unexpected(message);
     }
     return message.body();
+  }
+
+  /**
+   * Reads the number of items that follow, and validates it on the assumption that each item takes
+   * at least one byte.
+   */
+  static int readCount(DataInputStream in) throws IOException {
+    int count = in.readInt();
+    if (count < 0 || count > in.available()) {
+      throw malformed();
+    }
+    return count;
+  }
+
+  static ProtocolException malformed() {
+    return new ProtocolException("a malformed message");
   }
 
   static ProtocolException unexpected(Message message) {

@@ -10,8 +10,8 @@ import java.lang.reflect.Method;
 import java.net.ProtocolException;
 import java.net.URI;
 import java.rmi.RemoteException;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
@@ -43,37 +43,46 @@ final class RemoteWorker implements TLCWorkerRMI {
     final LongAdder explored = new LongAdder();
     final AtomicInteger depth = new AtomicInteger();
     final AtomicReference<@Nullable FailureReport> failureReport = new AtomicReference<>();
+
+    /** The reason why the first worker thread fell back to TLC's evaluator. */
+    final AtomicReference<@Nullable String> fallback = new AtomicReference<>();
+
+    /** The first difference between the results of the two engines. */
+    final AtomicReference<@Nullable String> disagreement = new AtomicReference<>();
   }
 
-  private final LoadedSpec spec;
   private final PeerConnection connection;
   private final IFPSetManager fingerprints;
+  private final StateFingerprinter fingerprinter;
   private final Totals totals;
+  private final TlcStateCodec codec;
   private final Method setPredecessor = TlcInternals.setPredecessorMethod();
 
+  /** The number of results that have contained a state. */
+  private long results;
+
   RemoteWorker(
-      LoadedSpec spec, PeerConnection connection, IFPSetManager fingerprints, Totals totals) {
-    this.spec = spec;
+      LoadedSpec spec,
+      PeerConnection connection,
+      IFPSetManager fingerprints,
+      StateFingerprinter fingerprinter,
+      Totals totals) {
     this.connection = connection;
     this.fingerprints = fingerprints;
+    this.fingerprinter = fingerprinter;
     this.totals = totals;
+    this.codec = new TlcStateCodec(spec);
   }
 
   @Override
-  public NextStateResult getNextStates(TLCState[] states) throws RemoteException, WorkerException {
-    Map<Long, TLCState> block = new HashMap<>();
+  public NextStateResult getNextStates(TLCState[] block) throws RemoteException, WorkerException {
+    int depth = 0;
+    for (TLCState state : block) {
+      depth = Math.max(depth, state.getLevel());
+    }
+    totals.depth.accumulateAndGet(depth, Math::max);
     try {
-      connection.send(
-          Kind.STATES,
-          out -> {
-            StateCodec written = new StateCodec(spec);
-            out.writeInt(states.length);
-            for (TLCState state : states) {
-              written.write(state, out);
-              block.put(state.uid, state);
-              totals.depth.accumulateAndGet(state.getLevel(), Math::max);
-            }
-          });
+      connection.send(Kind.STATES, out -> codec.write(Arrays.asList(block), out));
       while (true) {
         PeerConnection.Message message = connection.receive();
         DataInputStream in = message.body();
@@ -82,19 +91,14 @@ final class RemoteWorker implements TLCWorkerRMI {
           case STATES -> {
             return readResult(in, block);
           }
-          case FOUND -> {
-            FailureReport suspect =
-                new FailureReport(stateWithUid(block, in.readLong()), StringTable.read(in));
-            totals.failureReport.compareAndSet(null, suspect);
-            throw new WorkerException(suspect.message());
-          }
+          case FALLBACK -> totals.fallback.compareAndSet(null, StringTable.read(in));
+          case FOUND -> throw failure(readStateOf(block, in), StringTable.read(in));
+          case DISAGREEMENT -> throw disagreement(StringTable.read(in));
           default -> throw PeerConnection.unexpected(message);
         }
       }
-    } catch (StateCodec.InfiniteValueException e) {
-      FailureReport suspect = new FailureReport(states[0], String.valueOf(e.getMessage()));
-      totals.failureReport.compareAndSet(null, suspect);
-      throw new WorkerException(suspect.message());
+    } catch (TlcStateCodec.InfiniteValueException e) {
+      throw failure(block[0], String.valueOf(e.getMessage()));
     } catch (IOException e) {
       connection.close();
       // Omit the cause. For some causes TLC would retry on this worker, whose cache would then drop
@@ -103,38 +107,60 @@ final class RemoteWorker implements TLCWorkerRMI {
     }
   }
 
+  private WorkerException failure(TLCState state, String message) {
+    totals.failureReport.compareAndSet(null, new FailureReport(state, message));
+    return new WorkerException(message);
+  }
+
+  private WorkerException disagreement(String difference) {
+    totals.disagreement.compareAndSet(null, difference);
+    return new WorkerException(difference);
+  }
+
   private void respondWithUnseen(DataInputStream in) throws IOException {
     LongVec asked = FingerprintCodec.read(in);
     BitVector unseen = fingerprints.containsBlock(new LongVec[] {asked})[0];
     connection.send(Kind.UNSEEN, out -> FingerprintCodec.writeUnseen(unseen, asked.size(), out));
   }
 
-  private NextStateResult readResult(DataInputStream in, Map<Long, TLCState> block)
-      throws IOException {
+  private NextStateResult readResult(DataInputStream in, TLCState[] block)
+      throws IOException, WorkerException {
     long millis = in.readLong();
     long generated = in.readLong();
+    List<TLCState> successors = codec.read(in);
     TLCStateVec states = new TLCStateVec();
     LongVec successorFingerprints = new LongVec();
-    StateCodec read = new StateCodec(spec);
-    for (int left = StateCodec.readCount(in); left > 0; left--) {
+    for (TLCState state : successors) {
       successorFingerprints.addElement(in.readLong());
-      TLCState state = read.read(in);
-      TlcInternals.call(setPredecessor, state, stateWithUid(block, state.uid));
+      TLCState predecessor = readStateOf(block, in);
+      // TLC's server expects the predecessor's position in the trace here.
+      state.uid = predecessor.uid;
+      TlcInternals.call(setPredecessor, state, predecessor);
       states.addElement(state);
     }
+    // The 1st, 2nd, 4th, ... result is a cross-check of the codecs and of the worker's
+    // fingerprints.
+    if (!successors.isEmpty()
+        && Long.bitCount(++results) == 1
+        && fingerprinter.identify(successors.getFirst()).fingerPrint()
+            != successorFingerprints.elementAt(0)) {
+      throw disagreement(
+          "the worker at %s, which may run another build of Lockstep, has computed a wrong fingerprint"
+              .formatted(connection.peerAddress()));
+    }
     totals.generated.add(generated);
-    totals.explored.add(block.size());
+    totals.explored.add(block.length);
     return new NextStateResult(
         new TLCStateVec[] {states}, new LongVec[] {successorFingerprints}, millis, generated);
   }
 
-  private static TLCState stateWithUid(Map<Long, TLCState> block, long uid)
-      throws ProtocolException {
-    TLCState state = block.get(uid);
-    if (state == null) {
+  /** Reads an index, and returns the state of the block at that index. */
+  private static TLCState readStateOf(TLCState[] block, DataInputStream in) throws IOException {
+    int index = in.readInt();
+    if (index < 0 || index >= block.length) {
       throw new ProtocolException("a response about a state that the worker was not given");
     }
-    return state;
+    return block[index];
   }
 
   /**

@@ -1,206 +1,167 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
-import dev.lockstep.tlc.engine.internal.checking.StringTable;
-import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.interpreted.TlcValues;
 import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import tlc2.tool.TLCState;
-import tlc2.value.impl.BoolValue;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.IntValue;
-import tlc2.value.impl.IntervalValue;
-import tlc2.value.impl.ModelValue;
-import tlc2.value.impl.RecordValue;
-import tlc2.value.impl.SetEnumValue;
-import tlc2.value.impl.StringValue;
-import tlc2.value.impl.TupleValue;
-import tlc2.value.impl.Value;
-import util.UniqueString;
 
 /**
- * Encodes and decodes the states that one message on a {@link PeerConnection} carries. The encoding
- * preserves the order of the elements of sets and functions. The sender's order is also valid for
- * the receiver, because both assign the same numbers to their strings (see {@link StringTable}).
+ * Encodes and decodes the states that one message on a {@link PeerConnection} carries. There is one
+ * subclass for TLC's values and one for those of Lockstep's evaluator. Both use the same format, so
+ * no value is ever converted from one representation to the other. This class is not thread-safe.
+ *
+ * <p>Each value begins with a variable-length number, whose low bits are one of the tags of this
+ * class. The other bits are the value's argument. The states of a message share most of their
+ * parts, so each value other than a Boolean or an integer gets an index when it is complete. Later
+ * occurrences can be written as {@link #KNOWN}. The same applies to the keys of a function.
+ *
+ * <p>The encoding preserves the order of the elements of sets and functions. The sender's order is
+ * also valid for the receiver, because both assign the same numbers to their strings.
+ *
+ * @param <S> the type of the states
  */
-final class StateCodec {
+abstract class StateCodec<S> {
 
-  /**
-   * Thrown if a state contains a value that cannot be enumerated. Such a value gets this far only
-   * if a view hides it from the fingerprint.
-   */
-  static final class InfiniteValueException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
+  /** The argument is the index of an earlier value, or of earlier keys. */
+  static final int KNOWN = 0;
 
-    private InfiniteValueException(Value value) {
-      super("a state has a value that is not finite, and cannot go to another process: " + value);
-    }
+  /** The argument is 0 or 1. */
+  static final int BOOLEAN = 1;
+
+  /** The argument is the integer. */
+  static final int INTEGER = 2;
+
+  /** The argument is the number of characters, which follow. */
+  static final int STRING = 3;
+
+  /** The argument is TLC's index of the model value. */
+  static final int MODEL_VALUE = 4;
+
+  /** The argument is the lower bound, and the upper bound follows. */
+  static final int INTERVAL = 5;
+
+  /** The argument is the number of elements, which follow. */
+  static final int SET = 6;
+
+  /** The argument is the number of components, which follow. */
+  static final int TUPLE = 7;
+
+  /** The argument is the number of fields. The keys follow, and then the values. */
+  static final int RECORD = 8;
+
+  /** The argument is the size of the domain. The keys follow, and then the values. */
+  static final int FUNCTION = 9;
+
+  /** The argument is the size of the domain. Its lower bound follows, and then the values. */
+  static final int FUNCTION_ON_INTERVAL = 10;
+
+  /** The argument is the number of keys, which follow. */
+  static final int KEYS = 11;
+
+  private static final int TAG_BITS = 4;
+  private static final int MAX_NUMBER_BYTES = 10;
+  private static final int INITIAL_CAPACITY = 1024;
+
+  private byte[] bytes = new byte[INITIAL_CAPACITY];
+  private int position;
+  private int limit;
+
+  /** Writes the states of a message. */
+  abstract void writeStates(List<S> states);
+
+  /** Reads the given number of states of a message, and adds them to a list. */
+  abstract void readStates(int count, List<S> states) throws ProtocolException;
+
+  final void write(List<S> states, DataOutput out) throws IOException {
+    position = 0;
+    writeStates(states);
+    out.writeInt(states.size());
+    out.writeInt(position);
+    out.write(bytes, 0, position);
   }
 
-  private static final int BOOLEAN = 0;
-  private static final int INTEGER = 1;
-  private static final int STRING = 2;
-  private static final int MODEL_VALUE = 3;
-  private static final int INTERVAL = 4;
-  private static final int SET = 5;
-  private static final int TUPLE = 6;
-  private static final int RECORD = 7;
-  private static final int FUNCTION = 8;
-  private static final int FUNCTION_ON_INTERVAL = 9;
-
-  private final UniqueString[] slots;
-
-  /**
-   * Maps TLC's number of each string written so far to the string's index in this message. The text
-   * of a string is written only once per message.
-   */
-  private final Map<Integer, Integer> written = new HashMap<>();
-
-  private final List<UniqueString> read = new ArrayList<>();
-
-  StateCodec(LoadedSpec spec) {
-    this.slots = spec.slots();
-  }
-
-  /**
-   * Writes a state together with its position in the server's trace. The state's fingerprint must
-   * already have been computed.
-   */
-  void write(TLCState state, DataOutput out) throws IOException {
-    out.writeLong(state.uid);
-    for (UniqueString slot : slots) {
-      write((Value) state.lookup(slot), out);
-    }
-  }
-
-  TLCState read(DataInputStream in) throws IOException {
-    TLCState state = TLCState.Empty.createEmpty();
-    state.uid = in.readLong();
-    for (UniqueString slot : slots) {
-      state.bind(slot, readValue(in));
-    }
-    return state;
-  }
-
-  /**
-   * Reads the number of items that follow, and validates it on the assumption that each item takes
-   * at least one byte.
-   */
-  static int readCount(DataInputStream in) throws IOException {
+  final List<S> read(DataInputStream in) throws IOException {
     int count = in.readInt();
-    if (count < 0 || count > in.available()) {
-      throw new ProtocolException("a malformed message");
+    limit = PeerConnection.readCount(in);
+    if (limit > bytes.length) {
+      bytes = new byte[limit];
     }
-    return count;
+    in.readFully(bytes, 0, limit);
+    position = 0;
+    List<S> states = new ArrayList<>();
+    try {
+      readStates(count, states);
+    } catch (IndexOutOfBoundsException | ClassCastException e) {
+      throw PeerConnection.malformed();
+    }
+    if (position != limit) {
+      throw PeerConnection.malformed();
+    }
+    return states;
   }
 
-  @SuppressWarnings("ReferenceEquality") // A value that cannot be enumerated is returned as it is.
-  private void write(Value value, DataOutput out) throws IOException {
-    switch (value) {
-      case BoolValue bool -> writeTag(BOOLEAN, out).writeBoolean(bool.val);
-      case IntValue integer -> writeTag(INTEGER, out).writeInt(integer.val);
-      case StringValue string -> write(string.val, writeTag(STRING, out));
-      case ModelValue model -> writeTag(MODEL_VALUE, out).writeInt(model.index);
-      case IntervalValue interval -> {
-        writeTag(INTERVAL, out).writeInt(interval.low);
-        out.writeInt(interval.high);
-      }
-      case SetEnumValue set -> {
-        set.normalize();
-        write(set.elems.toArray(), writeTag(SET, out));
-      }
-      case TupleValue tuple -> write(tuple.elems, writeTag(TUPLE, out));
-      case RecordValue record -> {
-        record.normalize();
-        write(record.values, writeTag(RECORD, out));
-        for (UniqueString name : record.names) {
-          write(name, out);
-        }
-      }
-      case FcnRcdValue function -> {
-        function.normalize();
-        if (function.intv == null) {
-          write(function.domain, writeTag(FUNCTION, out));
-        } else {
-          writeTag(FUNCTION_ON_INTERVAL, out).writeInt(function.intv.low);
-          out.writeInt(function.intv.high);
-        }
-        write(function.values, out);
-      }
-      default -> {
-        Value listed = TlcValues.materialize(value);
-        if (listed == value) {
-          throw new InfiniteValueException(value);
-        }
-        write(listed, out);
-      }
+  final void writeHead(int tag, int argument) {
+    writeNumber((Integer.toUnsignedLong(argument) << TAG_BITS) | tag);
+  }
+
+  final void writeInt(int number) {
+    writeNumber(Integer.toUnsignedLong(number));
+  }
+
+  final void writeString(String text) {
+    writeHead(STRING, text.length());
+    for (int i = 0; i < text.length(); i++) {
+      writeNumber(text.charAt(i));
     }
   }
 
-  private static DataOutput writeTag(int kind, DataOutput out) throws IOException {
-    out.writeByte(kind);
-    return out;
-  }
-
-  private void write(Value[] values, DataOutput out) throws IOException {
-    out.writeInt(values.length);
-    for (Value value : values) {
-      write(value, out);
+  /** Writes seven bits to a byte, with the low bits first. The high bit says that more follow. */
+  private void writeNumber(long number) {
+    if (position + MAX_NUMBER_BYTES > bytes.length) {
+      bytes = Arrays.copyOf(bytes, 2 * bytes.length);
     }
-  }
-
-  private void write(UniqueString string, DataOutput out) throws IOException {
-    Integer known = written.putIfAbsent(string.getTok(), written.size());
-    out.writeInt(known == null ? -1 : known);
-    if (known == null) {
-      StringTable.write(string.toString(), out);
+    long rest = number;
+    for (; (rest >>> 7) != 0; rest >>>= 7) {
+      bytes[position++] = (byte) (rest | 0x80);
     }
+    bytes[position++] = (byte) rest;
   }
 
-  private Value readValue(DataInputStream in) throws IOException {
-    return switch (in.readByte()) {
-      case BOOLEAN -> in.readBoolean() ? BoolValue.ValTrue : BoolValue.ValFalse;
-      case INTEGER -> IntValue.gen(in.readInt());
-      case STRING -> new StringValue(readString(in));
-      case MODEL_VALUE -> ModelValue.mvs[in.readInt()];
-      case INTERVAL -> new IntervalValue(in.readInt(), in.readInt());
-      case SET -> new SetEnumValue(readValues(in), /* isNorm= */ true);
-      case TUPLE -> new TupleValue(readValues(in));
-      case RECORD -> {
-        Value[] values = readValues(in);
-        UniqueString[] names = new UniqueString[values.length];
-        for (int i = 0; i < names.length; i++) {
-          names[i] = readString(in);
-        }
-        yield new RecordValue(names, values, /* isNorm= */ true);
+  final long readNumber() {
+    long number = 0;
+    for (int shift = 0; ; shift += 7) {
+      byte next = bytes[position++];
+      number |= (next & 0x7FL) << shift;
+      if (next >= 0) {
+        return number;
       }
-      case FUNCTION -> new FcnRcdValue(readValues(in), readValues(in), /* isNorm= */ true);
-      case FUNCTION_ON_INTERVAL ->
-          new FcnRcdValue(new IntervalValue(in.readInt(), in.readInt()), readValues(in));
-      default -> throw new ProtocolException("a malformed message");
-    };
+    }
   }
 
-  private Value[] readValues(DataInputStream in) throws IOException {
-    Value[] values = new Value[readCount(in)];
-    for (int i = 0; i < values.length; i++) {
-      values[i] = readValue(in);
-    }
-    return values;
+  static int tag(long head) {
+    return (int) head & ((1 << TAG_BITS) - 1);
   }
 
-  private UniqueString readString(DataInputStream in) throws IOException {
-    int known = in.readInt();
-    if (known >= 0) {
-      return read.get(known);
+  static int argument(long head) {
+    return (int) (head >>> TAG_BITS);
+  }
+
+  /** Returns a number of items, after checking that the rest of the message can hold them. */
+  final int checkedSize(int size) throws ProtocolException {
+    if (size < 0 || size > limit - position) {
+      throw PeerConnection.malformed();
     }
-    read.add(UniqueString.uniqueStringOf(StringTable.read(in)));
-    return read.getLast();
+    return size;
+  }
+
+  final String readString(int length) throws ProtocolException {
+    char[] characters = new char[checkedSize(length)];
+    for (int i = 0; i < length; i++) {
+      characters[i] = (char) readNumber();
+    }
+    return new String(characters);
   }
 }

@@ -1,12 +1,13 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
-import dev.lockstep.tlc.engine.internal.checking.StepChecker;
-import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import tlc2.tool.IStateFunctor;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
+import tlc2.tool.TLCStateVec;
 import tlc2.tool.distributed.DistApp;
 
 /**
@@ -15,37 +16,65 @@ import tlc2.tool.distributed.DistApp;
  * afterwards tests the constraints and properties. Without this class, the worker would therefore
  * miss violations of action properties and refinements. It would also lose a state if it first
  * reached that state by a step that an {@code ACTION_CONSTRAINT} forbids.
+ *
+ * @param <S> the engine's type of states
  */
-final class StepCheckingDistApp extends DistApp {
+final class StepCheckingDistApp<S> extends DistApp {
 
-  private final StepChecker steps;
+  private final StepEvaluator<S> steps;
+  private final List<WorkerState<S>> inside = new ArrayList<>();
   private long generated;
+  private int ordinals;
 
-  StepCheckingDistApp(LoadedSpec spec) {
-    this.steps = new StepChecker(spec);
+  StepCheckingDistApp(StepEvaluator<S> steps) {
+    this.steps = steps;
+  }
+
+  void beginBlock() {
+    generated = 0;
+    ordinals = 0;
+  }
+
+  /** Returns the number of steps in the block, including steps that leave the constraints. */
+  long generated() {
+    return generated;
   }
 
   /**
-   * Returns the number of steps generated since the previous call, including steps that leave the
-   * constraints.
+   * Restores the order of successors that TLC's worker has sorted by fingerprint. In the order of
+   * generation, neighbours have many parts in common, which helps the codec and the memos.
    */
-  long takeGenerated() {
-    long since = generated;
-    generated = 0;
-    return since;
+  List<WorkerState<S>> inOrderOfGeneration(TLCStateVec successors) {
+    List<WorkerState<S>> sorted = new ArrayList<>(Collections.nCopies(ordinals, null));
+    for (int i = 0; i < successors.size(); i++) {
+      WorkerState<S> successor = unwrap(successors.elementAt(i));
+      sorted.set(successor.ordinal, successor);
+    }
+    sorted.removeIf(Objects::isNull);
+    return sorted;
+  }
+
+  @SuppressWarnings("unchecked") // TLC's worker returns only the states that it was given.
+  private WorkerState<S> unwrap(TLCState state) {
+    return (WorkerState<S>) state;
   }
 
   @Override
   public TLCState[] getNextStates(TLCState from) {
-    List<TLCState> inside = new ArrayList<>();
-    generated += steps.expand(from, /* invariants= */ false, inside::add);
-    return inside.toArray(TLCState[]::new);
+    inside.clear();
+    generated += steps.expand(unwrap(from).state, inside::add);
+    TLCState[] successors = new TLCState[inside.size()];
+    for (int i = 0; i < successors.length; i++) {
+      inside.get(i).ordinal = ordinals++;
+      successors[i] = inside.get(i);
+    }
+    return successors;
   }
 
   /** Checks the invariants. TLC calls this method only for new states. */
   @Override
   public void checkState(TLCState from, TLCState to) {
-    steps.checkInvariants(to);
+    steps.checkInvariants(unwrap(to));
   }
 
   @Override

@@ -4,11 +4,13 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
+import dev.lockstep.tlc.engine.internal.compiled.RepresentationSensitivity;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Detects the features of a model that the workers of a distributed check would ignore or evaluate
@@ -39,6 +41,19 @@ final class UnsupportedFeatures {
     uses.rejectIfPresent(
         uses.writes().or(uses::reads).or(uses::draws).or(uses::files),
         "which may give different results in different workers: " + SINGLE_MACHINE_HINT);
+  }
+
+  /**
+   * Returns the reason why the workers must use TLC's evaluator from the start, if there is one. A
+   * later fallback would come too late if the spec can tell {@code 1..2} from <code>{1, 2}</code>,
+   * because the states that Lockstep's evaluator has computed do not record that difference.
+   */
+  static Optional<String> needsTlc(LoadedSpec spec) {
+    if (spec.variables().isEmpty() || spec.tool().getActions().length == 0) {
+      return Optional.of("the model has no steps to search");
+    }
+    return Optional.ofNullable(RepresentationSensitivity.find(spec.tool()))
+        .map(operator -> "only TLC supports this: %s in a distributed check".formatted(operator));
   }
 
   private static void rejectIfAny(SpecSource source, String feature, List<String> names)

@@ -4,6 +4,7 @@ import dev.lockstep.tlc.SearchResult.Shared;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.distributed.PeerConnection.Kind;
+import dev.lockstep.tlc.internal.SharedSecret;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,7 +44,15 @@ final class WorkerAcceptor implements AutoCloseable {
    */
   static final long SHUTDOWN_TIMEOUT_NANOS = 2_000_000_000L;
 
+  /** The time that a client has for each part of the handshake. */
+  private static final int HANDSHAKE_TIMEOUT_MILLIS = 30_000;
+
+  /** The maximum number of notes about refused clients, which must not flood the output. */
+  private static final int MAX_REFUSAL_NOTES = 100;
+
   private final ServerSocket socket;
+  private final Authentication authentication;
+  private final Set<String> refusals = ConcurrentHashMap.newKeySet();
   private final FingerprintSetPool sets;
   private final Consumer<String> notes;
   private final List<PeerConnection> connections = new ArrayList<>();
@@ -58,19 +68,28 @@ final class WorkerAcceptor implements AutoCloseable {
 
   private volatile boolean closed;
 
-  private WorkerAcceptor(ServerSocket socket, FingerprintSetPool sets, Consumer<String> notes) {
+  private WorkerAcceptor(
+      ServerSocket socket,
+      Optional<SharedSecret> secret,
+      FingerprintSetPool sets,
+      Consumer<String> notes) {
+    this.authentication = new Authentication(Authentication.Side.CHECK, secret);
     this.sets = sets;
     this.socket = socket;
     this.notes = notes;
   }
 
   static WorkerAcceptor listenAt(
-      InetSocketAddress address, FingerprintSetPool sets, Consumer<String> notes)
+      InetSocketAddress address,
+      Optional<SharedSecret> secret,
+      FingerprintSetPool sets,
+      Consumer<String> notes)
       throws SpecException {
     try {
       WorkerAcceptor acceptor =
           new WorkerAcceptor(
               new ServerSocket(address.getPort(), /* backlog= */ 1024, address.getAddress()),
+              secret,
               sets,
               notes);
       // Accept and greet clients immediately, so that they can tell a busy check from an unrelated
@@ -112,7 +131,8 @@ final class WorkerAcceptor implements AutoCloseable {
 
   private void greet(Socket client) {
     try {
-      PeerConnection connection = PeerConnection.handshake(client);
+      PeerConnection connection =
+          PeerConnection.handshake(client, authentication, HANDSHAKE_TIMEOUT_MILLIS);
       try {
         PeerConnection.Message first = connection.receive();
         if (first.kind() == Kind.SET) {
@@ -129,6 +149,13 @@ final class WorkerAcceptor implements AutoCloseable {
         }
       } catch (IOException e) {
         connection.close();
+      }
+    } catch (Authentication.RefusedException e) {
+      String note =
+          "a worker at %s was refused: %s"
+              .formatted(client.getInetAddress().getHostAddress(), e.getMessage());
+      if (refusals.size() < MAX_REFUSAL_NOTES && refusals.add(note)) {
+        notes.accept(note);
       }
     } catch (IOException e) {
       // The client was not a worker, and it has received no data of the check.

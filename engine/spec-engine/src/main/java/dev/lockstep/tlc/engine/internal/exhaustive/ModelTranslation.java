@@ -23,11 +23,11 @@ import tlc2.value.impl.ModelValue;
 /**
  * Translates a loaded spec and its configuration into the model that Lockstep's engine searches.
  */
-final class ModelTranslation {
+public final class ModelTranslation {
 
   private ModelTranslation() {}
 
-  static SearchModel of(LoadedSpec spec, TermCompiler translator, Supplier<Term> next) {
+  public static SearchModel of(LoadedSpec spec, TermCompiler translator, Supplier<Term> next) {
     FastTool tool = spec.tool();
     SemanticNode view = tool.getViewSpec();
     return new SearchModel(
@@ -49,7 +49,8 @@ final class ModelTranslation {
     return Stream.of(properties).map(translator::formula).toList();
   }
 
-  private static List<Value> permutations(LoadedSpec spec, ValueConverter values) {
+  /** Returns the permutations of the symmetry, as functions on model values. */
+  public static List<Value> permutations(LoadedSpec spec, ValueConverter values) {
     List<Value> functions = new ArrayList<>();
     for (IMVPerm permutation : ModelReductions.permutations(spec.tool())) {
       List<Value> moved = new ArrayList<>();

@@ -17,7 +17,7 @@ import tlc2.tool.impl.FastTool;
  * later states are not evaluated, because a search would not have reached them and their evaluation
  * may fail or never terminate.
  */
-final class TlcStateFinder implements INextStateFunctor {
+public final class TlcStateFinder implements INextStateFunctor {
 
   /** Thrown to abort TLC's enumeration of states, which cannot be stopped in any other way. */
   private static final class StopEnumeration extends RuntimeException {
@@ -35,7 +35,7 @@ final class TlcStateFinder implements INextStateFunctor {
     this.accepts = accepts;
   }
 
-  static Optional<TLCStateInfo> findInitial(FastTool tool, Predicate<TLCState> accepts) {
+  public static Optional<TLCStateInfo> findInitial(FastTool tool, Predicate<TLCState> accepts) {
     TlcStateFinder states = new TlcStateFinder(accepts);
     try {
       tool.getInitStates(states);
