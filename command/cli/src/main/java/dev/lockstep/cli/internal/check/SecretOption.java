@@ -2,7 +2,7 @@ package dev.lockstep.cli.internal.check;
 
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.internal.SharedSecret;
+import dev.lockstep.tlc.internal.settings.SharedSecret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.lockstep.tlc.engine.internal.distributed;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.lockstep.tlc.internal.SharedSecret;
+import dev.lockstep.tlc.internal.settings.SharedSecret;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -23,7 +23,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.ActionCallFinder;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import dev.lockstep.tlc.internal.EngineErrors;
-import dev.lockstep.tlc.internal.SharedSecret;
+import dev.lockstep.tlc.internal.settings.SharedSecret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.lockstep.tlc.SearchResult.Shared;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.distributed.PeerConnection.Kind;
-import dev.lockstep.tlc.internal.SharedSecret;
+import dev.lockstep.tlc.internal.settings.SharedSecret;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

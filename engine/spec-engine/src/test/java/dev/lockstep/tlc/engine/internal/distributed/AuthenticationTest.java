@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.lockstep.tlc.engine.internal.distributed.Authentication.RefusedException;
 import dev.lockstep.tlc.engine.internal.distributed.Authentication.Side;
-import dev.lockstep.tlc.internal.SharedSecret;
+import dev.lockstep.tlc.internal.settings.SharedSecret;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -1,4 +1,4 @@
-package dev.lockstep.tlc.internal;
+package dev.lockstep.tlc.internal.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

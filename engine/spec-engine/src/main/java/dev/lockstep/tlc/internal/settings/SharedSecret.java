@@ -1,8 +1,10 @@
-package dev.lockstep.tlc.internal;
+package dev.lockstep.tlc.internal.settings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.SourceEncoding;
+import dev.lockstep.tlc.internal.TimeLimit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
