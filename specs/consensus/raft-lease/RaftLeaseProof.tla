@@ -97,7 +97,7 @@ AcksArePatient == ForAllAcks(LAMBDA i, j, r : ~ Impatient(j))
 LEMMA AcksAreRecent /\ DriftIsBounded => AcksArePatient
 LEMMA AcksArePatient => PatientWhileLeased
 
-Patience ==
+LeaseTiming ==
   /\ OnlyLeadersLease /\ DriftIsBounded /\ SentRoundsAreAsked /\ RoundsAreAsked
   /\ AcksAreRecent
 
@@ -187,7 +187,7 @@ THEOREM HistorySpec /\ Past =>
   /\ VoteOnce /\ CommitGrows
 
 THEOREM HistorySpec /\ Past =>
-  /\ [](RoundTypeOK /\ HistoryTypeOK /\ Patience /\ AcksExcludeVotes /\ Reads)
+  /\ [](RoundTypeOK /\ HistoryTypeOK /\ LeaseTiming /\ AcksExcludeVotes /\ Reads)
   /\ []AppliedIsCommitted /\ PatienceIsKept /\ []PatientWhileLeased
   /\ []LeaseIsExclusive /\ []LeaderKnowsAll /\ LinearizableReads
 
