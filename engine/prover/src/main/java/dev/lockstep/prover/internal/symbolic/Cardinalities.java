@@ -144,7 +144,7 @@ public final class Cardinalities {
   private static Expr sizeByForm(EvaluationScope scope, SetValue set, Expr size) {
     List<SetValue> parts =
         switch (set) {
-          case TypeSets.Product product -> product.factors();
+          case SymbolicSets.Defined defined -> defined.factors();
           case SymbolicSets.Image image -> List.of(image.base());
           default -> List.of();
         };
@@ -158,7 +158,7 @@ public final class Cardinalities {
     Expr product = parts.stream().map(part -> size(scope, part)).reduce(ONE, Arithmetic::times);
     return implies(
         and(parts.stream().map(SetValue::finite).toList()),
-        set instanceof TypeSets.Product ? eq(size, product) : atMost(size, product));
+        set instanceof SymbolicSets.Image ? atMost(size, product) : eq(size, product));
   }
 
   /** Returns the exact sum over a set if all its candidate elements can be listed. */

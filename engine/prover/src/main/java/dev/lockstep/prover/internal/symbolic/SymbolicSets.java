@@ -26,12 +26,25 @@ import java.util.stream.Stream;
 public final class SymbolicSets {
   private SymbolicSets() {}
 
-  /** A set that is defined by one function for each abstract method of {@link SetValue}. */
+  /**
+   * A set that is defined by one function for each abstract method of {@link SetValue}.
+   *
+   * @param factors for a set of tuples or records, the sets of which it is the product. Otherwise
+   *     empty
+   */
   record Defined(
       Function<Function<SymbolicValue, Expr>, Expr> quantifier,
       Function<SymbolicValue, Expr> membership,
-      Supplier<Expr> finiteness)
+      Supplier<Expr> finiteness,
+      List<SetValue> factors)
       implements SetValue {
+    Defined(
+        Function<Function<SymbolicValue, Expr>, Expr> quantifier,
+        Function<SymbolicValue, Expr> membership,
+        Supplier<Expr> finiteness) {
+      this(quantifier, membership, finiteness, List.of());
+    }
+
     @Override
     public Expr exists(Function<SymbolicValue, Expr> test) {
       return quantifier.apply(test);

@@ -73,8 +73,7 @@ public final class TypeSets {
       List<SetValue> sets,
       Function<List<SymbolicValue>, SymbolicValue> maker,
       Function<SymbolicValue, Expr> hasKeys) {
-    return new Product(
-        sets,
+    return new SymbolicSets.Defined(
         test -> SymbolicSets.existsEach(sets, maker.andThen(test)),
         value ->
             SymbolicValues.is(
@@ -97,29 +96,9 @@ public final class TypeSets {
                                                   i -> sets.get(i).contains(at.apply(keys.get(i))))
                                               .toList()));
                             })
-                        .orElseGet(scope::unspecified)));
-  }
-
-  /** A set of tuples or records, with one component from each of the factors. */
-  record Product(
-      List<SetValue> factors,
-      Function<Function<SymbolicValue, Expr>, Expr> quantifier,
-      Function<SymbolicValue, Expr> membership)
-      implements SetValue {
-    @Override
-    public Expr exists(Function<SymbolicValue, Expr> test) {
-      return quantifier.apply(test);
-    }
-
-    @Override
-    public Expr contains(SymbolicValue value) {
-      return membership.apply(value);
-    }
-
-    @Override
-    public Expr finite() {
-      return and(factors.stream().map(SetValue::finite).toList());
-    }
+                        .orElseGet(scope::unspecified)),
+        () -> and(sets.stream().map(SetValue::finite).toList()),
+        sets);
   }
 
   public static SetValue functions(EvaluationScope scope, SetValue domain, SetValue range) {
