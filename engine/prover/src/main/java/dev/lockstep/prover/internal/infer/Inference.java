@@ -169,8 +169,11 @@ final class Inference {
               + " Look for a contradiction among them, or give values in a configuration.");
       return false;
     }
+    if (isViolated(own)) {
+      return false;
+    }
     reachable.explore(EXPLORED_STEPS);
-    return !isViolated(own) && !isViolated(reachable);
+    return !isViolated(reachable);
   }
 
   private boolean isViolated(ReachableStates states) {

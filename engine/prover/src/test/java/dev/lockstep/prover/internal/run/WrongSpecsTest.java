@@ -2,6 +2,17 @@ package dev.lockstep.prover.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.value.TlaValue;
+import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.prover.internal.translation.TermSyntax;
+import dev.lockstep.prover.internal.proof.Obligation;
+import java.util.function.Function;
+import java.util.SortedMap;
+import java.util.SequencedMap;
+import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.Collections;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.mutation.MutatedModule;
@@ -54,6 +65,9 @@ final class WrongSpecsTest {
     REFUSED
   }
 
+  private static final Duration INFERENCE_BUDGET =
+      Duration.ofSeconds(Long.getLong("lockstep.inferSeconds", 300));
+
   @AutoClose private static final SmtSolver SOLVER = new CachingSolver();
 
   @TempDir Path folder;
@@ -64,23 +78,43 @@ final class WrongSpecsTest {
   void no_twin_that_breaks_a_proved_property_is_proved(String protocol) throws Exception {
     Map<String, ProofStatus> statuses = new TreeMap<>();
     try (SpecFiles files = CatalogProofs.files(protocol)) {
-      ModuleTree right = ProofSource.of(files).parse().module();
+      ProofSource right = ProofSource.of(files);
+      Set<String> defined = right.module().definitions().keySet();
+      ObligationOrder order = order(right);
       Set<String> proved = proved(files);
-      for (Model twin : files.protocol().models()) {
-        if (twin.kind() == Model.Kind.TWIN
-            && twin.property().filter(proved::contains).isPresent()
-            && isOfSpec(files, twin)
-            && keepsSubstitutions(files, twin)) {
-          Map<String, String> mistake = mistake(files, twin);
-          mistake.keySet().retainAll(right.definitions().keySet());
-          // The other twins change only constants or the model's own actions, and not the spec.
-          if (!mistake.isEmpty()) {
-            statuses.put(twin.name(), attempt(() -> proofOfTwin(files, twin, mistake)));
-          }
+      // Twins that differ only in their bounds or their property have the same obligations.
+      Map<Object, ProofStatus> byMistake = new HashMap<>();
+      for (Model twin : twins(files)) {
+        if (twin.property().filter(proved::contains).isEmpty()) {
+          continue;
         }
+        Map<String, String> mistake = mistake(files, twin);
+        if (Collections.disjoint(mistake.keySet(), defined)) {
+          assertThat(isOutsideTheorems(files, twin)).as(twin.name()).isTrue();
+          continue;
+        }
+        Object key = List.of(twin.module(), mistake);
+        if (!byMistake.containsKey(key)) {
+          byMistake.put(key, attempt(() -> proofOfTwin(files, twin, mistake), order));
+        }
+        statuses.put(twin.name(), byMistake.get(key));
       }
     }
+    System.out.println(protocol + ", twins: " + statuses);
     assertThat(statuses).doesNotContainValue(ProofStatus.PROVED).containsValue(ProofStatus.OPEN);
+  }
+
+  /**
+   * Returns whether a twin that replaces nothing in the spec has a reason to break a proved
+   * property: it checks another specification, or the theorem has a premise.
+   */
+  private static boolean isOutsideTheorems(SpecFiles files, Model twin) throws SpecException {
+    return !Configuration.of(files.model(twin))
+            .names("SPECIFICATION")
+            .contains(files.protocol().specification())
+        || CatalogProofs.CATALOG.proof(files.protocol()).orElseThrow().theorems().stream()
+            .filter(theorem -> theorem.properties().contains(twin.property().orElseThrow()))
+            .noneMatch(theorem -> theorem.premises().isEmpty());
   }
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
@@ -89,71 +123,124 @@ final class WrongSpecsTest {
   void no_twin_that_breaks_an_invariant_is_proved_with_inferred_lemmas(String protocol)
       throws Exception {
     long most = CatalogProofs.onlyIfLong().findAny().isPresent() ? Long.MAX_VALUE : 2;
-    Map<String, Verdict> verdicts = new TreeMap<>();
+    Map<String, String> outcomes = new TreeMap<>();
     try (SpecFiles files = CatalogProofs.files(protocol)) {
       ProofSource right = InferenceRun.sourceOf(files);
       Set<String> defined = right.module().definitions().keySet();
-      for (Model twin : files.protocol().models()) {
-        if (twin.kind() == Model.Kind.TWIN && isOfSpec(files, twin) && verdicts.size() < most) {
-          SpecSource model = files.model(twin);
-          Map<String, String> mistake = mistake(files, twin);
-          mistake.keySet().retainAll(defined);
-          List<String> broken =
-              twin.property().stream()
-                  .filter(Configuration.of(model).names(Configuration.INVARIANT)::contains)
-                  .filter(defined::contains)
-                  .toList();
-          if (!mistake.isEmpty() && !broken.isEmpty()) {
-            Map<String, String> overrides = new TreeMap<>(right.overrides());
-            overrides.putAll(mistake);
-            SpecSource spec = new SpecSource(model.module(), model.directories(), "none", "");
-            verdicts.put(
-                twin.name(), infer(new ProofSource(spec, overrides).withInvariants(broken)));
-          }
+      for (Model twin : twins(files)) {
+        SpecSource model = files.model(twin);
+        List<String> broken =
+            twin.property().stream()
+                .filter(Configuration.of(model).names(Configuration.INVARIANT)::contains)
+                .filter(defined::contains)
+                .toList();
+        if (broken.isEmpty() || outcomes.size() >= most) {
+          continue;
+        }
+        Map<String, String> mistake = mistake(files, twin);
+        if (!Collections.disjoint(mistake.keySet(), defined)) {
+          ProofSource wrong = new ProofSource(withOnlyConstants(model), overrides(files, mistake));
+          outcomes.put(twin.name(), infer(wrong.withInvariants(broken)));
         }
       }
     }
-    assertThat(verdicts).doesNotContainValue(Verdict.HOLDS);
+    System.out.println(protocol + ", twins with inferred lemmas: " + outcomes);
+    assertThat(outcomes).doesNotContainValue(Verdict.HOLDS.name());
     if (most < Long.MAX_VALUE) {
-      assertThat(verdicts).containsValue(Verdict.VIOLATED);
+      assertThat(outcomes).containsValue(Verdict.VIOLATED.name());
     }
   }
 
-  private Verdict infer(ProofSource source) throws SpecException {
+  /**
+   * Returns a twin's module with the values of its constants, in which inference first looks for a
+   * violating run. Any other part of the configuration would by itself rule out a proof.
+   */
+  private static SpecSource withOnlyConstants(SpecSource model) throws SpecException {
+    Configuration given = Configuration.of(model);
+    List<String> constants =
+        ModuleTrees.parse(model.module(), model.directories(), Map.of()).constants();
+    SequencedMap<String, TlaValue> values = new LinkedHashMap<>(given.constants());
+    values.keySet().retainAll(constants);
+    SortedMap<String, String> replacements = new TreeMap<>(given.replacements());
+    replacements.keySet().retainAll(constants);
+    Configuration only = new Configuration(values, replacements, List.of(), new TreeMap<>(), false);
+    return new SpecSource(model.module(), model.directories(), model.configName(), only.text());
+  }
+
+  private String infer(ProofSource source) throws SpecException {
     try {
       return new InferenceRun(
               source, folder, CatalogProofs.solving(SOLVER), (what, done, all) -> {})
-          .result(Duration.ofMinutes(5))
-          .verdict();
+          .result(INFERENCE_BUDGET)
+          .verdict()
+          .name();
     } catch (TranslationException refusal) {
-      return Verdict.INCONCLUSIVE;
+      return ProofStatus.REFUSED.name();
     }
   }
 
-  /**
-   * Returns the replacements that make up a twin's mistake. Replacements that also occur in correct
-   * models only set bounds, and are omitted.
-   */
-  private static Map<String, String> mistake(SpecFiles files, Model twin) throws SpecException {
-    Map<String, String> replaced =
-        new TreeMap<>(Configuration.of(files.model(twin)).replacements());
+  private static List<Model> twins(SpecFiles files) throws IOException {
+    List<Model> twins = new ArrayList<>();
     for (Model model : files.protocol().models()) {
-      if (model.kind() == Model.Kind.HOLDS) {
-        Configuration.of(files.model(model)).replacements().forEach(replaced::remove);
+      if (model.kind() == Model.Kind.TWIN && isOfSpec(files, model)) {
+        twins.add(model);
       }
     }
-    return replaced;
+    return twins;
   }
 
   /**
-   * Returns whether a twin has the constant operators that the proof assumes. A mistake that shows
-   * only with other ones, such as two sets of voters, does not contradict the theorems.
+   * Returns the replacements of definitions and constant operators that make up a twin's mistake. A
+   * replacement that a correct model has too usually only sets a bound, and is omitted. It is kept
+   * if it comes from the twins' module, or if only through it the spec uses a wrong definition.
    */
-  private static boolean keepsSubstitutions(SpecFiles files, Model twin) throws SpecException {
-    Map<String, String> replaced = Configuration.of(files.model(twin)).replacements();
-    return files.protocol().substitutions().entrySet().stream()
-        .allMatch(
-            one -> replaced.getOrDefault(one.getKey(), one.getValue()).equals(one.getValue()));
+  private static Map<String, String> mistake(SpecFiles files, Model twin) throws SpecException {
+    SpecSource source = files.model(twin);
+    ModuleTree module = ModuleTrees.parse(source.module(), source.directories(), Map.of());
+    Map<String, String> all = new TreeMap<>(Configuration.of(source).replacements());
+    all.keySet().removeAll(module.constants());
+    Map<String, String> mistake = new TreeMap<>(all);
+    for (Model model : files.protocol().models()) {
+      if (model.kind() == Model.Kind.HOLDS) {
+        Configuration.of(files.model(model)).replacements().forEach(mistake::remove);
+      }
+    }
+    all.forEach(
+        (name, replacement) -> {
+          if (isInModuleOfTwins(module, replacement)) {
+            mistake.put(name, replacement);
+          }
+        });
+    Set<String> wrong = Set.copyOf(mistake.keySet());
+    all.forEach(
+        (name, replacement) -> {
+          // The other constant operators are those that the proof assumes anyway.
+          boolean isOtherOperator =
+              !files.protocol().substitutions().getOrDefault(name, replacement).equals(replacement);
+          if (isOtherOperator || wrong.stream().anyMatch(one -> uses(module, replacement, one) && !uses(module, name, one))) {
+            mistake.put(name, replacement);
+          }
+        });
+    return mistake;
+  }
+
+  private static boolean isInModuleOfTwins(ModuleTree module, String name) {
+    Definition definition = module.definitions().get(name);
+    return definition != null && definition.body().place().module().endsWith("Twins");
+  }
+
+  private static boolean uses(ModuleTree module, String user, String name) {
+    Definition definition = module.definitions().get(user);
+    return definition != null
+        && TermSyntax.mentions(
+            definition.body(),
+            part -> part instanceof Term.Call call && call.definition().name().equals(name));
+  }
+
+  private static Map<String, String> overrides(SpecFiles files, Map<String, String> mistake) {
+    Map<String, String> overrides = new TreeMap<>(files.protocol().substitutions());
+    overrides.putAll(mistake);
+    return overrides;
   }
 
   private Proof proofOfTwin(SpecFiles files, Model twin, Map<String, String> mistake)
@@ -162,9 +249,7 @@ final class WrongSpecsTest {
     Files.writeString(
         folder.resolve("Both.tla"),
         "---- MODULE Both ----\nEXTENDS " + twin.module() + ", " + proof + "\n====\n");
-    Map<String, String> overrides = new TreeMap<>(files.protocol().substitutions());
-    overrides.putAll(mistake);
-    ModuleTree both = ModuleTrees.parse("Both", List.of(folder, files.directory()), overrides);
+    ModuleTree both = ModuleTrees.parse("Both", List.of(folder, files.directory()), overrides(files, mistake));
     Set<String> modules = ExtendedModules.of(proof, List.of(files.directory())).keySet();
     return Proof.of(
         new ModuleTree(
@@ -194,16 +279,18 @@ final class WrongSpecsTest {
               OptionalLong.empty(),
               /* everyProperty= */ false);
       ProofSource right = ProofSource.of(files);
+      ObligationOrder order = order(right);
       ProofSource wrong =
           new ProofSource(MutatedModule.in(folder, right.spec()), right.overrides());
       for (MutationReport.Result result :
           MutationRun.run(models, List.of(), plan, options, (what, done, all) -> {}).results()) {
         if (result.property().filter(proved::contains).isPresent()) {
           MutatedModule.of(result.mutant()).write(folder);
-          statuses.put(result.mutant().id(), attempt(wrong::parse));
+          statuses.put(result.mutant().id(), attempt(wrong::parse, order));
         }
       }
     }
+    System.out.println(protocol + ", mutants: " + statuses);
     assertThat(statuses).doesNotContainValue(ProofStatus.PROVED).containsValue(ProofStatus.OPEN);
   }
 
@@ -265,6 +352,7 @@ final class WrongSpecsTest {
   void a_fault_of_raft_that_needs_a_long_run_is_not_proved(
       String definition, String right, String wrong) throws Exception {
     try (SpecFiles files = CatalogProofs.files("raft")) {
+      ObligationOrder order = order(ProofSource.of(files));
       Path spec = files.directory().resolve("Raft.tla");
       String text = Files.readString(spec);
       int start = text.indexOf("\n" + definition + "(");
@@ -272,7 +360,7 @@ final class WrongSpecsTest {
       assertThat(at).isBetween(start, text.indexOf("\n\n", start));
       Files.writeString(spec, text.substring(0, at) + wrong + text.substring(at + right.length()));
 
-      assertThat(attempt(ProofSource.of(files)::parse)).isEqualTo(ProofStatus.OPEN);
+      assertThat(attempt(ProofSource.of(files)::parse, order)).isEqualTo(ProofStatus.OPEN);
     }
   }
 
@@ -295,22 +383,38 @@ final class WrongSpecsTest {
         .collect(Collectors.toSet());
   }
 
-  private static ProofStatus attempt(Callable<Proof> proof) throws Exception {
-    try (ProverThreadPool worker = new ProverThreadPool(1)) {
-      return ProverThreadPool.await(worker.start(() -> solve(proof.call())));
+  private static ObligationOrder order(ProofSource right) throws Exception {
+    return withLargeStack(() -> new ObligationOrder(ProofObligations.of(right.parse())));
+  }
+
+  private static ProofStatus attempt(Callable<Proof> proof, ObligationOrder order)
+      throws Exception {
+    try {
+      return withLargeStack(() -> solve(proof.call(), order));
     } catch (TranslationException refusal) {
       return ProofStatus.REFUSED;
     }
   }
 
+  private static <T> T withLargeStack(Callable<T> task) throws Exception {
+    try (ProverThreadPool worker = new ProverThreadPool(1)) {
+      return ProverThreadPool.await(worker.start(task));
+    }
+  }
+
   /**
    * Solves one obligation at a time, because cancelling a concurrent one would require a new Z3
-   * process.
+   * process. A single open obligation means that the spec is not proved.
    */
-  private static ProofStatus solve(Proof proof) throws InterruptedException {
+  private static ProofStatus solve(Proof proof, ObligationOrder order) throws InterruptedException {
     ObligationRunner usual = CatalogProofs.solving(SOLVER);
     AttemptPortfolio portfolio = new AttemptPortfolio(SOLVER, usual.effort(), usual.seed());
-    boolean isOpen = CatalogProofs.firstOpen(ProofObligations.of(proof), portfolio).isPresent();
-    return isOpen ? ProofStatus.OPEN : ProofStatus.PROVED;
+    for (Obligation obligation : order.of(ProofObligations.of(proof))) {
+      if (!portfolio.prove(obligation).proved()) {
+        order.noteOpen(obligation);
+        return ProofStatus.OPEN;
+      }
+    }
+    return ProofStatus.PROVED;
   }
 }
