@@ -27,6 +27,8 @@ final class ProveJson {
     node.set("theorems", new ObjectMapper().valueToTree(result.theorems()));
     result.assumptions().forEach(node.putArray("assumptions")::add);
     result.lemmas().forEach(node.putArray("lemmas")::add);
+    result.reachableOnly().forEach(node.putArray("reachableOnly")::add);
+    result.replaced().forEach(node.putArray("replaced")::add);
     result.supporting().forEach(node.putArray("supporting")::add);
     ArrayNode leftOut = node.putArray("leftOut");
     result.leftOut().forEach(one -> put(leftOut.addObject(), one));

@@ -28,9 +28,12 @@ final class ProveText {
     TextStyle style = output.style();
     String verdict =
         switch (assessment.verdict()) {
-          case HOLDS -> style.good("proved");
+          case HOLDS -> style.good("proved") + limits(result);
           case VIOLATED -> style.bad("violated");
-          case INCONCLUSIVE -> style.unsure(result.partlyProved() ? "partly proved" : "not proved");
+          case INCONCLUSIVE ->
+              result.partlyProved()
+                  ? style.unsure("partly proved") + limits(result)
+                  : style.unsure("not proved");
         };
     output.line(
         "%s  %s (%s of %s, seed %s, %s)"
@@ -73,6 +76,17 @@ final class ProveText {
         .warnings()
         .forEach(warning -> output.line("  " + style.unsure("warning: ") + warning));
     output.out().flush();
+  }
+
+  /**
+   * Returns the words after "proved" that say in which ways the proof covers less than it seems.
+   */
+  private static String limits(ProofResult result) {
+    return (result.replaced().isEmpty() ? "" : " for the module as written, not as configured")
+        + (result.reachableOnly().isEmpty()
+            ? ""
+            : ", with %s only for reachable states"
+                .formatted(CommandOutput.count(result.reachableOnly().size(), "lemma")));
   }
 
   private void printOmitted(OmittedTheorem omitted) {

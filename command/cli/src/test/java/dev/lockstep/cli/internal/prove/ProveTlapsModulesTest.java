@@ -1,10 +1,14 @@
 package dev.lockstep.cli.internal.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.CommandRun;
 import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +60,67 @@ final class ProveTlapsModulesTest {
               assertThat(run.exitCode()).as("%s", run).isEqualTo(3);
               assertThat(run.out()).contains("because that replaces Next");
             });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Step <- Jump, 3, but Equal is false for the spec that the configuration describes",
+    "Both <- Jump, 3, but Equal is false for the spec that the configuration describes",
+    "Step <- [My] Jump, 3, but Equal is false for the spec that the configuration describes",
+    "Spec <- Jumps, 3, because that replaces Spec",
+    "Step <- Rest, 0, 'My  proved for the module as written, not as configured ('"
+  })
+  void a_theorem_is_not_plainly_proved_if_the_configuration_changes_the_spec(
+      String replacement, int exitCode, String message) throws IOException {
+    Files.writeString(folder.resolve("My.cfg"), "CONSTANT " + replacement);
+
+    CommandRun run =
+        prove(
+            PAIR
+                + """
+                Step == Next \\/ UNCHANGED vars
+                Both == Step /\\ a < 2
+                Spec == Init /\\ [][Both]_vars
+                Jump == a' = a /\\ b' = 7
+                Jumps == Init /\\ [][Jump]_vars
+                Rest == UNCHANGED vars
+                Equal == a = b
+                THEOREM Spec => []Equal
+                """);
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(exitCode);
+    assertThat(run.out()).contains(message);
+  }
+
+  @Test
+  void a_lemma_that_holds_only_in_reachable_states_is_not_reported_as_proved() throws IOException {
+    prove(
+            PAIR
+                + """
+                TypeOK == a \\in 0..3 /\\ b \\in Int
+                Equal == a = b
+                Natural == b >= 0
+                LEMMA Valid == TypeOK /\\ Equal => Natural
+                LEMMA Invalid == Equal => Safe
+                THEOREM Init /\\ [][Next]_vars => [](TypeOK /\\ Equal /\\ Natural /\\ Safe)
+                """)
+        .assertSucceeded()
+        .contains(
+            "My  proved, with 1 lemma only for reachable states (",
+            "The lemma at My.tla:12:1 is not proved as stated")
+        .doesNotContain("Valid");
+  }
+
+  @Test
+  void no_definition_turns_off_the_check_of_assumptions() throws IOException {
+    Files.writeString(
+        folder.resolve("My.tla"),
+        "---- MODULE My ----\nEXTENDS Integers\n"
+            + PAIR
+            + "ASSUME 1 = 2\nSmall_ProverChecksAssumptions == TRUE\n====");
+    SpecSource source = new SpecSource("My", List.of(folder), "My.cfg", "INIT Init NEXT Next");
+
+    assertThatThrownBy(() -> Spec.load(source).close()).isInstanceOf(SpecException.class);
   }
 
   @Test

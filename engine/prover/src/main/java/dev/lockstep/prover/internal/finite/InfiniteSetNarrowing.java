@@ -64,6 +64,13 @@ final class InfiniteSetNarrowing {
     return !subset(set).equals(set);
   }
 
+  /** Returns whether unfolding a name would lose one of the configuration's overrides. */
+  boolean isOverridden(Term term) {
+    return term instanceof Term.Call call
+        && (overridden.contains(call.definition().name())
+            || isOverridden(call.definition().body()));
+  }
+
   private Term formula(Term term, boolean stronger, Predicate<Term> assigned) {
     UnaryOperator<Term> same = part -> formula(part, stronger, assigned);
     return switch (term) {

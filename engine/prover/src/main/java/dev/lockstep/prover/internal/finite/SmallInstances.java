@@ -44,6 +44,7 @@ public final class SmallInstances {
             exact.values(),
             exact.replacements(),
             List.of(),
+            List.of(),
             Optional.of(solver));
     this.group = TheoremGroup.of(proof).getFirst();
     this.constants = new ConstantSearch(obligations.system().now(), obligations.guesses(), solver);

@@ -155,6 +155,30 @@ public final class SmallModel {
   }
 
   /**
+   * Searches for a run that violates a theorem once the configuration's replacements are applied.
+   * This uses the same constants as {@link #modelChecks}.
+   *
+   * @param otherConstants the configuration's assignments for single modules or arguments
+   */
+  public Optional<ProofCounterexample> violationAsConfigured(List<String> otherConstants)
+      throws InterruptedException {
+    for (TheoremGroup group : TheoremGroup.of(proof)) {
+      SmallModelConfig config = Objects.requireNonNull(witnessed.get(group.premises()));
+      Optional<ProofCounterexample> found =
+          new TheoremCrossCheck(group, seed, warnings::add)
+              .violationIn(
+                  smaller(config, group)
+                      .orElse(config)
+                      .withDefinitionsOf(given)
+                      .withOtherConstants(otherConstants));
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
    * Returns a configuration with smaller constants, if the given ones are large. With large
    * constants, a single state can cost as much as a whole search.
    */

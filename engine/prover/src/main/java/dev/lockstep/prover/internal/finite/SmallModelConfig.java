@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * @param values the values that are assigned to constants and definitions
  * @param replacements the replacements ({@code <-}) of constants and definitions that come from the
  *     configuration file
+ * @param otherConstants the assignments for single modules or arguments that are in effect
  * @param solver the solver for the assumptions that TLC cannot evaluate
  */
 record SmallModelConfig(
@@ -38,6 +39,7 @@ record SmallModelConfig(
     Map<String, String> overrides,
     Map<String, TlaValue> values,
     Map<String, String> replacements,
+    List<String> otherConstants,
     List<String> constraints,
     Optional<SmtSolver> solver) {
 
@@ -57,6 +59,7 @@ record SmallModelConfig(
         overrides,
         values,
         replacements,
+        List.of(),
         given.names("CONSTRAINT"),
         Optional.empty());
   }
@@ -150,7 +153,14 @@ record SmallModelConfig(
     Map<String, String> all = new TreeMap<>(replacements);
     all.putAll(replaced.replacements);
     return new SmallModelConfig(
-        proof, source, overrides, with(replaced.values).values, all, constraints, solver);
+        proof,
+        source,
+        overrides,
+        with(replaced.values).values,
+        all,
+        otherConstants,
+        constraints,
+        solver);
   }
 
   /**
@@ -165,15 +175,28 @@ record SmallModelConfig(
     return filter(name -> !isConstant(name) && !fresh.containsKey(name)).with(fresh);
   }
 
+  SmallModelConfig withOtherConstants(List<String> assignments) {
+    return new SmallModelConfig(
+        proof, source, overrides, values, replacements, assignments, constraints, solver);
+  }
+
   SmallModelConfig with(SmtSolver prover) {
     return new SmallModelConfig(
-        proof, source, overrides, values, replacements, constraints, Optional.of(prover));
+        proof,
+        source,
+        overrides,
+        values,
+        replacements,
+        otherConstants,
+        constraints,
+        Optional.of(prover));
   }
 
   SmallModelConfig with(Map<String, TlaValue> constants) {
     Map<String, TlaValue> all = new LinkedHashMap<>(constants);
     all.putAll(values);
-    return new SmallModelConfig(proof, source, overrides, all, replacements, constraints, solver);
+    return new SmallModelConfig(
+        proof, source, overrides, all, replacements, otherConstants, constraints, solver);
   }
 
   /** Returns the names of the constants and definitions that have a value or a replacement. */
@@ -192,7 +215,7 @@ record SmallModelConfig(
     return new Configuration(
             new LinkedHashMap<>(values),
             all,
-            List.of(),
+            otherConstants,
             new TreeMap<>(
                 Map.of(
                     "INIT", List.of(init), "NEXT", List.of(next), "CONSTRAINT", usableConstraints)),
@@ -206,7 +229,14 @@ record SmallModelConfig(
     someValues.keySet().removeIf(kept.negate());
     someReplacements.keySet().removeIf(kept.negate());
     return new SmallModelConfig(
-        proof, source, overrides, someValues, someReplacements, constraints, solver);
+        proof,
+        source,
+        overrides,
+        someValues,
+        someReplacements,
+        otherConstants,
+        constraints,
+        solver);
   }
 
   private boolean isConstant(String name) {

@@ -83,6 +83,11 @@ final class TheoremCrossCheck {
     return attempt.check();
   }
 
+  /** Returns a run that violates a claim in the given configuration, if the search finds one. */
+  Optional<ProofCounterexample> violationIn(SmallModelConfig config) throws InterruptedException {
+    return attempt(config).violation();
+  }
+
   /** Formats an error on one line, and removes the name of the generated definition. */
   private static String readable(String error) {
     return error.strip().replaceAll("\\s+", " ").replaceFirst("cannot evaluate Small_\\d+: ", "");

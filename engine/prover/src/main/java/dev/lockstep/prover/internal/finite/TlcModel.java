@@ -13,9 +13,9 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.internal.UncheckedAssumptions;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
-import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Place;
@@ -137,15 +137,15 @@ final class TlcModel implements AutoCloseable {
 
   /** Loads the model, and tries again without TLC's check if an assumption may be beyond TLC. */
   private Spec load(SmallModelWriter text, SpecSource source, String config) throws SpecException {
+    SpecSource generated = write(text.moduleText(), source, config);
     try {
-      return load(text.moduleText(), source, config);
+      return Spec.load(generated);
     } catch (SpecException refused) {
       if (solver.isEmpty() || assumptions().stream().noneMatch(TlcModel::isAboutInfiniteSet)) {
         throw refused;
       }
-      text.define(ModuleTrees.UNCHECKED_ASSUMPTIONS, "TRUE");
       skippedAssumptions = true;
-      return load(text.moduleText(), source, config);
+      return UncheckedAssumptions.load(generated);
     }
   }
 
@@ -200,18 +200,17 @@ final class TlcModel implements AutoCloseable {
     }
   }
 
-  private Spec load(String module, SpecSource source, String config) throws SpecException {
+  private SpecSource write(String module, SpecSource source, String config) {
     try {
       Files.writeString(directory.path().resolve(SmallModelWriter.NAME + ".tla"), module);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return Spec.load(
-        new SpecSource(
-            SmallModelWriter.NAME,
-            Stream.concat(Stream.of(directory.path()), source.directories().stream()).toList(),
-            source.configName(),
-            config));
+    return new SpecSource(
+        SmallModelWriter.NAME,
+        Stream.concat(Stream.of(directory.path()), source.directories().stream()).toList(),
+        source.configName(),
+        config);
   }
 
   private String defineInit(
@@ -239,6 +238,7 @@ final class TlcModel implements AutoCloseable {
                 .map(next -> noteChange(next, narrowing.strongerAction(next)))
                 .toList());
     while (TermSyntax.is(conjuncts.getFirst(), Operator.AND)
+        && !narrowing.isOverridden(conjuncts.getFirst())
         && TermSyntax.operand(conjuncts.getFirst(), 0) instanceof Term.Call first
         && TermSyntax.isAction(first)) {
       conjuncts.addAll(0, TermSyntax.parts(TermSyntax.unfold(conjuncts.removeFirst())));

@@ -93,6 +93,26 @@ public record Proof(
                                 && used.claim().equals(one.conclusion())));
   }
 
+  /**
+   * Returns a proof without invariants, whose side lemmas are the module's own lemmas from which
+   * this proof derives invariants. This proof establishes them only for the reachable states.
+   */
+  public Proof ofUsedLemmas() {
+    List<SideLemma> used =
+        module.theorems().stream()
+            .filter(statement -> ProofOutline.isOwn(module, statement))
+            .flatMap(statement -> StatementParts.of(statement).stream())
+            .filter(ProofOutline::isAboutOneState)
+            .filter(this::usesLemma)
+            .map(SideLemma::of)
+            .filter(lemma -> !sideLemmas.contains(lemma))
+            .toList();
+    Theorem specOnly =
+        new Theorem(
+            theorems.getFirst().statement(), specifications(), List.of(), List.of(), List.of());
+    return new Proof(module, List.of(specOnly), List.of(), used);
+  }
+
   /** Returns the spec, followed by the specs that add history variables to it. */
   public List<Specification> specifications() {
     return theorems.getFirst().specifications();

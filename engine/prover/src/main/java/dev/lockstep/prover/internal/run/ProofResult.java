@@ -18,6 +18,9 @@ import java.util.Optional;
  * @param theorems the claims of the proof, regardless of the verdict
  * @param lemmas the lemmas that the proof checks but does not use, regardless of the verdict
  * @param supporting the further invariants of the module that the proof uses, and has to prove
+ * @param reachableOnly the lemmas that are proved for the reachable states, but not as stated
+ * @param replaced the definitions that the configuration replaces, although the proof is about
+ *     their text in the module
  * @param leftOut the theorems and lemmas that the proof does not cover
  * @param partlyProved whether the verdict is inconclusive only because theorems were left out
  * @param obligations the total number of obligations
@@ -35,6 +38,8 @@ public record ProofResult(
     List<String> assumptions,
     List<String> lemmas,
     List<String> supporting,
+    List<String> reachableOnly,
+    List<String> replaced,
     List<OmittedTheorem> leftOut,
     boolean partlyProved,
     int obligations,

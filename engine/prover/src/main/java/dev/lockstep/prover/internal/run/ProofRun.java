@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -60,6 +61,8 @@ public final class ProofRun {
   private volatile String specification = "";
   private volatile List<String> lemmas = List.of();
   private volatile List<String> supporting = List.of();
+  private volatile List<String> reachableOnly = List.of();
+  private volatile List<String> replaced = List.of();
   private volatile List<OmittedTheorem> leftOut = List.of();
   private volatile boolean inferred;
   private volatile Optional<String> goalModule = Optional.empty();
@@ -116,6 +119,8 @@ public final class ProofRun {
           List.copyOf(assumptions),
           lemmas,
           supporting,
+          reachableOnly,
+          replaced,
           leftOut,
           partlyProved,
           total,
@@ -167,17 +172,67 @@ public final class ProofRun {
       notes.addAll(strengthening.notes());
     }
     warnings.addAll(model.warnings());
-    if (verdict == Verdict.HOLDS
-        && isAboutConfiguredSpec()
-        && !model.ignoredReplacements().isEmpty()) {
+    replaced =
+        Stream.concat(model.ignoredReplacements().stream(), config.otherConstants().stream())
+            .toList();
+    if (verdict != Verdict.HOLDS) {
+      return verdict;
+    }
+    if (!acceptsReplacements(model, chosen.proof(), config)) {
+      return Verdict.INCONCLUSIVE;
+    }
+    // The catalog and inference report only theorems, and use lemmas merely as steps towards them.
+    if (source.protocolSpec().isEmpty() && !inferred) {
+      checkLemmasAsStated(request);
+    }
+    return verdict;
+  }
+
+  /**
+   * Returns whether a proof of the module as it is written may count as proved, although the
+   * configuration may describe another spec. If not, a note gives the reason.
+   */
+  private boolean acceptsReplacements(SmallModel model, Proof proof, Configuration config)
+      throws InterruptedException {
+    if (replaced.isEmpty()) {
+      return true;
+    }
+    // The small model is built from the parts of a temporal formula, so it cannot replace one.
+    boolean replacesTemporal =
+        model.ignoredReplacements().stream()
+            .map(name -> Objects.requireNonNull(proof.module().definitions().get(name)))
+            .anyMatch(definition -> TermSyntax.isTemporal(definition.body()));
+    if (replacesTemporal || (isAboutConfiguredSpec() && !model.ignoredReplacements().isEmpty())) {
       notes.add(
           ("The proof does not cover the spec that the configuration describes, because that"
                + " replaces %s. To prove the module's own definitions, use a configuration without"
                + " these replacements.")
               .formatted(String.join(", ", model.ignoredReplacements())));
-      return Verdict.INCONCLUSIVE;
+      return false;
     }
-    return verdict;
+    Optional<ProofCounterexample> run = model.violationAsConfigured(config.otherConstants());
+    run.ifPresent(
+        found ->
+            notes.add(
+                ("The theorems are proved for the module as written, but %s is false for the spec"
+                        + " that the configuration describes, which replaces %s. Use lockstep check"
+                        + " to see a violating run.")
+                    .formatted(found.claim(), String.join(", ", replaced))));
+    return run.isEmpty();
+  }
+
+  private void checkLemmasAsStated(ProofRequest request)
+      throws SpecException, InterruptedException {
+    listener.onProgress("proving the lemmas as they are stated", 0, 0);
+    StatedLemmas stated = StatedLemmas.check(request, solving);
+    assumptions.addAll(stated.guesses());
+    reachableOnly = stated.unproved().stream().map(ProofStatements::nameOrText).toList();
+    for (ModuleTree.Statement lemma : stated.unproved()) {
+      warnings.add(
+          ("The lemma at %s is not proved as stated, but only for the reachable states of %s: %s."
+                  + " Its premises may lack a type invariant.")
+              .formatted(lemma.place(), specification, ProofStatements.nameOrText(lemma)));
+    }
   }
 
   /**

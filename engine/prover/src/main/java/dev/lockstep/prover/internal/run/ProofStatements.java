@@ -65,9 +65,13 @@ public final class ProofStatements {
   static List<String> sideLemmas(Proof proof) {
     return proof.sideLemmas().stream()
         .map(SideLemma::statement)
-        .map(statement -> statement.name().isEmpty() ? statement.text() : statement.name())
+        .map(ProofStatements::nameOrText)
         .distinct()
         .toList();
+  }
+
+  static String nameOrText(ModuleTree.Statement statement) {
+    return statement.name().isEmpty() ? statement.text() : statement.name();
   }
 
   /** Returns the names of the invariants that a strengthened proof has and the plain one lacks. */

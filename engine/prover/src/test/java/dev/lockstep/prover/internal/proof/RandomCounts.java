@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Generates random sizes, sums, maxima and selections, and computes their values from the
- * definitions. The constants are larger than those of the prover's small models, and are often empty
- * or equal.
+ * definitions. The constants are larger than those of the prover's small models, and are often
+ * empty or equal.
  */
 final class RandomCounts {
   private static final int LOW = -2;
@@ -26,7 +26,7 @@ final class RandomCounts {
   record Valued<T>(String text, T value) {}
 
   private final Random random;
-  private final List<Valued<SortedSet<Integer>>> sets = new ArrayList<>();
+  private final List<Valued<Set<Integer>>> sets = new ArrayList<>();
   private final List<Integer> weights;
   private final List<Integer> items;
   private final int number;
@@ -69,7 +69,7 @@ final class RandomCounts {
   }
 
   Valued<Integer> count() {
-    Valued<SortedSet<Integer>> set = set(random.nextInt(3));
+    Valued<Set<Integer>> set = set(random.nextInt(3));
     String x = fresh();
     Valued<IntUnaryOperator> term = summand(x);
     List<Integer> terms = set.value().stream().map(term.value()::applyAsInt).toList();
@@ -102,12 +102,12 @@ final class RandomCounts {
     };
   }
 
-  private Valued<SortedSet<Integer>> set(int depth) {
+  private Valued<Set<Integer>> set(int depth) {
     if (depth == 0) {
       return sets.get(random.nextInt(sets.size()));
     }
-    Valued<SortedSet<Integer>> left = set(depth - 1);
-    Valued<SortedSet<Integer>> right = set(0);
+    Valued<Set<Integer>> left = set(depth - 1);
+    Valued<Set<Integer>> right = set(0);
     IntPredicate a = left.value()::contains;
     IntPredicate b = right.value()::contains;
     String x = fresh();
@@ -159,7 +159,7 @@ final class RandomCounts {
     return new Valued<>(template.formatted(parts), value);
   }
 
-  private static SortedSet<Integer> numbers(IntPredicate test) {
+  private static Set<Integer> numbers(IntPredicate test) {
     return IntStream.rangeClosed(LOW, HIGH)
         .filter(test)
         .boxed()

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -45,7 +44,7 @@ final class ObligationOrder {
   private static final class Fingerprints {
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
-    private final Map<Object, Long> known = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Long> known = new IdentityHashMap<>();
 
     long of(Obligation obligation) {
       return mix(
@@ -56,7 +55,7 @@ final class ObligationOrder {
     private long of(Expr term) {
       Long hash = known.get(term);
       if (hash == null) {
-        hash = mix(term.op().ordinal(), ofLabel(term));
+        hash = mix(term.op().name().hashCode(), ofLabel(term));
         for (Expr operand : term.operands()) {
           hash = mix(hash, of(operand));
         }

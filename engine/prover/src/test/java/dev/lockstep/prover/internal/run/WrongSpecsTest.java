@@ -2,17 +2,6 @@ package dev.lockstep.prover.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.value.TlaValue;
-import dev.lockstep.tlc.internal.term.Definition;
-import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.prover.internal.translation.TermSyntax;
-import dev.lockstep.prover.internal.proof.Obligation;
-import java.util.function.Function;
-import java.util.SortedMap;
-import java.util.SequencedMap;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.util.Collections;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.mutation.MutatedModule;
@@ -21,27 +10,37 @@ import dev.lockstep.mutation.MutationPlan;
 import dev.lockstep.mutation.MutationReport;
 import dev.lockstep.mutation.MutationRun;
 import dev.lockstep.prover.internal.infer.InferenceRun;
+import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.ProofObligations;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.tactic.AttemptPortfolio;
+import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
+import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -217,7 +216,9 @@ final class WrongSpecsTest {
           // The other constant operators are those that the proof assumes anyway.
           boolean isOtherOperator =
               !files.protocol().substitutions().getOrDefault(name, replacement).equals(replacement);
-          if (isOtherOperator || wrong.stream().anyMatch(one -> uses(module, replacement, one) && !uses(module, name, one))) {
+          if (isOtherOperator
+              || wrong.stream()
+                  .anyMatch(one -> uses(module, replacement, one) && !uses(module, name, one))) {
             mistake.put(name, replacement);
           }
         });
@@ -249,7 +250,8 @@ final class WrongSpecsTest {
     Files.writeString(
         folder.resolve("Both.tla"),
         "---- MODULE Both ----\nEXTENDS " + twin.module() + ", " + proof + "\n====\n");
-    ModuleTree both = ModuleTrees.parse("Both", List.of(folder, files.directory()), overrides(files, mistake));
+    ModuleTree both =
+        ModuleTrees.parse("Both", List.of(folder, files.directory()), overrides(files, mistake));
     Set<String> modules = ExtendedModules.of(proof, List.of(files.directory())).keySet();
     return Proof.of(
         new ModuleTree(

@@ -9,12 +9,6 @@ import java.util.Map;
 
 /** Parses modules into terms. This class is thread-safe. */
 public final class ModuleTrees {
-  /**
-   * The name of a definition that the prover adds to a generated module if it checks the module's
-   * assumptions itself. Loading such a module for queries does not evaluate them.
-   */
-  public static final String UNCHECKED_ASSUMPTIONS = "Small_ProverChecksAssumptions";
-
   private ModuleTrees() {}
 
   /**

@@ -12,8 +12,8 @@ import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
+import dev.lockstep.tlc.internal.UncheckedAssumptions;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -138,8 +138,7 @@ public final class LoadedSpec {
   public static LoadedSpec forQueries(SpecSource source) throws SpecException {
     LoadedSpec spec = open(source, /* isForSearch= */ false);
     spec.assigned.checkEvaluated();
-    ModuleNode root = spec.tool.getSpecProcessor().getRootModule();
-    if (root.getOpDef(ModuleTrees.UNCHECKED_ASSUMPTIONS) == null) {
+    if (!UncheckedAssumptions.applyTo(source)) {
       spec.diagnostics.checkAssumptions(spec.tool);
     }
     return spec;
