@@ -1,4 +1,4 @@
-package dev.lockstep.tlc.internal;
+package dev.lockstep.tlc.internal.term;
 
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
