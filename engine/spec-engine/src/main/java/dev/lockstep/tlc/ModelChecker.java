@@ -506,7 +506,7 @@ public final class ModelChecker {
       Consumer<TlcWorld> reusable)
       throws SpecException, InterruptedException {
     long start = System.nanoTime();
-    Optional<String> needsTlc = wanted == Engine.TLC ? Optional.empty() : needsTlc(search, tlcCopy);
+    Optional<String> needsTlc = wanted == Engine.TLC ? Optional.empty() : needsTlc(tlcCopy);
     if (needsTlc.isPresent() && wanted == Engine.LOCKSTEP) {
       reusable.accept(tlcCopy);
       throw new SpecException(source.module(), 0, 0, EngineErrors.refusal(needsTlc.get()), null);
@@ -565,17 +565,11 @@ public final class ModelChecker {
     }
   }
 
-  /**
-   * Returns the reason why only TLC can run this search, regardless of the model, if there is one.
-   */
-  private static Optional<String> needsTlc(Search search, TlcWorld tlcCopy) {
-    if (!tlcCopy.isBundled()) {
-      return Optional.of("a TLC other than the bundled one is in use");
-    }
-    if (search instanceof Search.Exhaustive plan && plan.checkpoints().isPresent()) {
-      return Optional.of("only TLC makes checkpoints");
-    }
-    return Optional.empty();
+  /** Returns the reason why only TLC can run a search, regardless of the model, if there is one. */
+  private static Optional<String> needsTlc(TlcWorld tlcCopy) {
+    return tlcCopy.isBundled()
+        ? Optional.empty()
+        : Optional.of("a TLC other than the bundled one is in use");
   }
 
   private static EngineResult notStarted(String reason, Duration elapsed, Engine engine) {

@@ -21,7 +21,7 @@ public sealed interface Search {
   Search PLAIN = new Exhaustive(false, Optional.empty());
 
   /**
-   * An exhaustive search in this JVM. With coverage or checkpoints, it always uses TLC.
+   * An exhaustive search in this JVM.
    *
    * @param coverage whether to collect statistics for each action. The successors of each state are
    *     then evaluated twice
@@ -36,9 +36,9 @@ public sealed interface Search {
    *
    * @param directory the directory for the checkpoints and all other files of the search. It must
    *     be new or empty unless the search resumes
-   * @param every the time between two checkpoints
-   * @param recover whether to resume from the last checkpoint, which needs at least as many workers
-   *     as the run that wrote it
+   * @param every the time between two checkpoints. Lockstep's engine waits longer if checkpoints
+   *     would otherwise take more than about 3 % of the time
+   * @param recover whether to resume from the last checkpoint, with the engine that wrote it
    * @param notes receives a message about each checkpoint; may be called by any thread
    */
   record Checkpoints(Path directory, Duration every, boolean recover, Consumer<String> notes) {}

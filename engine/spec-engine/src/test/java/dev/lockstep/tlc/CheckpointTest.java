@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckpointTest {
@@ -36,6 +37,8 @@ class CheckpointTest {
   private static final int SIZE = 40;
 
   @TempDir private Path directory;
+
+  private Engine engine = Engine.AUTO;
 
   private Path folder() {
     return directory.resolve("states");
@@ -49,7 +52,9 @@ class CheckpointTest {
             workers, Optional.empty(), maxStates, 1 << 20, progress -> {}, Duration.ofMillis(1));
     Search.Checkpoints plan =
         new Search.Checkpoints(folder(), Duration.ofDays(1), recover, note -> {});
-    return ModelChecker.search(source, options, new Search.Exhaustive(true, Optional.of(plan)));
+    return ModelChecker.search(
+            source, options, new Search.Exhaustive(true, Optional.of(plan)), engine)
+        .search();
   }
 
   /**
@@ -74,13 +79,15 @@ class CheckpointTest {
   @ValueSource(
       strings = {"INVARIANT Tagged PROPERTY Returns", "PROPERTY Stays", "PROPERTY Trivial"})
   @Tag("ci")
-  void a_recovered_check_has_the_same_result_as_an_uninterrupted_one(String config)
+  void a_recovered_check_by_tlc_has_the_same_result_as_an_uninterrupted_one(String config)
       throws Exception {
     SpecSource source = SearchFixture.grid(directory, SIZE, "SPECIFICATION Fair " + config);
-    // Only TLC makes checkpoints, and Lockstep's engine may find another loop.
     Result uninterrupted = TestSpecs.search(source, Search.PLAIN, Engine.TLC).result();
+    engine = Engine.TLC;
     createCheckpoint(source);
 
+    // The default engine leaves a checkpoint of TLC to TLC.
+    engine = Engine.AUTO;
     SearchResult recovered = search(source, 1, OptionalLong.empty(), true);
 
     TestSpecs.assertEqualResults(recovered.result(), uninterrupted);
@@ -89,8 +96,11 @@ class CheckpointTest {
     assertThat(folder().toFile().list()).containsExactly("lockstep.lock");
   }
 
-  @Test
-  void recovery_requires_the_same_model_and_an_intact_checkpoint() throws Exception {
+  @ParameterizedTest
+  @EnumSource(names = {"TLC", "LOCKSTEP"})
+  @Tag("ci")
+  void recovery_requires_the_same_model_and_an_intact_checkpoint(Engine writer) throws Exception {
+    engine = writer;
     String config = "INIT Init NEXT Endless";
     SpecSource source = SearchFixture.grid(directory, SIZE, config);
     assertRejected(source, true, "has no checkpoint");
@@ -108,11 +118,16 @@ class CheckpointTest {
     assertRejected(source, true, "differs: Grid.tla.");
 
     SearchFixture.grid(directory, SIZE, config);
-    Path trace = folder().resolve("checkpoint-1").resolve("Grid-0.st");
+    engine = writer == Engine.TLC ? Engine.LOCKSTEP : Engine.TLC;
+    assertRejected(source, true, writer == Engine.TLC ? "written by TLC" : "TLC cannot read");
+
+    engine = writer;
+    String name = writer == Engine.TLC ? "Grid-0.st" : "origins.st";
+    Path trace = folder().resolve("checkpoint-1").resolve(name);
     byte[] bytes = Files.readAllBytes(trace);
     bytes[10] ^= 1;
     Files.write(trace, bytes);
-    assertRejected(source, true, "damaged checkpoint, whose file Grid-0.st");
+    assertRejected(source, true, "damaged checkpoint, whose file " + name);
   }
 
   @Test
@@ -143,6 +158,7 @@ class CheckpointTest {
 
   @Test
   void digests_of_release_9e96f2d3_match_unless_a_formula_has_changed() throws Exception {
+    engine = Engine.TLC;
     Catalog catalog = Catalog.load();
     try (SpecFiles files = catalog.extract(catalog.protocol("two-phase-commit"))) {
       SpecSource source = files.withInvariants(files.protocol().model("large"));
@@ -168,6 +184,7 @@ class CheckpointTest {
       replace(module, "\nInit ==", "\nInit == FALSE /\\");
       assertRejected(source, true, "differs: TwoPhaseCommit.tla.");
       replace(module, "\nInit == FALSE /\\", "\nInit ==");
+      engine = Engine.AUTO;
       SearchResult recovered = search(source, 1, OptionalLong.of(1), true);
 
       assertThat(((Kept) recovered.tally().orElseThrow()).recovered()).isPresent();

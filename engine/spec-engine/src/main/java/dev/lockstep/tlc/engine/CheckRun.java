@@ -33,7 +33,8 @@ public final class CheckRun extends ExhaustiveCheck {
   public static ModelChecker.Run load(
       SpecSource source, Path directory, int workers, long fingerprintBytes, Search search)
       throws SpecException {
-    return new CheckRun(source, directory, workers, fingerprintBytes, (Search.Exhaustive) search);
+    return new CheckRun(source, directory, workers, fingerprintBytes, (Search.Exhaustive) search)
+        .alone();
   }
 
   /** Loads the model for an engine. */
@@ -48,7 +49,7 @@ public final class CheckRun extends ExhaustiveCheck {
     CheckRun tlc =
         new CheckRun(source, directory, workers, fingerprintBytes, (Search.Exhaustive) search);
     return engine == Engine.TLC
-        ? tlc
+        ? tlc.alone()
         : new FallbackCheck(tlc, engine, directory, workers, fingerprintBytes);
   }
 

@@ -22,11 +22,13 @@ import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
@@ -44,10 +46,6 @@ final class TlcRun {
   private static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(30);
 
   private static final String LOW_SET_LIMIT = "only TLC applies a -maxSetSize below its default";
-
-  private static final String NO_CHECKPOINTS =
-      "This run writes no checkpoints, because only the slower engine can write them. To get"
-          + " checkpoints, set the environment variable LOCKSTEP_ENGINE to tlc.";
 
   private final TlcOptions options;
   private final Messages messages;
@@ -97,9 +95,6 @@ final class TlcRun {
       return messages.error(Code.GENERAL, LOW_SET_LIMIT + ", but the engine lockstep was chosen");
     }
     printMode();
-    if (options.checkpointInterval.isPresent() && !options.simulation && !writesCheckpoints()) {
-      messages.warning(Code.OTHER_WARNING, NO_CHECKPOINTS);
-    }
     ModelFiles.Config config = files.config();
     if (messages.isForTool()) {
       messages.information(Code.PARSER_START, "Starting SANY...");
@@ -201,8 +196,13 @@ final class TlcRun {
   }
 
   private CheckSettings settings(CheckListener listener) {
+    Set<Flag> flags = new HashSet<>(options.flags);
+    if (options.recover.isEmpty() && engine != Engine.TLC) {
+      // Scripts pass -checkpoint for every model, including those that cannot have checkpoints.
+      flags.add(Flag.OPTIONAL_CHECKPOINTS);
+    }
     return new CheckSettings(
-        options.flags,
+        flags,
         OptionalLong.of(seed),
         options.postconditions,
         options.dump,
@@ -248,17 +248,8 @@ final class TlcRun {
     return new Search.Exhaustive(/* coverage= */ false, checkpoints());
   }
 
-  /**
-   * Returns whether the search writes checkpoints. Only the bundled TLC can do that, and an
-   * interval alone does not justify the slower engine.
-   */
-  private boolean writesCheckpoints() {
-    return options.recover.isPresent()
-        || (options.checkpointInterval.isPresent() && engine == Engine.TLC);
-  }
-
   private Optional<Search.Checkpoints> checkpoints() {
-    if (!writesCheckpoints()) {
+    if (options.recover.isEmpty() && options.checkpointInterval.isEmpty()) {
       return Optional.empty();
     }
     Path folder =

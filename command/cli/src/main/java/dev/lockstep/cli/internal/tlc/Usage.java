@@ -38,7 +38,7 @@ final class Usage {
       Resources:
         -workers N|auto         the number of threads (default: 1)
         -metadir FOLDER         the folder for temporary files and checkpoints
-        -checkpoint MINUTES     write checkpoints, if LOCKSTEP_ENGINE is tlc
+        -checkpoint MINUTES     write checkpoints at this interval
         -recover FOLDER         resume from a checkpoint
 
       docs/reference/commands/tlc.md describes all options, and the differences from TLC.\

@@ -48,22 +48,36 @@ class CheckCommandTest {
     assertThat(checkProblemModel("--engine=auto").out()).contains("; engine lockstep\n");
     assertThat(checkProblemModel("--engine=tlc").out()).contains("; engine tlc\n");
     assertThat(checkWithCheckpoints("--engine=auto").out())
-        .contains("; engine tlc (only TLC makes checkpoints");
+        .contains("; engine tlc (only TLC supports this: checkpoints of a model that reads");
     assertThat(checkProblemModel("--engine=auto --format=json").json().path("engine").asText())
         .isEqualTo("lockstep");
     assertThat(checkWithCheckpoints("--engine=auto --format=json").json().path("fallback").asText())
-        .startsWith("only TLC makes checkpoints");
+        .startsWith("only TLC supports this: checkpoints");
   }
 
   @Test
-  void the_lockstep_engine_rejects_an_option_that_needs_tlc() {
+  void the_lockstep_engine_rejects_an_option_that_needs_tlc() throws IOException {
     CommandRun run = checkWithCheckpoints("--engine=lockstep");
 
-    run.assertBadInput().contains("only TLC makes checkpoints", "auto or tlc");
+    run.assertBadInput().contains("only TLC supports this: checkpoints", "auto or tlc");
   }
 
-  private CommandRun checkWithCheckpoints(String options) {
-    return checkProblemModel(options + " --checkpoint=" + directory.resolve("states"));
+  private CommandRun checkWithCheckpoints(String options) throws IOException {
+    Files.writeString(directory.resolve("Dice.cfg"), "INIT Init NEXT Next");
+    Path spec =
+        Files.writeString(
+            directory.resolve("Dice.tla"),
+            """
+            ---- MODULE Dice ----
+            EXTENDS TLC
+            VARIABLE x
+            Init == x = 0
+            Next == x' = RandomElement({x, 1})
+            ====
+            """);
+    Path states = directory.resolve("states");
+    return CommandRun.of(
+        "check --spec=%s --checkpoint=%s %s".formatted(spec, states, options).split(" "));
   }
 
   private static CommandRun checkProblemModel(String options) {

@@ -249,9 +249,24 @@ class TlcMainTest {
   }
 
   @Test
-  void an_interval_for_checkpoints_keeps_the_fast_engine_and_gets_a_warning() {
+  void an_interval_for_checkpoints_keeps_the_fast_engine() throws IOException {
     assertExits(0, "M -checkpoint 30");
-    assertThat(output).contains("Warning: This run writes no checkpoints", "\nEngine: lockstep\n");
+    assertThat(output).contains("\nEngine: lockstep\n").doesNotContain("writes no checkpoints");
+    assertThat(folder.resolve("states")).isEmptyDirectory();
+
+    write(
+        "Registers.tla",
+        """
+        ---- MODULE Registers ----
+        EXTENDS TLC
+        VARIABLE x
+        Init == x = 0
+        Next == TLCSet(1, x) /\\ x' = x
+        ====
+        """);
+    write("Registers.cfg", "INIT Init NEXT Next");
+    assertExits(0, "Registers -checkpoint 30");
+    assertThat(output).contains("writes no checkpoints", "TLCSet", "\nEngine: lockstep\n");
 
     assertExits(255, "M -checkpoint 30 -recover nowhere");
     assertThat(output).contains("nowhere").doesNotContain("writes no checkpoints");

@@ -3,6 +3,7 @@ package dev.lockstep.evaluator.internal.liveness;
 import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.search.SearchModel;
 import dev.lockstep.evaluator.internal.search.SearchObserver;
+import dev.lockstep.evaluator.internal.store.LongLog;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.nio.file.Path;
@@ -103,15 +104,25 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
     return recorder;
   }
 
+  @Override
+  public void recordIn(LongLog log) {
+    graph.recordIn(log);
+  }
+
+  @Override
+  public void flush() {
+    for (StateGraphRecorder recorder : recorders) {
+      recorder.flush();
+    }
+  }
+
   /**
    * Returns the number of states that have been reached. No worker may be expanding a state.
    *
    * @throws java.io.UncheckedIOException if edges cannot be written
    */
-  public int flush() {
-    for (StateGraphRecorder recorder : recorders) {
-      recorder.flush();
-    }
+  public int states() {
+    flush();
     return graph.size();
   }
 
@@ -124,7 +135,7 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
    * @throws java.io.UncheckedIOException if edges cannot be written
    */
   public Optional<Finding> find(LtlFormula formula, int workers) {
-    int states = flush();
+    int states = states();
     long affordable = memoryBytes / (SEARCH_BYTES_PER_STATE * (states + 1));
     int threads = Math.clamp(Math.min(affordable, states / STATES_PER_THREAD), 1, workers);
     return findLasso(formula, threads)

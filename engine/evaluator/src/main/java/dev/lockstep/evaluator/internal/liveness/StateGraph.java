@@ -1,11 +1,15 @@
 package dev.lockstep.evaluator.internal.liveness;
 
 import dev.lockstep.common.internal.IntList;
+import dev.lockstep.evaluator.internal.store.LongLog;
+import dev.lockstep.evaluator.internal.store.SerialProfile;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
 import java.nio.IntBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The graph of the reachable states, which are numbered, and the steps between them. The label of
@@ -28,6 +32,9 @@ final class StateGraph implements AutoCloseable {
    */
   private static final int CACHED_STATES = 1 << 15;
 
+  /** The header of an initial state in the log. The header of a batch is its length. */
+  private static final long INITIAL_RECORD = -1;
+
   private final int labelWords;
   private final long tableBytes;
   private final KeyNumbering states = new KeyNumbering(1);
@@ -46,6 +53,7 @@ final class StateGraph implements AutoCloseable {
   private long[] addresses = new long[16];
   private int expanded;
   private int limit = Integer.MAX_VALUE;
+  private @Nullable LongLog log;
 
   /**
    * Creates an empty graph.
@@ -68,7 +76,29 @@ final class StateGraph implements AutoCloseable {
     rows.append(0);
   }
 
+  /**
+   * Adds the states that a log holds, and appends all further ones to it. Initial states must not
+   * have labels.
+   */
+  void recordIn(LongLog records) {
+    for (LongLog.Reader stored = records.reader(); stored.hasNext(); ) {
+      EvaluationException.throwIfInterrupted();
+      long header = stored.next();
+      if (header == INITIAL_RECORD) {
+        addInitial(stored.next());
+      } else {
+        long[] batch = new long[(int) header];
+        Arrays.setAll(batch, index -> stored.next());
+        add(batch, batch.length);
+      }
+    }
+    log = records;
+  }
+
   synchronized void addInitial(long key) {
+    if (log != null) {
+      log.append(new long[] {INITIAL_RECORD, key}, 2);
+    }
     initial.add(states.number(new long[] {key}, 0));
   }
 
@@ -109,13 +139,25 @@ final class StateGraph implements AutoCloseable {
    *     label's words for each edge. The first edge is the stuttering step, whose target identifies
    *     the state
    */
-  synchronized void add(long[] batch, int length) {
+  void add(long[] batch, int length) {
+    if (log != null && length > 0) {
+      long[] record = new long[1 + length];
+      record[0] = length;
+      System.arraycopy(batch, 0, record, 1, length);
+      log.append(record, record.length);
+    }
+    addStates(batch, length);
+  }
+
+  private synchronized void addStates(long[] batch, int length) {
+    long start = SerialProfile.now();
     if (states.size() > CACHED_STATES) {
       prefetch(batch, length);
     }
     for (int at = 0; at < length; ) {
       at = addState(batch, at);
     }
+    SerialProfile.add(SerialProfile.Part.GRAPH, start);
     if (states.bytes() + labels.bytes() + (long) Long.BYTES * addresses.length > tableBytes) {
       throw new OutOfMemoryError("the graph of states has outgrown its share of the heap");
     }

@@ -53,6 +53,14 @@ final class LevelScheduler {
     nanosPerState = 1 + (long) (recentNanos / recentStates);
   }
 
+  /**
+   * Returns the part of a level's duration on one worker that no number of workers can save: the
+   * time that is too short to be shared, and the time for one state.
+   */
+  static long serialNanos(long states, long nanos) {
+    return Math.min(nanos, WAKE_NANOS + nanos / Math.max(1, states));
+  }
+
   /** Returns the number of helpers that the remaining states of a level justify. */
   int helpersFor(long remaining) {
     if (elapsedNanos < aloneNanos) {

@@ -1,14 +1,18 @@
 package dev.lockstep.evaluator.internal.search;
 
 import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.store.SerialProfile;
+import dev.lockstep.evaluator.internal.store.SerialProfile.Part;
 import dev.lockstep.evaluator.internal.store.StateBlock;
 import dev.lockstep.evaluator.internal.store.StateStack;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -35,6 +39,8 @@ public final class ModelSearch {
   private final SearchObserver.@Nullable Factory observers;
   private final LevelScheduler scheduler;
   private final SearchStores stores;
+  private final @Nullable SearchCheckpoints checkpoints;
+  private final @Nullable SearchLogs logs;
   private final Job job = new Job();
   private final WorkerPool pool = new WorkerPool(job);
   private final List<SearchWorker> workers = new CopyOnWriteArrayList<>();
@@ -47,6 +53,7 @@ public final class ModelSearch {
   private @Nullable RunRebuilder runs;
   private boolean hasRun;
   private boolean hasInitialWarning;
+  private boolean hasPassedViolation;
 
   /** The counts after all initial states were generated, or null until then. */
   private @Nullable SearchProgress initial;
@@ -66,10 +73,20 @@ public final class ModelSearch {
 
   public ModelSearch(
       SearchModel model, SearchOptions options, SearchObserver.@Nullable Factory observers) {
+    this(model, options, observers, null);
+  }
+
+  /** Creates a search that has checkpoints, unless they are null. It must be breadth first. */
+  public ModelSearch(
+      SearchModel model,
+      SearchOptions options,
+      SearchObserver.@Nullable Factory observers,
+      @Nullable SearchCheckpoints checkpoints) {
     this(
         model,
         options.fitToMemory(),
         observers,
+        checkpoints,
         new LevelScheduler(options.fitToMemory().workers()));
   }
 
@@ -77,13 +94,16 @@ public final class ModelSearch {
       SearchModel model,
       SearchOptions options,
       SearchObserver.@Nullable Factory observers,
+      @Nullable SearchCheckpoints checkpoints,
       LevelScheduler scheduler) {
     this.model = model;
     this.split = SplitModel.of(model);
     this.options = options;
     this.observers = observers;
     this.scheduler = scheduler;
-    this.stores = SearchStores.of(model.variables(), options);
+    this.checkpoints = checkpoints;
+    this.logs = checkpoints == null ? null : SearchLogs.in(checkpoints.directory());
+    this.stores = SearchStores.of(model.variables(), options, logs);
   }
 
   /**
@@ -92,6 +112,7 @@ public final class ModelSearch {
    *
    * @throws IllegalStateException if this search has already run, or if a worker died of an
    *     unexpected exception
+   * @throws SearchCheckpoints.MismatchException if the checkpoint does not fit the model
    */
   public SearchOutcome run() {
     return run(SearchControl.DEFAULT);
@@ -106,7 +127,9 @@ public final class ModelSearch {
     model.terms().journal().clear();
     this.control = control;
     pool.enter();
-    try (stores) {
+    long start = SerialProfile.now();
+    try (stores;
+        logs) {
       boolean isComplete = exploreAndJoin();
       Throwable failure = pool.failure();
       if (isCancelled()) {
@@ -122,6 +145,7 @@ public final class ModelSearch {
       return isComplete ? new SearchOutcome.Complete() : new SearchOutcome.Stopped();
     } finally {
       pool.leave();
+      SerialProfile.add(Part.SEARCH, start);
     }
   }
 
@@ -208,6 +232,7 @@ public final class ModelSearch {
       pool.fail(e);
       return false;
     } finally {
+      endCheckpoints();
       SearchPosition.setCurrent(null);
       pool.join();
       workers.clear();
@@ -217,10 +242,27 @@ public final class ModelSearch {
 
   /** Explores the model, and returns whether all states were explored. */
   private boolean explore() throws InterruptedException {
-    SearchWorker worker = job.newWorker(0);
-    addInitialStates(worker);
-    reportPassed();
-    control.initialStatesComputed();
+    SearchWorker worker;
+    if (checkpoints == null || checkpoints.start() == SearchCheckpoints.Start.NEW) {
+      if (logs != null && observers != null) {
+        observers.recordIn(logs.graph());
+      }
+      worker = job.newWorker(0);
+      addInitialStates(worker);
+      reportPassed();
+      control.initialStatesComputed();
+      startCheckpoints();
+    } else {
+      boolean isMigrated = resume(checkpoints);
+      worker = job.newWorker(0);
+      startCheckpoints();
+      if (isMigrated) {
+        saveCheckpoint();
+      }
+      if (stores.queue().remaining() > 0 && !expandLevel(worker)) {
+        return false;
+      }
+    }
     if (!(control.isDepthFirst() ? exploreDepthFirst(worker) : exploreByLevels(worker))) {
       return false;
     }
@@ -255,20 +297,99 @@ public final class ModelSearch {
       if (observers != null && level > 0 && !observers.continuesAfterLevel(statesUpToLevel)) {
         return false;
       }
-      long size = stores.queue().remaining();
       beginLevel(level + 1);
+      if (!expandLevel(worker)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Expands the rest of the current level, and returns whether the search goes on. */
+  private boolean expandLevel(SearchWorker worker) throws InterruptedException {
+    do {
+      long size = stores.queue().remaining();
+      long start = SerialProfile.now();
       if (options.workers() == 1 || size == 1) {
         expandAlone(worker);
       } else {
         expandWithHelpers(worker);
         reportPassed();
       }
+      long nanos = SerialProfile.now() - start;
+      SerialProfile.addNanos(Part.LEVELS, nanos);
+      SerialProfile.addNanos(Part.NARROW_LEVELS, LevelScheduler.serialNanos(size, nanos));
       if (pool.isStopped() || (control.hasExited() && progress().queued() > 0)) {
         return false;
       }
       worker.queue().flush();
-    }
+      if (isCheckpointDue()) {
+        saveCheckpoint();
+      }
+    } while (stores.queue().remaining() > 0);
     return true;
+  }
+
+  /** Restores a checkpoint, and returns whether its fingerprints had to be recomputed. */
+  private boolean resume(SearchCheckpoints from) {
+    try {
+      SearchCursor cursor = SearchResumption.readCursor(from);
+      SearchProgress saved = cursor.progress();
+      WorkerCounters counts = stores.counts();
+      counts.add(WorkerCounters.GENERATED, saved.initialGenerated());
+      counts.add(WorkerCounters.DISTINCT, saved.initialDistinct());
+      control.initialStatesComputed();
+      synchronized (this) {
+        initial = progress();
+        counts.add(WorkerCounters.GENERATED, saved.generated() - saved.initialGenerated());
+        counts.add(WorkerCounters.DISTINCT, saved.distinct() - saved.initialDistinct());
+        counts.add(WorkerCounters.EXPANDED, saved.distinct() - saved.queued());
+        stores.queue().countEarlier(saved.distinct());
+        depth = saved.depth();
+        level = cursor.level();
+        statesUpToLevel = cursor.statesUpToLevel();
+      }
+      hasInitialWarning = cursor.hasInitialWarning();
+      return new SearchResumption(
+              split, options, from, stores, Objects.requireNonNull(logs), observers)
+          .restore();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the checkpoint: " + e, e);
+    }
+  }
+
+  private void startCheckpoints() {
+    if (checkpoints != null && !hasPassedViolation) {
+      checkpoints.explorationStarted();
+    }
+  }
+
+  private void endCheckpoints() {
+    if (checkpoints != null) {
+      checkpoints.explorationEnded();
+    }
+  }
+
+  private boolean isCheckpointDue() {
+    return checkpoints != null && checkpoints.isDue();
+  }
+
+  /**
+   * Hands a snapshot to the checkpoints. A search without further states makes none, so that a
+   * resumed search always has steps of its own for the cross-checks.
+   */
+  private void saveCheckpoint() throws InterruptedException {
+    SearchProgress now = progress();
+    if (checkpoints == null || logs == null || now.queued() == 0) {
+      return;
+    }
+    long start = SerialProfile.now();
+    if (observers != null) {
+      observers.flush();
+    }
+    SearchCursor cursor = new SearchCursor(now, level, statesUpToLevel, hasInitialWarning);
+    checkpoints.save(new SearchSnapshot(model.variables(), cursor, stores, logs));
+    SerialProfile.add(Part.CHECKPOINTS, start);
   }
 
   private boolean isEnding() {
@@ -300,8 +421,11 @@ public final class ModelSearch {
 
   private void expandAlone(SearchWorker worker) {
     for (StateBlock block; (block = take(worker, Integer.MAX_VALUE)) != null; ) {
-      expand(worker, block);
+      boolean pauses = expand(worker, block);
       reportPassed();
+      if (pauses) {
+        return;
+      }
     }
   }
 
@@ -314,7 +438,9 @@ public final class ModelSearch {
         pool.request(helpers);
       }
       long start = System.nanoTime();
-      expand(worker, block);
+      if (expand(worker, block)) {
+        break;
+      }
       scheduler.record(block.size(), System.nanoTime() - start);
     }
     if (requested > 0) {
@@ -331,7 +457,11 @@ public final class ModelSearch {
     return isEnding() ? null : worker.queue().take(states);
   }
 
-  private void expand(SearchWorker worker, StateBlock block) {
+  /**
+   * Expands the states of a block, and returns whether the worker has to pause for a checkpoint. In
+   * that case, the rest of the block goes back to the queue.
+   */
+  private boolean expand(SearchWorker worker, StateBlock block) {
     for (int i = block.from(); i < block.to() && !isEnding(); i++) {
       ExpansionTimer current = timer;
       if (current == null || current.isComplete()) {
@@ -343,7 +473,14 @@ public final class ModelSearch {
             Arrays.copyOfRange(block.values(), offset, offset + model.variables()),
             () -> expand(worker, block, index));
       }
+      if (isCheckpointDue()) {
+        if (i + 1 < block.to()) {
+          worker.queue().putBack(block.slice(i + 1, block.to()));
+        }
+        return true;
+      }
     }
+    return false;
   }
 
   private void expand(SearchWorker worker, StateBlock block, int index) {
@@ -359,6 +496,8 @@ public final class ModelSearch {
     if (passed.isEmpty()) {
       return;
     }
+    hasPassedViolation = true;
+    endCheckpoints();
     SearchPosition position = SearchPosition.current();
     SearchPosition.setCurrent(null);
     try {
@@ -392,6 +531,9 @@ public final class ModelSearch {
     if (failure instanceof EvaluationException || failure instanceof StackOverflowError) {
       return SearchFinding.failed(failure, List.of());
     }
+    if (failure instanceof SearchCheckpoints.MismatchException mismatch) {
+      throw mismatch;
+    }
     if (failure instanceof OutOfMemoryError) {
       return new SearchOutcome.Exhausted(
           SearchOutcome.Resource.MEMORY, String.valueOf(failure.getMessage()));
@@ -417,7 +559,9 @@ public final class ModelSearch {
     @Override
     public void help(SearchWorker worker) {
       for (StateBlock block; (block = takePortion(worker)) != null; ) {
-        expand(worker, block);
+        if (expand(worker, block)) {
+          break;
+        }
       }
       if (!pool.isStopped()) {
         worker.queue().flush();

@@ -12,6 +12,14 @@ import java.util.List;
 @SuppressWarnings("ArrayRecordComponent") // States are arrays throughout; nothing compares these.
 public record SampledState(Value[] state, int level, int successors, long fingerprintSum) {
 
+  static SampledState of(Value[] state, int level, StateBatch successors) {
+    long sum = 0;
+    for (int i = 0; i < successors.size(); i++) {
+      sum += successors.fingerprint(i);
+    }
+    return new SampledState(state, level, successors.size(), sum);
+  }
+
   /** Returns whether the search computed the same successors, in any order. */
   public boolean agreesWith(List<Successor> recomputed) {
     long sum = 0;

@@ -1,6 +1,7 @@
 package dev.lockstep.evaluator.internal.search;
 
 import dev.lockstep.evaluator.internal.code.Evaluator;
+import dev.lockstep.evaluator.internal.store.LongLog;
 import dev.lockstep.evaluator.internal.value.Value;
 
 /**
@@ -37,5 +38,14 @@ public interface SearchObserver {
     default boolean continuesAfterLevel(long expandedStates) {
       return true;
     }
+
+    /**
+     * Restores the observations that a log holds, and appends all further ones to it. A search with
+     * checkpoints calls this method before it creates an observer.
+     */
+    default void recordIn(LongLog log) {}
+
+    /** Passes the buffered observations on to the log. Called while all workers are idle. */
+    default void flush() {}
   }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.evaluator.internal.search;
 import dev.lockstep.evaluator.internal.store.FingerprintSet;
 import dev.lockstep.evaluator.internal.store.PredecessorLog;
 import dev.lockstep.evaluator.internal.store.StateQueue;
+import org.jspecify.annotations.Nullable;
 
 /** The data structures that all workers of a search share. */
 record SearchStores(
@@ -13,8 +14,11 @@ record SearchStores(
     StateSample sample)
     implements AutoCloseable {
 
-  static SearchStores of(int variables, SearchOptions options) {
-    PredecessorLog log = new PredecessorLog(options.logBytes(), options.folder());
+  static SearchStores of(int variables, SearchOptions options, @Nullable SearchLogs logs) {
+    PredecessorLog log =
+        logs == null
+            ? new PredecessorLog(options.logBytes(), options.folder())
+            : new PredecessorLog(logs.origins(), logs.fingerprints());
     return new SearchStores(
         new FingerprintSet(options.workers(), options.fingerprintBytes(), options.folder()),
         new StateQueue(variables, options.workers(), options.queueBytes(), options.folder(), log),

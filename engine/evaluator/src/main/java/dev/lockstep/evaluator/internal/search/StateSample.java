@@ -34,20 +34,17 @@ final class StateSample {
 
   void offer(Value[] values, int offset, long fingerprint, int level, StateBatch successors) {
     if (fingerprint < bound) {
-      add(Arrays.copyOfRange(values, offset, offset + variables), fingerprint, level, successors);
+      Value[] state = Arrays.copyOfRange(values, offset, offset + variables);
+      add(fingerprint, SampledState.of(state, level, successors));
     }
   }
 
-  private synchronized void add(Value[] state, long fingerprint, int level, StateBatch successors) {
+  synchronized void add(long fingerprint, SampledState sampled) {
     if (fingerprint >= bound) {
       return;
     }
-    long sum = 0;
-    for (int i = 0; i < successors.size(); i++) {
-      sum += successors.fingerprint(i);
-    }
-    smallest.put(fingerprint, new SampledState(state, level, successors.size(), sum));
-    bytes += bytesOf(state);
+    smallest.put(fingerprint, sampled);
+    bytes += bytesOf(sampled.state());
     while (smallest.size() > (bytes > memoryBytes ? MIN_STATES : MAX_STATES)) {
       Map.Entry<Long, SampledState> last = smallest.pollLastEntry();
       bound = last.getKey();
@@ -70,6 +67,10 @@ final class StateSample {
 
   synchronized List<SampledState> smallest() {
     return List.copyOf(smallest.values());
+  }
+
+  synchronized Map<Long, SampledState> byFingerprint() {
+    return new TreeMap<>(smallest);
   }
 
   synchronized List<Value[]> warnedStates() {

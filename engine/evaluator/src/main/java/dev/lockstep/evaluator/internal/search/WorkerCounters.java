@@ -27,6 +27,11 @@ final class WorkerCounters {
     counters[(worker + 1) * STRIDE + counter]++;
   }
 
+  /** Adds a count from a checkpoint. No worker may be running. */
+  void add(int counter, long count) {
+    counters[STRIDE + counter] += count;
+  }
+
   long sum(int counter) {
     long sum = 0;
     for (int i = STRIDE + counter; i < counters.length; i += STRIDE) {

@@ -2,23 +2,24 @@ package dev.lockstep.evaluator.internal.store;
 
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.io.DataInput;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.Objects;
 
 /**
  * Serializes and deserializes blocks of states. Each distinct value is written once for each block,
- * and is then referred to by its index. Strings and model values stay in memory, and only their
- * hashes are written. This class is not thread-safe.
+ * and is then referred to by its index. Strings and model values are written as their indexes in an
+ * {@link AtomTable}. Checkpoints contain these blocks, so the encoding must not change. This class
+ * is not thread-safe.
  */
-final class BlockCodec {
+public final class BlockCodec {
 
   /**
    * The size of a block's header, which consists of two ints: the block's length in bytes, and its
    * number of states.
    */
-  static final int HEADER_BYTES = 2 * Integer.BYTES;
+  private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
   // The tags of values. Each encoded value begins with a number. An even number is twice the index
   // of an earlier value. An odd number has one of these tags in its low bits.
@@ -28,6 +29,7 @@ final class BlockCodec {
   private static final int SEQUENCE = 7;
   private static final int FUNCTION = 9;
   private static final int RANGE = 11;
+  private static final int BOOLEAN = 13;
   private static final int TAG_BITS = 4;
 
   /** The size from which a set of consecutive integers is written as its bounds. */
@@ -37,7 +39,7 @@ final class BlockCodec {
   private static final int INITIAL_CAPACITY = 256;
 
   private final int variables;
-  private final Map<Long, Value> atoms;
+  private final AtomTable atoms;
   private byte[] bytes = new byte[INITIAL_CAPACITY];
   private int position;
 
@@ -52,17 +54,13 @@ final class BlockCodec {
   /** The values that have been read so far, by index. Used for reading. */
   private Value[] known = new Value[INITIAL_CAPACITY];
 
-  /**
-   * Creates a codec. {@code atoms} is a thread-safe map from hashes to atoms, shared by all codecs
-   * of a queue.
-   */
-  BlockCodec(int variables, Map<Long, Value> atoms) {
+  public BlockCodec(int variables, AtomTable atoms) {
     this.variables = variables;
     this.atoms = atoms;
   }
 
-  /** Appends a block to a file. */
-  void write(StateBlock block, ScratchFile file) {
+  /** Returns the bytes of a block, which are valid until the next use of this codec. */
+  public ByteBuffer encode(StateBlock block) {
     position = HEADER_BYTES + (1 + block.size()) * Long.BYTES;
     count = 0;
     Arrays.fill(indexes, 0);
@@ -76,7 +74,7 @@ final class BlockCodec {
     for (int i = block.from(); i < block.to(); i++) {
       buffer.putLong(block.fingerprint(i));
     }
-    file.append(buffer.rewind());
+    return buffer.rewind();
   }
 
   private void writeValue(Value value) {
@@ -92,12 +90,10 @@ final class BlockCodec {
   private void writeContent(Value value) {
     if (value.kind() == Value.INTEGER) {
       writeNumber((Integer.toUnsignedLong(value.asInteger()) << TAG_BITS) | INTEGER);
+    } else if (value.kind() == Value.BOOLEAN) {
+      writeNumber(((value.asBoolean() ? 1L : 0L) << TAG_BITS) | BOOLEAN);
     } else if (value.isAtom()) {
-      if (!atoms.containsKey(value.hash())) {
-        atoms.put(value.hash(), value);
-      }
-      writeNumber(ATOM);
-      writeNumber(value.hash());
+      writeNumber(((long) atoms.indexOf(value) << TAG_BITS) | ATOM);
     } else if (value.items().length >= MIN_RANGE_SIZE && Sets.isRange(value)) {
       writeNumber(((long) value.items().length << TAG_BITS) | RANGE);
       writeNumber(Integer.toUnsignedLong(value.items()[0].asInteger()));
@@ -162,11 +158,22 @@ final class BlockCodec {
     }
   }
 
-  /** Reads the block that starts at the given position of a file. */
-  StateBlock read(ScratchFile file, long start, int length) {
+  /** Returns a buffer for {@link #decode}, which is valid until the next use of this codec. */
+  ByteBuffer buffer(int length) {
     reserve(length);
-    ByteBuffer buffer = ByteBuffer.wrap(bytes, 0, length);
-    file.read(start, buffer);
+    return ByteBuffer.wrap(bytes, 0, length);
+  }
+
+  /** Reads the next block from a stream of the results of {@link #encode}. */
+  public StateBlock read(DataInput in) throws IOException {
+    int length = in.readInt();
+    ByteBuffer buffer = buffer(length);
+    in.readFully(bytes, Integer.BYTES, length - Integer.BYTES);
+    return decode(buffer);
+  }
+
+  /** Decodes the block in a buffer that {@link #buffer} has returned. */
+  StateBlock decode(ByteBuffer buffer) {
     int size = buffer.position(Integer.BYTES).getInt();
     long firstNumber = buffer.getLong();
     long[] fingerprints = new long[size];
@@ -202,7 +209,8 @@ final class BlockCodec {
   private Value readContent(int tag, int number) {
     return switch (tag) {
       case INTEGER -> Value.of(number);
-      case ATOM -> Objects.requireNonNull(atoms.get(readNumber()));
+      case BOOLEAN -> Value.of(number != 0);
+      case ATOM -> atoms.get(number);
       case SET -> Sets.ofSorted(readValues(number), number);
       case RANGE -> {
         int low = (int) readNumber();

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Every fingerprint in a hash table is a member of the set, even while the table is being sorted
  * or after it has been replaced. A lookup that finds its fingerprint therefore needs no lock and no
  * write. Only a lookup that does not find it locks the segment.
+ *
+ * <p>Growing or spilling a segment takes so long that all threads would soon be waiting for it. All
+ * segments become full at about the same time, so a thread that finds its segment busy makes room
+ * in other segments instead of waiting.
  */
 public final class FingerprintSet implements AutoCloseable {
 
@@ -37,6 +42,9 @@ public final class FingerprintSet implements AutoCloseable {
 
   private static final int ARRAY_HEADER_BYTES = 64;
 
+  /** A segment is nearly full if at most one in this many of its places is free. */
+  private static final int NEARLY_FULL_DIVISOR = 16;
+
   /**
    * The table of each segment. These references are kept outside the segment objects, because
    * writes to a segment's lock and size would evict them from the caches of reading threads.
@@ -53,6 +61,9 @@ public final class FingerprintSet implements AutoCloseable {
   private final long segmentBytes;
   private final boolean isShared;
   private final Path folder;
+
+  /** The counter from which waiting threads take the next segment to look at. */
+  private final AtomicInteger nextToInspect = new AtomicInteger();
 
   /** Creates an empty set that at most {@code threads} threads use concurrently. */
   public FingerprintSet(int threads, long memoryBytes, Path folder) {
@@ -106,6 +117,9 @@ public final class FingerprintSet implements AutoCloseable {
     }
     if (containsInMemory(fingerprint)) {
       return false;
+    }
+    for (int left = segments.length; segment.isMakingRoom && left > 0; left--) {
+      segments[nextToInspect.getAndIncrement() & (segments.length - 1)].makeRoomIfNearlyFull();
     }
     synchronized (segment) {
       return segment.add(fingerprint);
@@ -162,6 +176,7 @@ public final class FingerprintSet implements AutoCloseable {
     private int size;
     private int maxSize = MIN_SLOTS / 2;
     private @Nullable SortedRun run;
+    private volatile boolean isMakingRoom;
 
     Segment(int index) {
       this.index = index;
@@ -182,14 +197,31 @@ public final class FingerprintSet implements AutoCloseable {
       return run == null || !run.contains(fingerprint);
     }
 
+    void makeRoomIfNearlyFull() {
+      if (!isMakingRoom) {
+        synchronized (this) {
+          if (size >= maxSize - maxSize / NEARLY_FULL_DIVISOR) {
+            makeRoom();
+          }
+        }
+      }
+    }
+
     private void makeRoom() {
+      long start = SerialProfile.now();
       long[] table = tables[index];
       int maxSlots = slotsIn(segmentBytes);
-      if (run == null && table.length < maxSlots) {
-        grow(table, maxSlots);
-      } else {
-        spill(table);
+      isMakingRoom = true;
+      try {
+        if (run == null && table.length < maxSlots) {
+          grow(table, maxSlots);
+        } else {
+          spill(table);
+        }
+      } finally {
+        isMakingRoom = false;
       }
+      SerialProfile.add(SerialProfile.Part.FINGERPRINTS, start);
     }
 
     private void grow(long[] table, int maxSlots) {

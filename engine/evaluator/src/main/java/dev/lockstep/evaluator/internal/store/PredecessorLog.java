@@ -1,10 +1,9 @@
 package dev.lockstep.evaluator.internal.store;
 
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Numbers the states, and records the origin of each so that a counterexample can be rebuilt. This
@@ -13,7 +12,7 @@ import java.util.List;
  * <p>An origin takes eight bytes. It consists of the number of the state's predecessor, and the
  * state's position in the list of that predecessor's successors. This position identifies the exact
  * state. A fingerprint would not identify it, because different states share a fingerprint if the
- * model has a view or a symmetry.
+ * model has a view or a symmetry. Checkpoints contain origins, so their encoding must not change.
  */
 public final class PredecessorLog implements AutoCloseable {
 
@@ -22,18 +21,18 @@ public final class PredecessorLog implements AutoCloseable {
   /** The maximum number of successors of one state that an origin can distinguish. */
   public static final int MAX_SUCCESSORS = 1 << ORDINAL_BITS;
 
-  private static final int MAX_TAIL = 1 << 20;
-  private static final int WRITE_LENGTH = 1 << 13;
-
-  private final ScratchFile file;
-  private final int maxTail;
-  private long[] tail = new long[0];
-  private int tailSize;
-  private long written;
+  private final LongLog origins;
+  private final @Nullable LongLog fingerprints;
 
   public PredecessorLog(long memoryBytes, Path folder) {
-    this.file = new ScratchFile(folder);
-    this.maxTail = Math.clamp(memoryBytes / Long.BYTES, 1, MAX_TAIL);
+    this.origins = LongLog.temporary(memoryBytes, folder);
+    this.fingerprints = null;
+  }
+
+  /** Creates a log that also records the fingerprint of each state, and closes the given logs. */
+  public PredecessorLog(LongLog origins, LongLog fingerprints) {
+    this.origins = origins;
+    this.fingerprints = fingerprints;
   }
 
   /** Returns the origin of the initial state with the given ordinal. */
@@ -46,42 +45,23 @@ public final class PredecessorLog implements AutoCloseable {
     return (predecessor << ORDINAL_BITS) | ordinal;
   }
 
-  /**
-   * Appends the origins of {@code count} states, which get consecutive numbers. Returns the first
-   * of these numbers.
-   */
-  synchronized long append(long[] origins, int count) {
-    if (tailSize > 0 && tailSize + count > maxTail) {
-      writeTail();
-    }
-    int size = tailSize + count;
-    if (size > tail.length) {
-      tail = Arrays.copyOf(tail, Math.max(size, Math.min(4 * size, maxTail)));
-    }
-    System.arraycopy(origins, 0, tail, tailSize, count);
-    tailSize = size;
-    return written + size - count;
+  /** Returns the number of the predecessor in an origin, or -1 for an initial state. */
+  public static long predecessorOf(long origin) {
+    return origin < 0 ? -1 : origin >>> ORDINAL_BITS;
   }
 
-  private void writeTail() {
-    ByteBuffer bytes = ScratchFile.buffer(Math.min(tailSize, WRITE_LENGTH) * Long.BYTES);
-    for (int from = 0; from < tailSize; from += WRITE_LENGTH) {
-      int count = Math.min(WRITE_LENGTH, tailSize - from);
-      bytes.clear().asLongBuffer().put(tail, from, count);
-      file.append(bytes.limit(count * Long.BYTES));
-    }
-    written += tailSize;
-    tailSize = 0;
+  /** Returns the position of a state among its predecessor's successors or the initial states. */
+  public static long ordinalOf(long origin) {
+    return origin < 0 ? ~origin : origin & (MAX_SUCCESSORS - 1);
   }
 
-  /** Returns the origin of the state with the given number. */
-  public synchronized long origin(long number) {
-    if (number >= written) {
-      return tail[(int) (number - written)];
+  /** Appends {@code count} states, which get consecutive numbers, and returns the first number. */
+  long append(long[] newOrigins, long[] newFingerprints, int count) {
+    long first = origins.append(newOrigins, count);
+    if (fingerprints != null) {
+      fingerprints.put(first, newFingerprints, count);
     }
-    ByteBuffer bytes = ScratchFile.buffer(Long.BYTES);
-    file.read(number * Long.BYTES, bytes);
-    return bytes.getLong(0);
+    return first;
   }
 
   /**
@@ -90,16 +70,19 @@ public final class PredecessorLog implements AutoCloseable {
    */
   public List<Long> pathTo(long number) {
     List<Long> ordinals = new ArrayList<>();
-    long origin = origin(number);
-    for (; origin >= 0; origin = origin(origin >>> ORDINAL_BITS)) {
-      ordinals.add(origin & (MAX_SUCCESSORS - 1));
+    for (long state = number; state >= 0; ) {
+      long origin = origins.get(state);
+      ordinals.add(ordinalOf(origin));
+      state = predecessorOf(origin);
     }
-    ordinals.add(~origin);
     return ordinals.reversed();
   }
 
   @Override
   public void close() {
-    file.close();
+    origins.close();
+    if (fingerprints != null) {
+      fingerprints.close();
+    }
   }
 }

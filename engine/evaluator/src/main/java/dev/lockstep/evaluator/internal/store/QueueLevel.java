@@ -3,98 +3,138 @@ package dev.lockstep.evaluator.internal.store;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Objects;
+import java.util.IdentityHashMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A FIFO queue of the states at one depth of the search. The states are stored in blocks. The first
- * blocks are kept in memory, and the rest in a file. This class is thread-safe, but all blocks must
- * be added before any is taken.
+ * blocks are kept in memory. The others are written to one file for each thread, and no thread
+ * holds the lock while it reads or writes. This class is thread-safe, but all blocks must be added
+ * before any is taken.
  */
 final class QueueLevel implements AutoCloseable {
 
-  private final Deque<StateBlock> blocks = new ArrayDeque<>();
+  /** A block of states in memory or in a file. */
+  sealed interface Entry permits StateBlock, Spilled {
+    int size();
+  }
+
+  /** A block that a {@link BlockCodec} has encoded into {@code length} bytes of a file. */
+  record Spilled(ScratchFile file, long position, int length, int size) implements Entry {
+
+    static Spilled of(StateBlock block, BlockCodec codec, ScratchFile file) {
+      ByteBuffer bytes = codec.encode(block);
+      int length = bytes.remaining();
+      return new Spilled(file, file.append(bytes), length, block.size());
+    }
+
+    ByteBuffer bytes(BlockCodec codec) {
+      ByteBuffer bytes = codec.buffer(length);
+      file.read(position, bytes);
+      return bytes.flip();
+    }
+
+    StateBlock read(BlockCodec codec) {
+      return codec.decode(bytes(codec));
+    }
+  }
+
+  private final Deque<Entry> entries = new ArrayDeque<>();
+
+  /** The file of each thread, by the thread's codec. */
+  private final IdentityHashMap<BlockCodec, ScratchFile> files = new IdentityHashMap<>();
+
   private final long memoryBytes;
   private final Path folder;
-  private @Nullable ScratchFile file;
   private long addedBytes;
-  private long readPosition;
-  private long size;
+  private volatile long size;
 
   QueueLevel(long memoryBytes, Path folder) {
     this.memoryBytes = memoryBytes;
     this.folder = folder;
   }
 
-  synchronized long size() {
+  long size() {
     return size;
   }
 
   void add(StateBlock block, long bytes, BlockCodec codec) {
-    ScratchFile target;
+    ScratchFile file;
     synchronized (this) {
-      size += block.size();
       addedBytes += bytes;
       if (addedBytes <= memoryBytes) {
-        blocks.add(block);
+        add(block);
         return;
       }
-      if (file == null) {
-        file = new ScratchFile(folder);
-      }
-      target = file;
+      file = files.computeIfAbsent(codec, absent -> new ScratchFile(folder));
     }
-    codec.write(block, target);
+    add(Spilled.of(block, codec, file));
   }
 
-  /**
-   * Removes and returns the next states, or returns null if none are left. A block from the file is
-   * returned whole, even if it has more than {@code wanted} states.
-   */
+  private synchronized void add(Entry entry) {
+    long start = SerialProfile.now();
+    entries.add(entry);
+    size += entry.size();
+    SerialProfile.add(SerialProfile.Part.QUEUE, start);
+  }
+
+  /** Removes and returns at most {@code wanted} states, or returns null if none are left. */
   @Nullable StateBlock take(int wanted, BlockCodec codec) {
-    ScratchFile source;
-    long start;
-    int length;
-    synchronized (this) {
-      if (size == 0) {
-        return null;
-      }
-      if (!blocks.isEmpty()) {
-        return takeFromMemory(wanted);
-      }
-      source = Objects.requireNonNull(file);
-      start = readPosition;
-      ByteBuffer header = ByteBuffer.allocate(BlockCodec.HEADER_BYTES);
-      source.read(start, header);
-      length = header.flip().getInt();
-      size -= header.getInt();
-      readPosition += length;
-    }
-    return codec.read(source, start, length);
+    return switch (takeEntry(wanted)) {
+      case null -> null;
+      case StateBlock block -> block;
+      case Spilled spilled -> split(spilled.read(codec), wanted);
+    };
   }
 
-  private StateBlock takeFromMemory(int wanted) {
-    StateBlock block = blocks.remove();
-    if (block.size() > wanted) {
-      int middle = block.from() + wanted;
-      blocks.addFirst(block.slice(middle, block.to()));
-      block = block.slice(block.from(), middle);
+  private synchronized @Nullable Entry takeEntry(int wanted) {
+    long start = SerialProfile.now();
+    Entry entry = entries.poll();
+    if (entry != null) {
+      if (entry instanceof StateBlock block && block.size() > wanted) {
+        entries.addFirst(block.slice(block.from() + wanted, block.to()));
+        entry = block.slice(block.from(), block.from() + wanted);
+      }
+      size -= entry.size();
     }
-    size -= block.size();
-    return block;
+    SerialProfile.add(SerialProfile.Part.QUEUE, start);
+    return entry;
+  }
+
+  /** Returns the first {@code wanted} states of a block that was taken, and puts the rest back. */
+  private StateBlock split(StateBlock block, int wanted) {
+    if (block.size() <= wanted) {
+      return block;
+    }
+    putBack(block.slice(block.from() + wanted, block.to()));
+    return block.slice(block.from(), block.from() + wanted);
+  }
+
+  /** Returns states that were taken to the front of this level. */
+  synchronized void putBack(StateBlock block) {
+    entries.addFirst(block);
+    size += block.size();
+  }
+
+  /** Returns the current blocks, whose files stay open until the result is closed. */
+  synchronized LevelSnapshot snapshot() {
+    List<ScratchFile> retained = new ArrayList<>(files.values());
+    retained.forEach(ScratchFile::retain);
+    return new LevelSnapshot(new ArrayDeque<>(entries), retained);
   }
 
   /** Empties this level, which can then be reused for another depth. */
   @Override
   public synchronized void close() {
-    blocks.clear();
+    entries.clear();
     addedBytes = 0;
-    readPosition = 0;
     size = 0;
-    if (file != null) {
-      file.close();
-      file = null;
+    if (!files.isEmpty()) {
+      files.values().forEach(ScratchFile::close);
+      files.clear();
     }
   }
 }

@@ -13,8 +13,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A temporary file that is created by the first write and deleted when it is closed. This class is
- * thread-safe.
+ * A working file of a search, which is created by its first use. It is deleted when it is closed,
+ * unless it was made with {@link #keptAt}. This class is thread-safe.
  *
  * <p>Methods throw {@link UncheckedIOException} if I/O fails. After such a failure, or after an
  * interrupt, the file can only be closed.
@@ -22,15 +22,27 @@ import org.jspecify.annotations.Nullable;
 public final class ScratchFile implements AutoCloseable {
 
   private final Path folder;
+  private final @Nullable Path keptPath;
   private volatile @Nullable FileChannel channel;
   private long size;
+  private int owners = 1;
 
   /**
    * Creates an instance without accessing the disk. The directory is created together with the
    * file.
    */
   public ScratchFile(Path folder) {
+    this(folder, null);
+  }
+
+  private ScratchFile(Path folder, @Nullable Path keptPath) {
     this.folder = folder;
+    this.keptPath = keptPath;
+  }
+
+  /** Returns a file that may exist already, and is not deleted. */
+  static ScratchFile keptAt(Path path) {
+    return new ScratchFile(Objects.requireNonNull(path.toAbsolutePath().getParent()), path);
   }
 
   /**
@@ -39,31 +51,58 @@ public final class ScratchFile implements AutoCloseable {
    */
   public long append(ByteBuffer bytes) {
     long start = reserve(bytes.remaining());
-    try {
-      for (long position = start; bytes.hasRemaining(); ) {
-        position += Objects.requireNonNull(channel).write(bytes, position);
-      }
-    } catch (IOException e) {
-      throw failure("write", e);
-    }
+    write(start, bytes);
     return start;
   }
 
   private synchronized long reserve(int length) {
-    if (channel == null) {
+    size += length;
+    return size - length;
+  }
+
+  /** Writes the remaining bytes of a buffer at the given position. */
+  void write(long position, ByteBuffer bytes) {
+    FileChannel target = channel();
+    try {
+      for (long next = position; bytes.hasRemaining(); ) {
+        next += target.write(bytes, next);
+      }
+    } catch (IOException e) {
+      throw failure("write", e);
+    }
+  }
+
+  long length() {
+    try {
+      return channel().size();
+    } catch (IOException e) {
+      throw failure("read", e);
+    }
+  }
+
+  private FileChannel channel() {
+    FileChannel open = channel;
+    return open != null ? open : open();
+  }
+
+  private synchronized FileChannel open() {
+    FileChannel open = channel;
+    if (open == null) {
       try {
-        channel =
+        open =
             FileChannel.open(
-                Files.createTempFile(Files.createDirectories(folder), "search", null),
+                keptPath != null
+                    ? keptPath
+                    : Files.createTempFile(Files.createDirectories(folder), "search", null),
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
-                StandardOpenOption.DELETE_ON_CLOSE);
+                keptPath != null ? StandardOpenOption.CREATE : StandardOpenOption.DELETE_ON_CLOSE);
       } catch (IOException e) {
         throw failure("make", e);
       }
+      channel = open;
     }
-    size += length;
-    return size - length;
+    return open;
   }
 
   /** Fills the remainder of a buffer with the bytes that start at the given position. */
@@ -94,10 +133,15 @@ public final class ScratchFile implements AutoCloseable {
     return ByteBuffer.allocate(bytes).order(ByteOrder.nativeOrder());
   }
 
+  /** Keeps this file open until {@link #close} has been called once more. */
+  synchronized void retain() {
+    owners++;
+  }
+
   @Override
-  public void close() {
+  public synchronized void close() {
     FileChannel open = channel;
-    if (open != null) {
+    if (--owners <= 0 && open != null) {
       try {
         open.close();
       } catch (IOException ignored) {

@@ -6,7 +6,7 @@ import dev.lockstep.evaluator.internal.value.Value;
  * A range of consecutive states in the queue. A block may be a slice of a larger block, whose
  * arrays it shares. The arrays are never modified.
  */
-public final class StateBlock {
+public final class StateBlock implements QueueLevel.Entry {
 
   private final Value[] values;
   private final long[] fingerprints;
@@ -14,7 +14,7 @@ public final class StateBlock {
   private final int from;
   private final int to;
 
-  StateBlock(Value[] values, long[] fingerprints, long firstNumber, int from, int to) {
+  public StateBlock(Value[] values, long[] fingerprints, long firstNumber, int from, int to) {
     this.values = values;
     this.fingerprints = fingerprints;
     this.firstNumber = firstNumber;
@@ -37,6 +37,7 @@ public final class StateBlock {
     return to;
   }
 
+  @Override
   public int size() {
     return to - from;
   }
@@ -50,7 +51,7 @@ public final class StateBlock {
     return firstNumber + index;
   }
 
-  StateBlock slice(int start, int end) {
+  public StateBlock slice(int start, int end) {
     return new StateBlock(values, fingerprints, firstNumber, start, end);
   }
 }

@@ -5,8 +5,6 @@ import dev.lockstep.evaluator.internal.value.Value;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -35,13 +33,13 @@ public final class StateQueue implements AutoCloseable {
   private final int variables;
   private final long blockBytes;
   private final PredecessorLog log;
-  private final Map<Long, Value> atoms = new ConcurrentHashMap<>();
+  private final AtomTable atoms = new AtomTable();
   private final List<Handle> handles = new CopyOnWriteArrayList<>();
   private QueueLevel current;
   private QueueLevel next;
 
-  /** The states that were added through the handles that {@link #close} has released. */
-  private long closedCount;
+  /** The states that were added before a checkpoint, or through handles that were released. */
+  private long earlierCount;
 
   /** Creates an empty queue that records the origin of each added state in {@code log}. */
   public StateQueue(int variables, int threads, long memoryBytes, Path folder, PredecessorLog log) {
@@ -62,11 +60,26 @@ public final class StateQueue implements AutoCloseable {
 
   /** Returns the number of states that were ever added. It may be stale while others add states. */
   public synchronized long added() {
-    long sum = closedCount;
+    long sum = earlierCount;
     for (Handle handle : handles) {
       sum += handle.added;
     }
     return sum;
+  }
+
+  /** Includes the states of a checkpoint in {@link #added}. */
+  public synchronized void countEarlier(long states) {
+    earlierCount += states;
+  }
+
+  /** Returns the table to which the blocks of a {@link #snapshot} refer. */
+  public AtomTable atoms() {
+    return atoms;
+  }
+
+  /** Returns the current and the next level. All handles must be flushed and idle. */
+  public List<LevelSnapshot> snapshot() {
+    return List.of(current.snapshot(), next.snapshot());
   }
 
   /** Returns the number of states in the current level that have not been taken. */
@@ -88,7 +101,7 @@ public final class StateQueue implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    closedCount = added();
+    earlierCount = added();
     handles.clear();
     current.close();
     next.close();
@@ -107,10 +120,24 @@ public final class StateQueue implements AutoCloseable {
     private Handle() {}
 
     /**
-     * Takes about {@code wanted} states from the current level, or returns null if none are left.
+     * Takes at most {@code wanted} states from the current level, or returns null if none are left.
      */
     public @Nullable StateBlock take(int wanted) {
       return current.take(wanted, codec);
+    }
+
+    /** Returns states that were taken to the front of the current level. */
+    public void putBack(StateBlock block) {
+      current.putBack(block);
+    }
+
+    /** Adds states from a checkpoint to the next level. They keep their numbers. */
+    public void restore(StateBlock block) {
+      long sum = 0;
+      for (int i = block.from(); i < block.to(); i++) {
+        sum += bytesOf(block.values(), i * variables);
+      }
+      next.add(block, sum, codec);
     }
 
     /**
@@ -123,7 +150,7 @@ public final class StateQueue implements AutoCloseable {
       }
       int start = size * variables;
       System.arraycopy(state, offset, values, start, variables);
-      bytes += bytesOf(start);
+      bytes += bytesOf(values, start);
       fingerprints[size] = fingerprint;
       origins[size] = origin;
       added++;
@@ -136,11 +163,11 @@ public final class StateQueue implements AutoCloseable {
      * Estimates the memory of a state, assuming that it shares only whole variables with the
      * preceding state.
      */
-    private long bytesOf(int start) {
+    private long bytesOf(Value[] states, int start) {
       long sum = STATE_BYTES + (long) variables * Integer.BYTES;
       for (int i = start; i < start + variables; i++) {
-        if (start == 0 || values[i] != values[i - variables]) {
-          sum += ATOM_BYTES + (long) values[i].weight() * Integer.BYTES;
+        if (start == 0 || states[i] != states[i - variables]) {
+          sum += ATOM_BYTES + (long) states[i].weight() * Integer.BYTES;
         }
       }
       return sum;
@@ -149,8 +176,8 @@ public final class StateQueue implements AutoCloseable {
     /** Moves the buffered states to the next level of the queue. */
     public void flush() {
       if (size > 0) {
-        next.add(
-            new StateBlock(values, fingerprints, log.append(origins, size), 0, size), bytes, codec);
+        long first = log.append(origins, fingerprints, size);
+        next.add(new StateBlock(values, fingerprints, first, 0, size), bytes, codec);
         values = new Value[size * variables];
         fingerprints = new long[size];
         size = 0;

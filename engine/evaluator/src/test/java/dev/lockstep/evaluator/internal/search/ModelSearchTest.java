@@ -286,6 +286,7 @@ class ModelSearchTest {
         model,
         new SearchOptions(workers, memoryBytes, folder),
         steps,
+        null,
         new LevelScheduler(workers, 0, 1));
   }
 

@@ -83,6 +83,8 @@ public record CheckSettings(
      * definitions are used with a warning.
      */
     REQUIRE_JAVA_OPERATORS,
+    /** Check without checkpoints, and warn, if the model or the directory does not allow them. */
+    OPTIONAL_CHECKPOINTS,
     /** Simulate by the rules of TLC's simulator, which also checks temporal properties. */
     TLC_SIMULATION,
     /** Count the pairs of consecutive actions, for {@link SimulationStatistics#actionGraph}. */

@@ -9,11 +9,11 @@ import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import java.io.DataInput;
-import java.io.DataOutput;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -209,11 +209,23 @@ public final class ActionCoverage {
     }
   }
 
-  /** Writes the counts to a checkpoint. */
-  public void write(DataOutput out) throws IOException {
-    for (Counters counters : byName.values()) {
-      for (LongAdder counter : counters.all()) {
-        out.writeLong(counter.sum());
+  /** Returns the counts for a checkpoint. No worker may be running. */
+  public byte[] toBytes() {
+    List<ActionCount> counts = counts();
+    ByteBuffer bytes = ByteBuffer.allocate(counts.size() * 4 * Long.BYTES);
+    for (ActionCount count : counts) {
+      bytes.putLong(count.tried()).putLong(count.steps()).putLong(count.outside());
+      bytes.putLong(count.time().toNanos());
+    }
+    return bytes.array();
+  }
+
+  /** Adds the counts of a checkpoint as a tally, which a fallback to TLC discards. */
+  public void readIntoTally(DataInput in) throws IOException {
+    Tally tally = newTally();
+    for (int row = 0; row < byName.size(); row++) {
+      for (long[] column : List.of(tally.tried, tally.steps, tally.outside, tally.nanos)) {
+        column[row] = in.readLong();
       }
     }
   }

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,12 +28,12 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The directory that holds the checkpoints of a check. TLC replaces the files of its own checkpoint
- * one after another, so a crash in between leaves those files inconsistent. TLC therefore works in
- * the subdirectory {@code run}, and this class keeps its checkpoints apart from that subdirectory.
- * Each checkpoint is a directory of hard links to TLC's files. That directory is renamed to {@code
- * checkpoint-N} only after all of it has been flushed to disk. Links are enough because TLC only
- * appends to its files or replaces them as a whole. This class is not thread-safe.
+ * The directory that holds the checkpoints of a check. An engine replaces its files one after
+ * another, so a crash in between leaves those files inconsistent. The engine therefore works in the
+ * subdirectory {@code run}, and this class keeps the checkpoints apart from that subdirectory. Each
+ * checkpoint is a directory of hard links to the engine's files. That directory is renamed to
+ * {@code checkpoint-N} only after all of it has been flushed to disk. Links are enough because both
+ * engines only append to their files or replace them as a whole. This class is not thread-safe.
  */
 final class CheckpointFolder implements AutoCloseable {
 
@@ -48,6 +49,13 @@ final class CheckpointFolder implements AutoCloseable {
     }
   }
 
+  /** A listener for the changes of the directory. Tests use it to simulate crashes. */
+  interface StepListener {
+    /** Called after each change, with the path that the step has flushed to disk, if any. */
+    void stepDone(Optional<Path> flushed) throws IOException;
+  }
+
+  private static final String WORKING_DIRECTORY = "run";
   private static final String LOCK = "lockstep.lock";
   private static final String CHECKPOINT_PREFIX = "checkpoint-";
   private static final String MANIFEST = "manifest";
@@ -84,9 +92,11 @@ final class CheckpointFolder implements AutoCloseable {
 
   private final Path folder;
   private final FileChannel lock;
+  private final StepListener listener;
   private final Map<String, PrefixChecksum> checksums = new HashMap<>();
 
-  private CheckpointFolder(Path folder, FileChannel lock) {
+  private CheckpointFolder(Path folder, FileChannel lock, StepListener listener) {
+    this.listener = listener;
     this.folder = folder;
     this.lock = lock;
   }
@@ -94,9 +104,15 @@ final class CheckpointFolder implements AutoCloseable {
   /**
    * Opens a directory and locks it for this check.
    *
-   * @param recover true if the directory must contain a checkpoint, false if it must not
+   * @param recover false if the directory must not contain a checkpoint. If true, it must contain
+   *     one, unless a check was killed there before its first checkpoint
    */
   static CheckpointFolder open(Path folder, boolean recover) throws IOException {
+    return open(folder, recover, flushed -> {});
+  }
+
+  static CheckpointFolder open(Path folder, boolean recover, StepListener listener)
+      throws IOException {
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
       throw new UnusableFolderException("should be a directory for checkpoints, but is a file");
     }
@@ -106,7 +122,8 @@ final class CheckpointFolder implements AutoCloseable {
               .formatted(
                   Files.exists(folder) ? "there is no " + LOCK + " in it" : "it does not exist"));
     }
-    if (recover && latestNumber(folder) == 0) {
+    // Only a check that is killed leaves its working directory behind.
+    if (recover && latestNumber(folder) == 0 && !Files.exists(folder.resolve(WORKING_DIRECTORY))) {
       throw new UnusableFolderException(
           "has no checkpoint to recover from: the check came to its verdict, or ended before its"
               + " first checkpoint; begin anew");
@@ -114,6 +131,10 @@ final class CheckpointFolder implements AutoCloseable {
     if (!Files.exists(folder.resolve(LOCK)) && !fileNames(folder).isEmpty()) {
       throw new UnusableFolderException(
           "has other files in it: name a directory that is new or empty");
+    }
+    Path existing = folder.toAbsolutePath();
+    while (!Files.exists(existing)) {
+      existing = Objects.requireNonNull(existing.getParent());
     }
     Files.createDirectories(folder);
     FileChannel lock = FileChannel.open(folder.resolve(LOCK), CREATE, WRITE);
@@ -125,9 +146,15 @@ final class CheckpointFolder implements AutoCloseable {
         throw new UnusableFolderException(
             "has a checkpoint already: recover from it, or delete the directory to begin anew");
       }
-      CheckpointFolder taken = new CheckpointFolder(folder, lock);
-      delete(taken.workingDirectory());
-      Files.createDirectory(taken.workingDirectory());
+      CheckpointFolder taken = new CheckpointFolder(folder, lock, listener);
+      Files.createDirectories(taken.workingDirectory());
+      // A power cut must not lose the directory itself, or the parents that were created for it.
+      for (Path each = folder.toAbsolutePath();
+          each != null && each.startsWith(existing);
+          each = each.getParent()) {
+        taken.fsyncDirectory(each);
+      }
+      taken.clearWorkingDirectory();
       return taken;
     } catch (IOException e) {
       lock.close();
@@ -151,16 +178,34 @@ final class CheckpointFolder implements AutoCloseable {
     return folder.resolve(CHECKPOINT_PREFIX + latestNumber(folder)).resolve(name);
   }
 
-  /** Returns TLC's working directory. */
+  boolean hasCheckpoint() throws IOException {
+    return latestNumber(folder) > 0;
+  }
+
+  /** Returns the directory in which the engine writes its files. */
   Path workingDirectory() {
-    return folder.resolve("run");
+    return folder.resolve(WORKING_DIRECTORY);
+  }
+
+  void clearWorkingDirectory() throws IOException {
+    discard(fileNames(workingDirectory()));
+  }
+
+  /** Deletes files from the {@link #workingDirectory}. The checkpoints keep their links. */
+  void discard(List<String> names) throws IOException {
+    for (String name : names) {
+      checksums.remove(name);
+      delete(workingDirectory().resolve(name));
+    }
   }
 
   /**
-   * Creates a checkpoint from the files in {@link #workingDirectory} and the given metadata. TLC
-   * must not write during this call.
+   * Creates a checkpoint from the files in {@link #workingDirectory} and the given metadata.
+   *
+   * @param lengths the lengths that belong to the checkpoint, for the files that may grow during
+   *     this call. The other files must not change
    */
-  void commit(Map<String, String> metadata) throws IOException {
+  void commit(Map<String, String> metadata, Map<String, Long> lengths) throws IOException {
     Path next = folder.resolve("next");
     delete(next);
     Files.createDirectory(next);
@@ -171,7 +216,9 @@ final class CheckpointFolder implements AutoCloseable {
       if (APPEND_ONLY_FILE.matcher(name).matches() || name.endsWith(".chkpt")) {
         Path kept = link(workingDirectory().resolve(name), next);
         fsync(kept);
-        manifest.put(FILE_KEY_PREFIX + name, checksumOf(name).upTo(kept, Files.size(kept)));
+        manifest.put(
+            FILE_KEY_PREFIX + name,
+            checksumOf(name).upTo(kept, lengths.getOrDefault(name, Files.size(kept))));
       }
     }
     Properties written = new Properties();
@@ -180,10 +227,12 @@ final class CheckpointFolder implements AutoCloseable {
     try (OutputStream out = Files.newOutputStream(next.resolve(MANIFEST))) {
       written.store(out, "a checkpoint of lockstep check");
     }
+    stepDone();
     fsync(next.resolve(MANIFEST));
     fsyncDirectory(next);
     long number = latestNumber(folder) + 1;
     Files.move(next, folder.resolve(CHECKPOINT_PREFIX + number), StandardCopyOption.ATOMIC_MOVE);
+    stepDone();
     fsyncDirectory(folder);
     deleteBefore(number);
   }
@@ -232,6 +281,7 @@ final class CheckpointFolder implements AutoCloseable {
           FileChannel.open(link(checkpoint.resolve(name), workingDirectory()), WRITE)) {
         file.truncate(length);
       }
+      stepDone();
     }
   }
 
@@ -250,10 +300,16 @@ final class CheckpointFolder implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (lock) {
-      for (String name : List.of("run", "next", "old")) {
+      for (String name : List.of("next", "old", WORKING_DIRECTORY)) {
         delete(folder.resolve(name));
       }
     }
+  }
+
+  /** Deletes the directory itself after {@link #close}. It must have no checkpoint. */
+  void deleteEmptyFolder() throws IOException {
+    Files.delete(folder.resolve(LOCK));
+    Files.delete(folder);
   }
 
   private Path latestCheckpoint() throws IOException {
@@ -266,9 +322,9 @@ final class CheckpointFolder implements AutoCloseable {
       if (other < number) {
         // Rename first, so that a partly deleted directory does not look like a checkpoint.
         delete(old);
-        delete(
-            Files.move(
-                folder.resolve(CHECKPOINT_PREFIX + other), old, StandardCopyOption.ATOMIC_MOVE));
+        Files.move(folder.resolve(CHECKPOINT_PREFIX + other), old, StandardCopyOption.ATOMIC_MOVE);
+        stepDone();
+        delete(old);
       }
     }
   }
@@ -296,33 +352,43 @@ final class CheckpointFolder implements AutoCloseable {
     }
   }
 
-  private static Path link(Path file, Path into) throws IOException {
+  private Path link(Path file, Path into) throws IOException {
     Path link = into.resolve(file.getFileName());
     try {
-      return Files.createLink(link, file);
+      Files.createLink(link, file);
     } catch (IOException | UnsupportedOperationException noLinksHere) {
-      return Files.copy(file, link);
+      Files.copy(file, link);
     }
+    stepDone();
+    return link;
   }
 
-  private static void fsync(Path file) throws IOException {
+  private void fsync(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, WRITE)) {
       channel.force(true);
     }
+    listener.stepDone(Optional.of(file));
   }
 
-  private static void fsyncDirectory(Path folder) throws IOException {
-    // Windows cannot open a directory in order to flush it.
-    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      try (FileChannel channel = FileChannel.open(folder, READ)) {
+  private void fsyncDirectory(Path directory) throws IOException {
+    // Windows cannot open a directory in order to flush it, and a parent may be unreadable.
+    if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")
+        && Files.isReadable(directory)) {
+      try (FileChannel channel = FileChannel.open(directory, READ)) {
         channel.force(true);
       }
     }
+    listener.stepDone(Optional.of(directory));
   }
 
-  private static void delete(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      TemporaryDirectory.deleteAll(folder);
+  private void delete(Path path) throws IOException {
+    if (Files.exists(path)) {
+      TemporaryDirectory.deleteAll(path);
+      stepDone();
     }
+  }
+
+  private void stepDone() throws IOException {
+    listener.stepDone(Optional.empty());
   }
 }

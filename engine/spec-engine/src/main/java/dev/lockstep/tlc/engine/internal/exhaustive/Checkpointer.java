@@ -1,34 +1,20 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import dev.lockstep.tlc.Search.Checkpoints;
-import dev.lockstep.tlc.SearchResult.Kept;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
-import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
-import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.exhaustive.CheckpointFolder.UnusableFolderException;
+import dev.lockstep.tlc.engine.internal.exhaustive.CheckpointSession.Format;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
-import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
-import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
-import dev.lockstep.tlc.internal.BackgroundWork;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tlc2.TLCGlobals;
 import tlc2.tool.ModelChecker;
@@ -38,17 +24,14 @@ import tlc2.tool.queue.DiskStateQueue;
 import tlc2.util.StatePoolWriter;
 
 /**
- * Writes the checkpoints of a check, and recovers from a checkpoint. TLC itself writes and reads
- * the queue and the trace. This class also saves the data that TLC's own checkpoint would lose, and
- * keeps the workers suspended until everything is written. Decision 0020 gives the reasons.
+ * Writes the checkpoints of a search by TLC, and recovers from a checkpoint. TLC itself writes and
+ * reads the queue and the trace. This class also saves the data that TLC's own checkpoint would
+ * lose, and keeps the workers suspended until everything is written. Decision 0020 gives the
+ * reasons.
  */
 final class Checkpointer {
 
-  private static final String FORMAT = "2";
-  private static final String PART_KEY_PREFIX = "part ";
-  private static final String STRINGS_FILE = "lockstep-strings.chkpt";
   private static final String GRAPHS_FILE = "lockstep-graphs.chkpt";
-  private static final String COVERAGE_FILE = "lockstep-coverage.chkpt";
 
   /** The name of the field in which TLC counts the initial states. */
   private static final String INITIAL_COUNT_FIELD = "numberOfInitialStates";
@@ -59,167 +42,71 @@ final class Checkpointer {
    */
   private static final int EMPTY_TRACE_BYTES = 2 * Long.BYTES;
 
-  /**
-   * How long a check that is being stopped waits for its workers to pause for a final checkpoint.
-   */
-  private static final int PAUSE_TIMEOUT_SECONDS = 30;
-
   private record Counts(long initial, long generated, long distinct, int depth, int workers) {}
 
-  private final Checkpoints plan;
-  private final CheckpointFolder folder;
-  private final SortedMap<String, String> digests;
+  private final CheckpointSession session;
   private final Optional<ActionCoverage> coverage;
   private final Optional<Counts> recovered;
   private final int workers;
   private volatile @Nullable CancellableChecker activeChecker;
-  private volatile OptionalLong saved = OptionalLong.empty();
   private volatile long generatedBefore;
   private volatile long lastCheckpointNanos;
   private volatile boolean requested;
   private volatile boolean writing;
+  private BooleanSupplier isSkipped = () -> false;
 
-  private Checkpointer(
-      LoadedSpec spec,
-      SpecSource source,
-      Checkpoints plan,
-      CheckpointFolder folder,
-      int wanted,
-      Optional<ActionCoverage> coverage)
-      throws IOException {
-    this.plan = plan;
-    this.folder = folder;
-    this.coverage = coverage;
-    this.digests = ModelDigests.forCheckpoint(spec, source);
-    this.recovered = plan.recover() ? Optional.of(restore(spec, source)) : Optional.empty();
-    // Each state refers to the worker whose trace contains it, so the number of workers cannot
-    // shrink.
-    this.workers = Math.max(wanted, recovered.map(Counts::workers).orElse(0));
-    for (int id = recovered.map(Counts::workers).orElse(workers); id < workers; id++) {
-      String name = spec.tool().getRootName() + "-" + id + ".chkpt";
-      Files.write(folder.workingDirectory().resolve(name), new byte[EMPTY_TRACE_BYTES]);
-    }
-    recovered.ifPresent(
-        counts -> {
-          saved = OptionalLong.of(counts.distinct());
-          note(
-              "recovering %,d distinct states, with %d worker%s",
-              counts.distinct(), workers, workers == 1 ? "" : "s");
-        });
-  }
-
-  /**
-   * Interns the strings of the checkpoint, so that they get their previous numbers. This method
-   * must be called before the spec is loaded.
-   */
-  static void prepare(Checkpoints plan) {
-    if (plan.recover()) {
-      try (DataInputStream in = read(CheckpointFolder.latestFile(plan.directory(), STRINGS_FILE))) {
-        StringTable.internInOrder(StringTable.readAll(in));
-      } catch (IOException e) {
-        // The problem with the checkpoint is detected and reported when the checkpoint is opened.
-      }
-    }
-  }
-
-  /**
-   * Locks the checkpoint directory until {@link #close} is called. This method must be called
-   * before TLC evaluates anything.
-   */
-  static Checkpointer open(
-      LoadedSpec spec,
-      SpecSource source,
-      Checkpoints plan,
-      int workers,
-      Optional<ActionCoverage> coverage)
+  Checkpointer(
+      LoadedSpec spec, CheckpointSession session, int wanted, Optional<ActionCoverage> coverage)
       throws SpecException {
-    if (!new ConfigTokens(source.config()).possible().isEmpty()) {
-      throw new SpecException(
-          source.configName(),
-          0,
-          0,
-          "the results of _POSSIBLE cannot be saved in a checkpoint: check without _POSSIBLE or"
-              + " without checkpoints",
-          null);
-    }
-    SideEffects uses = new SideEffects(spec);
-    uses.rejectIfPresent(
-        uses.writes(),
-        "whose registers cannot be saved in a checkpoint: check without checkpoints");
-    // The check must not be abandoned: it has to release the directory, and each recovered run has
-    // to get further than the previous one.
-    BackgroundWork.preventAbandoning();
+    this.session = session;
+    this.coverage = coverage;
     try {
-      CheckpointFolder folder = CheckpointFolder.open(plan.directory(), plan.recover());
-      try {
-        return new Checkpointer(spec, source, plan, folder, workers, coverage);
-      } catch (IOException e) {
-        folder.close();
-        throw e;
+      this.recovered = session.resumes(Format.TLC) ? Optional.of(restore()) : Optional.empty();
+      // Each state refers to the worker whose trace contains it, so the number of workers cannot
+      // shrink.
+      this.workers = Math.max(wanted, recovered.map(Counts::workers).orElse(0));
+      for (int id = recovered.map(Counts::workers).orElse(workers); id < workers; id++) {
+        String name = spec.tool().getRootName() + "-" + id + ".chkpt";
+        Files.write(directory().resolve(name), new byte[EMPTY_TRACE_BYTES]);
       }
     } catch (IOException e) {
-      String reason =
-          e instanceof UnusableFolderException
-              ? e.getMessage()
-              : "cannot be used for checkpoints: " + e;
-      throw new SpecException(plan.directory().toString(), 0, 0, "this path " + reason, e);
+      throw session.refuse(e);
+    }
+    if (recovered.isPresent()) {
+      session.noteResumption(workers);
     }
   }
 
-  private Counts restore(LoadedSpec spec, SpecSource source) throws IOException {
-    Map<String, String> metadata = folder.metadata();
-    if (!FORMAT.equals(metadata.get("format"))) {
+  private Counts restore() throws IOException {
+    if (!session.hasSameStrings()) {
       throw new UnusableFolderException(
-          "has a checkpoint of another release of Lockstep: recover with that one");
-    }
-    Map<String, String> savedDigests = new TreeMap<>();
-    metadata.forEach(
-        (key, value) -> {
-          if (key.startsWith(PART_KEY_PREFIX)) {
-            savedDigests.put(key.substring(PART_KEY_PREFIX.length()), value);
-          }
-        });
-    List<String> differences = ModelDigests.differencesFromCheckpoint(spec, source, savedDigests);
-    if (!differences.isEmpty()) {
-      throw new UnusableFolderException(
-          "has a checkpoint of another model; what differs: %s. Recover with the original model, or begin anew"
-              .formatted(String.join(", ", differences)));
-    }
-    folder.restore();
-    try (DataInputStream in = read(STRINGS_FILE)) {
-      if (!StringTable.internInOrder(StringTable.readAll(in))) {
-        throw new UnusableFolderException(
-            "has a checkpoint in which TLC has numbered the strings in another way: recover with"
-                + " the release of Lockstep that made it");
-      }
+          "has a checkpoint in which TLC has numbered the strings in another way: recover with"
+              + " the release of Lockstep that made it");
     }
     if (coverage.isPresent()) {
-      if (!Files.exists(folder.workingDirectory().resolve(COVERAGE_FILE))) {
-        throw new UnusableFolderException(
-            "has a checkpoint without coverage: recover without it, too");
-      }
-      try (DataInputStream in = read(COVERAGE_FILE)) {
+      try (DataInputStream in = session.readCoverage()) {
         coverage.get().read(in);
       }
     }
     return new Counts(
-        number(metadata, "initial"),
-        number(metadata, "generated"),
-        number(metadata, "distinct"),
-        (int) number(metadata, "depth"),
-        (int) number(metadata, "workers"));
-  }
-
-  private static long number(Map<String, String> metadata, String name) {
-    return Long.parseLong(Objects.requireNonNull(metadata.get(name)));
+        session.storedNumber("initial"),
+        session.storedNumber("generated"),
+        session.storedNumber("distinct"),
+        (int) session.storedNumber("depth"),
+        (int) session.storedNumber("workers"));
   }
 
   Path directory() {
-    return folder.workingDirectory();
+    return session.directory();
   }
 
   int workers() {
     return workers;
+  }
+
+  /** Sets the condition under which a checkpoint that is due is not written. */
+  void skipIf(BooleanSupplier condition) {
+    isSkipped = condition;
   }
 
   boolean isRecovering() {
@@ -268,7 +155,7 @@ final class Checkpointer {
           TlcInternals.method(Worker.class, "setLevel", int.class),
           threads.getFirst(),
           counts.depth());
-      try (DataInputStream in = read(GRAPHS_FILE)) {
+      try (DataInputStream in = session.read(GRAPHS_FILE)) {
         CheckpointGraphs.read(liveness, in);
       }
     }
@@ -279,7 +166,8 @@ final class Checkpointer {
   /** Requests a checkpoint if one is due. The monitoring thread calls this method periodically. */
   void requestIfDue() {
     CancellableChecker checker = activeChecker;
-    if (checker != null && System.nanoTime() - lastCheckpointNanos >= plan.every().toNanos()) {
+    if (checker != null
+        && System.nanoTime() - lastCheckpointNanos >= session.interval().toNanos()) {
       request(checker);
     }
   }
@@ -298,10 +186,8 @@ final class Checkpointer {
         && checker.isExploring()) {
       if (!writing
           && lastCheckpointNanos == before
-          && System.nanoTime() - start > TimeUnit.SECONDS.toNanos(PAUSE_TIMEOUT_SECONDS)) {
-        note(
-            "no new checkpoint could be written: the steps from one state take more than %d s",
-            PAUSE_TIMEOUT_SECONDS);
+          && System.nanoTime() - start > CheckpointSession.PAUSE_TIMEOUT.toNanos()) {
+        session.noteSlowState();
         return;
       }
       request(checker);
@@ -324,13 +210,11 @@ final class Checkpointer {
   void save(CancellableChecker checker, ILiveCheck liveness) {
     writing = true;
     try {
-      write(checker, liveness);
-      saved = OptionalLong.of(checker.getDistinctStatesGenerated());
-      note(
-          "checkpoint of %,d distinct states, %,d queued",
-          checker.getDistinctStatesGenerated(), checker.getStateQueueSize());
+      if (!isSkipped.getAsBoolean()) {
+        write(checker, liveness);
+      }
     } catch (IOException e) {
-      note("no new checkpoint could be written: %s", e);
+      session.note("no new checkpoint could be written: %s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -351,75 +235,24 @@ final class Checkpointer {
     checker.theStateQueue.commitChkpt();
     checker.trace.commitChkpt();
     liveness.commitChkpt();
-    try (DataOutputStream out = replace(STRINGS_FILE)) {
-      StringTable.write(StringTable.all(), out);
-    }
-    try (DataOutputStream out = replace(GRAPHS_FILE)) {
+    try (DataOutputStream out = session.replace(GRAPHS_FILE)) {
       CheckpointGraphs.write(liveness, out);
     }
-    // If this run collects no coverage, the counts of an earlier run must not survive, because they
-    // would be too low.
-    Files.deleteIfExists(folder.workingDirectory().resolve(COVERAGE_FILE));
-    if (coverage.isPresent()) {
-      try (DataOutputStream out = replace(COVERAGE_FILE)) {
-        coverage.get().write(out);
-      }
-    }
-    Map<String, String> metadata = new TreeMap<>();
-    digests.forEach((part, digest) -> metadata.put(PART_KEY_PREFIX + part, digest));
-    metadata.put("format", FORMAT);
-    metadata.put(
-        "initial",
-        String.valueOf(TlcInternals.get(ModelChecker.class, INITIAL_COUNT_FIELD, checker)));
-    metadata.put("generated", String.valueOf(checker.getStatesGenerated()));
-    metadata.put("distinct", String.valueOf(checker.getDistinctStatesGenerated()));
-    metadata.put("depth", String.valueOf(checker.getProgress()));
-    metadata.put("workers", String.valueOf(workers));
-    folder.commit(metadata);
+    session.commit(
+        Format.TLC,
+        Map.of(
+            "initial", TlcInternals.get(ModelChecker.class, INITIAL_COUNT_FIELD, checker),
+            "generated", checker.getStatesGenerated(),
+            "depth", checker.getProgress(),
+            "workers", workers),
+        Map.of(),
+        coverage.map(ActionCoverage::toBytes).orElse(null),
+        checker.getDistinctStatesGenerated(),
+        checker.getStateQueueSize());
   }
 
-  /**
-   * Releases the checkpoint directory.
-   *
-   * @param decided whether the check has a verdict, in which case its checkpoint is deleted
-   */
-  void close(boolean decided) {
+  /** Notes that the search has ended. */
+  void end() {
     activeChecker = null;
-    try (folder) {
-      if (decided) {
-        saved = OptionalLong.empty();
-        folder.deleteCheckpoints();
-      }
-    } catch (IOException e) {
-      note("not all files could be deleted: %s", e);
-    }
-  }
-
-  Kept statistics() {
-    OptionalLong from = recovered.stream().mapToLong(Counts::distinct).findAny();
-    return new Kept(plan.directory(), from, saved);
-  }
-
-  private DataInputStream read(String name) throws IOException {
-    return read(folder.workingDirectory().resolve(name));
-  }
-
-  private static DataInputStream read(Path file) throws IOException {
-    return new DataInputStream(new BufferedInputStream(Files.newInputStream(file)));
-  }
-
-  /**
-   * Opens a new file instead of overwriting the existing one, which is hard-linked into the latest
-   * checkpoint.
-   */
-  private DataOutputStream replace(String name) throws IOException {
-    Path file = folder.workingDirectory().resolve(name);
-    Files.deleteIfExists(file);
-    return new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
-  }
-
-  @SuppressWarnings("AnnotateFormatMethod") // This module does not depend on the annotation.
-  private void note(String format, Object... arguments) {
-    plan.notes().accept(plan.directory() + ": " + String.format(Locale.ROOT, format, arguments));
   }
 }

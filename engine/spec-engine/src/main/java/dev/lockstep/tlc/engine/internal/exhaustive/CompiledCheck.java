@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
 import dev.lockstep.evaluator.internal.search.ModelSearch;
+import dev.lockstep.evaluator.internal.search.SearchCheckpoints;
 import dev.lockstep.evaluator.internal.search.SearchModel;
 import dev.lockstep.evaluator.internal.search.SearchOptions;
 import dev.lockstep.evaluator.internal.search.SearchOutcome;
@@ -79,6 +80,8 @@ final class CompiledCheck implements ModelChecker.Run {
   private volatile boolean stoppedWhenAsked;
   private volatile boolean cancelled;
   private @Nullable Thread thread;
+  private Optional<CompiledCheckpointer> checkpointer = Optional.empty();
+  private boolean isExhausted;
 
   CompiledCheck(
       LoadedSpec spec,
@@ -111,10 +114,27 @@ final class CompiledCheck implements ModelChecker.Run {
     yieldsToFasterTlc = true;
   }
 
+  /** Makes this check write checkpoints. It must not have been started. */
+  void checkpointWith(CompiledCheckpointer writer) {
+    checkpointer = Optional.of(writer);
+  }
+
+  /** Returns whether the search has run out of memory or disk. */
+  boolean isExhausted() {
+    return isExhausted;
+  }
+
   @Override
   public Result check() throws SpecException {
-    searchRun.begin(this::progress, () -> {});
-    return searchRun.conclude(decide());
+    checkpointer.ifPresent(CompiledCheckpointer::requireOwnFormat);
+    try {
+      searchRun.begin(this::progress, () -> {});
+      return searchRun.conclude(decide());
+    } catch (SearchCheckpoints.MismatchException e) {
+      throw checkpointer.orElseThrow().mismatch();
+    } finally {
+      checkpointer.ifPresent(CompiledCheckpointer::finish);
+    }
   }
 
   private Result decide() throws SpecException {
@@ -171,21 +191,28 @@ final class CompiledCheck implements ModelChecker.Run {
       throw EvaluationException.unsupported("reading the registers of other workers in a search");
     }
     long graphBytes = memoryBytes / 3;
+    Path scratch = checkpointer.map(CompiledCheckpointer::directory).orElse(directory);
     try (TemporalCheck temporal =
-        TemporalCheck.of(spec, translator, model, directory, graphBytes, workers)) {
+        TemporalCheck.of(spec, translator, model, scratch, graphBytes, workers)) {
       temporalCheck = temporal;
+      SearchOptions options =
+          new SearchOptions(workers, memoryBytes - (temporal == null ? 0 : graphBytes), scratch);
+      boolean hasCheckpoints =
+          checkpointer.isPresent()
+              && checkpointer.get().prepare(model, translator.values(), temporal, workers);
       ModelSearch search =
-          temporal == null
-              ? new ModelSearch(model, new SearchOptions(workers, memoryBytes, directory))
-              : new ModelSearch(
-                  model, new SearchOptions(workers, memoryBytes - graphBytes, directory), temporal);
+          new ModelSearch(model, options, temporal, hasCheckpoints ? checkpointer.get() : null);
       TlcReplay replay = new TlcReplay(spec, translator.values(), model.terms().journal());
       searchRun.confirmWith(found -> confirmed(found, replay));
       // A replay skips temporal properties and impure formulas, so it would flatter TLC.
-      if (yieldsToFasterTlc && temporal == null && model.terms().purity() == Purity.PURE) {
+      if (yieldsToFasterTlc
+          && checkpointer.filter(CompiledCheckpointer::resumes).isEmpty()
+          && temporal == null
+          && model.terms().purity() == Purity.PURE) {
         paceWatchdog = new PaceWatchdog(search, replay);
       }
-      SearchOutcome outcome = run(search, new StallWatchdog(search, replay));
+      Duration earlier = checkpointer.map(CompiledCheckpointer::earlierTime).orElse(Duration.ZERO);
+      SearchOutcome outcome = run(search, new StallWatchdog(search, replay, earlier));
       boolean isCancelled = outcome instanceof SearchOutcome.Cancelled;
       if (isCancelled) {
         // The caller interrupts this thread again if it cannot wait for the temporal check.
@@ -279,6 +306,7 @@ final class CompiledCheck implements ModelChecker.Run {
           "one state takes too long, and TLC may need only a part of that work");
     }
     if (outcome instanceof SearchOutcome.Exhausted exhausted) {
+      isExhausted = true;
       throw EvaluationException.error(
           exhausted.resource() == SearchOutcome.Resource.MEMORY
               ? "memory ran out"
@@ -360,7 +388,19 @@ final class CompiledCheck implements ModelChecker.Run {
   }
 
   @Override
+  public void keep() throws InterruptedException {
+    if (checkpointer.isPresent()) {
+      checkpointer.get().checkpointAndHold();
+    }
+  }
+
+  @Override
   public void look() {
+    if (checkpointer.filter(CompiledCheckpointer::isRestoring).isPresent()) {
+      // The counts stand still, which the watchdog would take for a stall.
+      return;
+    }
+    checkpointer.ifPresent(CompiledCheckpointer::requestIfDue);
     StallWatchdog watch = stallWatchdog;
     if (watch != null) {
       watch.poll();

@@ -85,20 +85,16 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     TlcCompatibility.redirectOutput(printed);
     // Constant definitions are evaluated while the spec is loaded, and may be random.
     RandomEnumerableValues.setSeed(CheckSettings.current().seed().orElse(0));
-    plan.checkpoints().ifPresent(Checkpointer::prepare);
+    plan.checkpoints().ifPresent(CheckpointSession::prepare);
     this.spec = deferred.during(() -> LoadedSpec.forSearch(source));
     new TlcDescriptions(spec).modelLoaded();
+    Optional<CheckpointSession> session =
+        plan.checkpoints().isPresent()
+            ? CheckpointSession.open(spec, source, plan.checkpoints().get())
+            : Optional.empty();
     // A checkpoint belongs to one search, and a loop under a symmetry requires a second search.
-    LivenessUnderReduction.prepare(spec, /* mayKeepSymmetry= */ plan.checkpoints().isEmpty());
-    if (plan.checkpoints().isPresent() && CheckSettings.current().isDepthFirst()) {
-      throw new SpecException(
-          source.module(),
-          0,
-          0,
-          "a depth-first search (StateDeque) cannot have checkpoints: give up one of the two",
-          null);
-    }
-    this.extensions = new SearchExtensions(spec, source, plan, workers, printed);
+    LivenessUnderReduction.prepare(spec, /* mayKeepSymmetry= */ session.isEmpty());
+    this.extensions = new SearchExtensions(spec, plan, session, workers, printed);
     this.tool = spec.tool();
     this.counterexamples = new CounterexampleReporter(spec, printed, () -> cancelled);
     this.metaDirectory =
@@ -110,6 +106,28 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
 
   LoadedSpec spec() {
     return spec;
+  }
+
+  SearchExtensions extensions() {
+    return extensions;
+  }
+
+  /**
+   * Returns this check, for use without Lockstep's engine.
+   *
+   * @throws SpecException if it would have to resume from a checkpoint of that engine
+   */
+  public final ExhaustiveCheck alone() throws SpecException {
+    Optional<CheckpointSession> session = extensions.session();
+    if (session.isPresent() && session.get().resumes(CheckpointSession.Format.LOCKSTEP)) {
+      throw session
+          .get()
+          .refuse(
+              new CheckpointFolder.UnusableFolderException(
+                  "has a checkpoint of Lockstep's engine, which TLC cannot read: recover with the"
+                      + " engine auto and the bundled TLC, or begin anew"));
+    }
+    return this;
   }
 
   SearchRecorder stepRecorder() {
@@ -140,8 +158,9 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       decided = result.verdict() != Verdict.INCONCLUSIVE;
       return result;
     } finally {
-      if (extensions.checkpointer().isPresent()) {
-        extensions.checkpointer().get().close(decided);
+      extensions.checkpointer().ifPresent(Checkpointer::end);
+      if (extensions.session().isPresent()) {
+        extensions.session().get().close(decided);
       }
       extensions.recorder().finish();
     }
@@ -157,6 +176,8 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     TlcCompatibility.addListener(recorder);
     ToolIO.out = new TlcWarnings(spec.diagnostics()::warn);
     TlcExit.onExit(this::cancel);
+    // A search that resumed from a checkpoint after a violation would miss that violation.
+    extensions.checkpointer().ifPresent(each -> each.skipIf(() -> !recorder.continued().isEmpty()));
     try {
       int code;
       Progress reduced = null;

@@ -8,6 +8,7 @@ import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.compiler.EffectGate;
@@ -25,6 +26,7 @@ public final class FallbackCheck implements ModelChecker.Run {
 
   private final CompiledCheck compiled;
   private final ExhaustiveCheck tlc;
+  private final Optional<CheckpointSession> session;
   private final boolean mayFallBack;
   private volatile @Nullable String fallback;
   private volatile boolean cancelled;
@@ -46,6 +48,8 @@ public final class FallbackCheck implements ModelChecker.Run {
             workers,
             fingerprintBytes);
     this.tlc = tlc;
+    this.session = tlc.extensions().session();
+    tlc.extensions().newCompiledCheckpointer().ifPresent(compiled::checkpointWith);
     this.mayFallBack = engine == Engine.AUTO;
     if (mayFallBack) {
       compiled.yieldToFasterTlc();
@@ -54,9 +58,15 @@ public final class FallbackCheck implements ModelChecker.Run {
 
   @Override
   public Result check() throws SpecException {
+    boolean decided = false;
     try {
-      return checkWithEitherEngine();
+      Result result = checkWithEitherEngine();
+      decided = result.verdict() != Verdict.INCONCLUSIVE;
+      return result;
     } finally {
+      if (session.isPresent()) {
+        session.get().close(decided);
+      }
       tlc.stepRecorder().finish();
     }
   }
@@ -66,10 +76,12 @@ public final class FallbackCheck implements ModelChecker.Run {
     Printed whileLoading = printed.mark();
     EffectGate effects = EffectGate.install(tlc.spec().tool(), () -> !printed.isRecording());
     String reason;
+    boolean isExhausted = false;
     try {
       return compiled.check();
     } catch (EvaluationException e) {
       reason = (e.isUnsupported() ? "only TLC supports this: " : "") + e.getMessage();
+      isExhausted = compiled.isExhausted();
     } catch (StackOverflowError e) {
       reason = "the stack overflowed";
     } catch (OutOfMemoryError e) {
@@ -77,6 +89,7 @@ public final class FallbackCheck implements ModelChecker.Run {
           mayFallBack
               ? "memory ran out"
               : "memory ran out (LOCKSTEP_JAVA_OPTS=-Xmx… gives Java more)";
+      isExhausted = true;
     } catch (RuntimeException e) {
       if (!mayFallBack || e instanceof EngineErrors.Disagreement) {
         throw e;
@@ -88,12 +101,20 @@ public final class FallbackCheck implements ModelChecker.Run {
     if (cancelled) {
       return StepChecker.noViolation(progress()).inconclusive("it was ended early");
     }
+    if (isExhausted
+        && session.filter(own -> own.hasCheckpoint() && !own.isOptional()).isPresent()) {
+      // TLC would discard the work so far, which the user can resume with more memory or disk.
+      return StepChecker.noViolation(progress()).inconclusive(reason);
+    }
     if (!mayFallBack) {
       throw new SpecException(tlc.spec().module(), 0, 0, EngineErrors.refusal(reason), null);
     }
     // TLC starts again with the assumptions, and must not repeat what has already happened.
     printed.rewind(whileLoading);
     effects.rewind();
+    if (session.isPresent()) {
+      session.get().prepareFallback();
+    }
     fallback = reason;
     return tlc.check();
   }
@@ -110,6 +131,11 @@ public final class FallbackCheck implements ModelChecker.Run {
   @Override
   public void look() {
     current().look();
+  }
+
+  @Override
+  public void keep() throws InterruptedException {
+    current().keep();
   }
 
   @Override

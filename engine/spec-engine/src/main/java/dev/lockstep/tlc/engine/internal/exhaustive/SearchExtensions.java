@@ -4,7 +4,6 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
@@ -23,12 +22,13 @@ public final class SearchExtensions {
   private final PrintBuffer printed;
   private final SearchRecorder recorder;
   private final Optional<ActionCoverage> coverage;
+  private final Optional<CheckpointSession> session;
   private final Optional<Checkpointer> checkpointer;
 
   SearchExtensions(
       LoadedSpec spec,
-      SpecSource source,
       Search.Exhaustive search,
+      Optional<CheckpointSession> session,
       int workers,
       PrintBuffer printed)
       throws SpecException {
@@ -36,10 +36,10 @@ public final class SearchExtensions {
     this.spec = spec;
     this.coverage = search.coverage() ? Optional.of(new ActionCoverage(spec)) : Optional.empty();
     this.recorder = new SearchRecorder(spec, coverage);
+    this.session = session;
     this.checkpointer =
-        search.checkpoints().isPresent()
-            ? Optional.of(
-                Checkpointer.open(spec, source, search.checkpoints().get(), workers, coverage))
+        session.isPresent()
+            ? Optional.of(new Checkpointer(spec, session.get(), workers, coverage))
             : Optional.empty();
   }
 
@@ -56,6 +56,16 @@ public final class SearchExtensions {
     recorder.observeTlc();
   }
 
+  Optional<CheckpointSession> session() {
+    return session;
+  }
+
+  /** Returns a new checkpointer for Lockstep's engine, if the check has checkpoints. */
+  Optional<CompiledCheckpointer> newCompiledCheckpointer() {
+    return session.map(open -> new CompiledCheckpointer(spec, open, coverage));
+  }
+
+  /** Returns the checkpointer for TLC, if the check has checkpoints. */
   Optional<Checkpointer> checkpointer() {
     return checkpointer;
   }
@@ -82,6 +92,6 @@ public final class SearchExtensions {
     return new SearchResult(
         result,
         coverage.map(ActionCoverage::counts).orElse(List.of()),
-        checkpointer.map(Checkpointer::statistics));
+        session.map(CheckpointSession::statistics));
   }
 }

@@ -27,6 +27,7 @@ final class StallWatchdog {
 
   private final ModelSearch search;
   private final TlcReplay replay;
+  private final long maxStallNanos;
   private long generated = -1;
   private long polls;
   private long pollsAtLastProgress;
@@ -34,7 +35,9 @@ final class StallWatchdog {
   private long nextProbeNanos;
   private volatile boolean hasCancelled;
 
-  StallWatchdog(ModelSearch search, TlcReplay replay) {
+  /** Creates a watchdog for a search that has run for {@code earlier} before its checkpoint. */
+  StallWatchdog(ModelSearch search, TlcReplay replay, Duration earlier) {
+    this.maxStallNanos = Math.max(MAX_STALL_NANOS, earlier.toNanos());
     this.search = search;
     this.replay = replay;
   }
@@ -49,7 +52,7 @@ final class StallWatchdog {
       nextProbeNanos = STALL_NANOS;
       pollsAtLastProgress = polls;
     } else if (polls > 2 * pollsAtLastProgress
-        && System.nanoTime() - lastProgressNanos > MAX_STALL_NANOS) {
+        && System.nanoTime() - lastProgressNanos > maxStallNanos) {
       cancel();
     } else if (System.nanoTime() - lastProgressNanos > nextProbeNanos) {
       nextProbeNanos *= 2;

@@ -30,6 +30,16 @@ public final class EarlyCheckSchedule {
     return includesLoops;
   }
 
+  /** Returns the number of expanded states at which the next check is due. */
+  public long nextCheck() {
+    return nextCheck;
+  }
+
+  /** Continues the schedule of a checkpoint, given its {@link #nextCheck}. */
+  public void resumeAt(long states) {
+    nextCheck = states;
+  }
+
   /** Returns whether a check is due after this many states. If so, schedules the next one. */
   public boolean advance(long expandedStates) {
     if (expandedStates < nextCheck) {

@@ -8,6 +8,8 @@ import dev.lockstep.evaluator.internal.liveness.LtlFormula;
 import dev.lockstep.evaluator.internal.search.SearchModel;
 import dev.lockstep.evaluator.internal.search.SearchObserver;
 import dev.lockstep.evaluator.internal.search.SearchOutcome;
+import dev.lockstep.evaluator.internal.store.LongLog;
+import dev.lockstep.evaluator.internal.store.SerialProfile;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ModelChecker.Violation;
@@ -119,6 +121,20 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
   }
 
   @Override
+  public void recordIn(LongLog log) {
+    liveness.recordIn(log);
+  }
+
+  @Override
+  public void flush() {
+    liveness.flush();
+  }
+
+  public EarlyCheckSchedule schedule() {
+    return schedule;
+  }
+
+  @Override
   public boolean continuesAfterLevel(long expandedStates) {
     if (schedule.advance(expandedStates) && probe()) {
       searchFiniteRuns();
@@ -133,7 +149,7 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
       return !finitePart.equals(LtlFormula.FALSE)
           && onGraph(() -> liveness.probe(finitePart, workers));
     }
-    listener.temporalCheckStarted(/* isComplete= */ false, onGraph(liveness::flush));
+    listener.temporalCheckStarted(/* isComplete= */ false, onGraph(liveness::states));
     boolean isViolated = onGraph(() -> liveness.probe(formula, workers));
     listener.temporalCheckEnded();
     return isViolated;
@@ -157,6 +173,7 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
    */
   public Optional<Counterexample> check(SearchOutcome outcome) {
     boolean isComplete = outcome instanceof SearchOutcome.Complete;
+    long start = SerialProfile.now();
     switch (outcome) {
       case SearchOutcome.Violated ignored -> searchFiniteRuns();
       case SearchOutcome.Failed failed -> {
@@ -167,6 +184,7 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
       case SearchOutcome.Cancelled ignored -> searchAfterCancellation();
       default -> searchAllRuns(isComplete);
     }
+    SerialProfile.add(SerialProfile.Part.LOOPS, start);
     if (finding.isEmpty() && isComplete) {
       withTlc(
           () -> {
@@ -196,7 +214,7 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
     if (finding.isPresent()) {
       return;
     }
-    int states = onGraph(liveness::flush);
+    int states = onGraph(liveness::states);
     if (isComplete) {
       liveness.requireComplete();
     }

@@ -1,0 +1,389 @@
+package dev.lockstep.tlc.engine.internal.exhaustive;
+
+import dev.lockstep.tlc.Search.Checkpoints;
+import dev.lockstep.tlc.SearchResult.Kept;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
+import dev.lockstep.tlc.engine.internal.checking.StringTable;
+import dev.lockstep.tlc.engine.internal.exhaustive.CheckpointFolder.UnusableFolderException;
+import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
+import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
+import dev.lockstep.tlc.internal.BackgroundWork;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The use of a checkpoint directory by one check. This class has the parts of a checkpoint that
+ * both engines share: the digests of the model, the order of the strings, and the coverage. If the
+ * check falls back to TLC, the same object serves the second search.
+ */
+final class CheckpointSession {
+
+  /** The formats of checkpoints. Each can be read only by the engine that writes it. */
+  enum Format {
+    TLC("2"),
+    LOCKSTEP("3");
+
+    private final String number;
+
+    Format(String number) {
+      this.number = number;
+    }
+  }
+
+  /**
+   * How long a check that is being stopped waits for its workers to pause for a final checkpoint.
+   */
+  static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final String PART_KEY_PREFIX = "part ";
+  private static final String STRINGS_FILE = "lockstep-strings.chkpt";
+  private static final String COVERAGE_FILE = "lockstep-coverage.chkpt";
+
+  private final LoadedSpec spec;
+  private final Checkpoints plan;
+  private final CheckpointFolder folder;
+  private final SortedMap<String, String> digests;
+  private final boolean isOptional = CheckSettings.current().has(Flag.OPTIONAL_CHECKPOINTS);
+
+  /** The format and the metadata of the checkpoint from which the check resumes, if any. */
+  private @Nullable Format storedFormat;
+
+  private Map<String, String> stored = Map.of();
+  private boolean hasSameStrings;
+  private volatile OptionalLong recovered = OptionalLong.empty();
+  private volatile OptionalLong saved = OptionalLong.empty();
+  private boolean isClosed;
+
+  private CheckpointSession(
+      LoadedSpec spec, SpecSource source, Checkpoints plan, CheckpointFolder folder)
+      throws IOException {
+    this.spec = spec;
+    this.plan = plan;
+    this.folder = folder;
+    this.digests = ModelDigests.forCheckpoint(spec, source);
+    if (folder.hasCheckpoint()) {
+      restore(source);
+    } else if (plan.recover()) {
+      note("the check was killed before its first checkpoint, and begins anew");
+    }
+  }
+
+  /**
+   * Interns the strings of the checkpoint, so that they get their previous numbers. This method
+   * must be called before the spec is loaded.
+   */
+  static void prepare(Checkpoints plan) {
+    if (plan.recover()) {
+      try (DataInputStream in = read(CheckpointFolder.latestFile(plan.directory(), STRINGS_FILE))) {
+        StringTable.internInOrder(StringTable.readAll(in));
+      } catch (IOException e) {
+        // The problem with the checkpoint is detected and reported when the checkpoint is opened.
+      }
+    }
+  }
+
+  /**
+   * Locks the checkpoint directory until {@link #close} is called. This method must be called
+   * before TLC evaluates anything.
+   *
+   * @return empty, after a warning, if the checkpoints are optional and the check cannot have them
+   */
+  static Optional<CheckpointSession> open(LoadedSpec spec, SpecSource source, Checkpoints plan)
+      throws SpecException {
+    if (!CheckSettings.current().has(Flag.OPTIONAL_CHECKPOINTS)) {
+      return Optional.of(openOrFail(spec, source, plan));
+    }
+    if (spec.tool().hasSymmetry() && !spec.tool().livenessIsTrue()) {
+      warnOfNoCheckpoints(spec, "the model has temporal properties and a SYMMETRY");
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(openOrFail(spec, source, plan));
+    } catch (SpecException e) {
+      warnOfNoCheckpoints(spec, String.valueOf(e.getMessage()));
+      return Optional.empty();
+    }
+  }
+
+  static void warnOfNoCheckpoints(LoadedSpec spec, String reason) {
+    spec.diagnostics().warn("this run writes no checkpoints: " + reason);
+  }
+
+  private static CheckpointSession openOrFail(LoadedSpec spec, SpecSource source, Checkpoints plan)
+      throws SpecException {
+    rejectUnsupported(spec, source);
+    // The check must not be abandoned: it has to release the directory, and each recovered run has
+    // to get further than the previous one.
+    BackgroundWork.preventAbandoning();
+    try {
+      CheckpointFolder folder = CheckpointFolder.open(plan.directory(), plan.recover());
+      try {
+        return new CheckpointSession(spec, source, plan, folder);
+      } catch (IOException e) {
+        folder.close();
+        throw e;
+      }
+    } catch (IOException e) {
+      throw refusal(plan, e);
+    }
+  }
+
+  private static void rejectUnsupported(LoadedSpec spec, SpecSource source) throws SpecException {
+    if (CheckSettings.current().isDepthFirst()) {
+      throw new SpecException(
+          source.module(),
+          0,
+          0,
+          "a depth-first search (StateDeque) cannot have checkpoints: give up one of the two",
+          null);
+    }
+    if (!new ConfigTokens(source.config()).possible().isEmpty()) {
+      throw new SpecException(
+          source.configName(),
+          0,
+          0,
+          "the results of _POSSIBLE cannot be saved in a checkpoint: check without _POSSIBLE or"
+              + " without checkpoints",
+          null);
+    }
+    SideEffects uses = new SideEffects(spec);
+    uses.rejectIfPresent(
+        uses.writes(),
+        "whose registers cannot be saved in a checkpoint: check without checkpoints");
+  }
+
+  private static SpecException refusal(Checkpoints plan, IOException cause) {
+    String reason =
+        cause instanceof UnusableFolderException
+            ? cause.getMessage()
+            : "cannot be used for checkpoints: " + cause;
+    return new SpecException(plan.directory().toString(), 0, 0, "this path " + reason, cause);
+  }
+
+  /** Releases the directory, and returns the exception that reports why it cannot be used. */
+  SpecException refuse(IOException cause) {
+    close(/* decided= */ false);
+    return refusal(plan, cause);
+  }
+
+  private void restore(SpecSource source) throws IOException {
+    stored = folder.metadata();
+    Format format =
+        Stream.of(Format.values())
+            .filter(known -> known.number.equals(stored.get("format")))
+            .findAny()
+            .orElseThrow(
+                () ->
+                    new UnusableFolderException(
+                        "has a checkpoint of another release of Lockstep: recover with that one"));
+    Map<String, String> savedDigests = new TreeMap<>();
+    stored.forEach(
+        (key, value) -> {
+          if (key.startsWith(PART_KEY_PREFIX)) {
+            savedDigests.put(key.substring(PART_KEY_PREFIX.length()), value);
+          }
+        });
+    if (format == Format.LOCKSTEP) {
+      // This format contains nothing of TLC's, so a later release may bundle another TLC.
+      savedDigests.put(ModelDigests.TLC, ModelDigests.tlc());
+    }
+    List<String> differences = ModelDigests.differencesFromCheckpoint(spec, source, savedDigests);
+    if (!differences.isEmpty()) {
+      throw new UnusableFolderException(
+          "has a checkpoint of another model; what differs: %s. Recover with the original model, or begin anew"
+              .formatted(String.join(", ", differences)));
+    }
+    folder.restore();
+    try (DataInputStream in = read(STRINGS_FILE)) {
+      hasSameStrings = StringTable.internInOrder(StringTable.readAll(in));
+    }
+    storedFormat = format;
+    recovered = OptionalLong.of(storedNumber("distinct"));
+    saved = recovered;
+  }
+
+  /** Returns whether the check resumes from a checkpoint in the given format. */
+  boolean resumes(Format format) {
+    return storedFormat == format;
+  }
+
+  /** Returns whether TLC has numbered the strings as it had when the checkpoint was written. */
+  boolean hasSameStrings() {
+    return hasSameStrings;
+  }
+
+  /** Returns whether the check may run without checkpoints if the model does not allow them. */
+  boolean isOptional() {
+    return isOptional;
+  }
+
+  /** Returns whether the directory has a checkpoint. */
+  boolean hasCheckpoint() {
+    return saved.isPresent();
+  }
+
+  /** Returns an entry of the metadata of the checkpoint from which the check resumes. */
+  String stored(String name) {
+    return Objects.requireNonNull(stored.get(name), name);
+  }
+
+  long storedNumber(String name) {
+    return Long.parseLong(stored(name));
+  }
+
+  /** Opens the stored coverage. */
+  DataInputStream readCoverage() throws IOException {
+    if (!Files.exists(directory().resolve(COVERAGE_FILE))) {
+      throw new UnusableFolderException(
+          "has a checkpoint without coverage: recover without it, too");
+    }
+    return read(COVERAGE_FILE);
+  }
+
+  Duration interval() {
+    return plan.every();
+  }
+
+  /** Returns the directory of the files from which checkpoints are made. */
+  Path directory() {
+    return folder.workingDirectory();
+  }
+
+  void discard(List<String> files) throws IOException {
+    folder.discard(files);
+  }
+
+  /** Deletes the working files of Lockstep's engine, because TLC begins the search anew. */
+  void prepareFallback() throws SpecException {
+    if (storedFormat != Format.TLC) {
+      if (hasCheckpoint()) {
+        note("TLC begins the search anew, and its first checkpoint will replace the present one");
+      }
+      recovered = OptionalLong.empty();
+      try {
+        folder.clearWorkingDirectory();
+      } catch (IOException e) {
+        throw refuse(e);
+      }
+    }
+  }
+
+  /**
+   * Makes a checkpoint of the files in the {@link #directory}.
+   *
+   * @param lengths the lengths that belong to the checkpoint, for the files that are still growing
+   * @param coverage the counts of the actions, or null if the check collects none
+   */
+  void commit(
+      Format format,
+      Map<String, ?> facts,
+      Map<String, Long> lengths,
+      byte @Nullable [] coverage,
+      long distinct,
+      long queued)
+      throws IOException {
+    try (DataOutputStream out = replace(STRINGS_FILE)) {
+      StringTable.write(StringTable.all(), out);
+    }
+    // If this run collects no coverage, the counts of an earlier run must not survive, because they
+    // would be too low.
+    Files.deleteIfExists(directory().resolve(COVERAGE_FILE));
+    if (coverage != null) {
+      Files.write(directory().resolve(COVERAGE_FILE), coverage);
+    }
+    Map<String, String> metadata = new TreeMap<>();
+    facts.forEach((name, value) -> metadata.put(name, String.valueOf(value)));
+    digests.forEach((part, digest) -> metadata.put(PART_KEY_PREFIX + part, digest));
+    metadata.put("format", format.number);
+    metadata.put("distinct", String.valueOf(distinct));
+    folder.commit(metadata, lengths);
+    saved = OptionalLong.of(distinct);
+    note("checkpoint of %,d distinct states, %,d queued", distinct, queued);
+  }
+
+  /**
+   * Releases the checkpoint directory. Further calls do nothing.
+   *
+   * @param decided whether the check has a verdict, in which case its checkpoint is deleted
+   */
+  void close(boolean decided) {
+    if (isClosed) {
+      return;
+    }
+    isClosed = true;
+    try {
+      try (folder) {
+        if (decided) {
+          saved = OptionalLong.empty();
+          folder.deleteCheckpoints();
+        }
+      }
+      if (isOptional && !hasCheckpoint()) {
+        // Each such run has a new directory, which the user has not named.
+        folder.deleteEmptyFolder();
+      }
+    } catch (IOException e) {
+      note("not all files could be deleted: %s", e);
+    }
+  }
+
+  Kept statistics() {
+    return new Kept(plan.directory(), recovered, saved);
+  }
+
+  DataInputStream read(String name) throws IOException {
+    return read(directory().resolve(name));
+  }
+
+  private static DataInputStream read(Path file) throws IOException {
+    return new DataInputStream(new BufferedInputStream(Files.newInputStream(file)));
+  }
+
+  /**
+   * Opens a new file instead of overwriting the existing one, which is hard-linked into the latest
+   * checkpoint.
+   */
+  DataOutputStream replace(String name) throws IOException {
+    Path file = directory().resolve(name);
+    Files.deleteIfExists(file);
+    return new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
+  }
+
+  void noteResumption(int workers) {
+    note(
+        "recovering %,d distinct states, with %d worker%s",
+        storedNumber("distinct"), workers, workers == 1 ? "" : "s");
+  }
+
+  void noteSlowState() {
+    note(
+        "no new checkpoint could be written: the steps from one state take more than %d s",
+        PAUSE_TIMEOUT.toSeconds());
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // This module does not depend on the annotation.
+  void note(String format, Object... arguments) {
+    plan.notes().accept(plan.directory() + ": " + String.format(Locale.ROOT, format, arguments));
+  }
+}

@@ -1,0 +1,164 @@
+package dev.lockstep.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.SearchResult.ActionCount;
+import dev.lockstep.tlc.SearchResult.Kept;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the checkpoints of Lockstep's engine. {@link CheckpointTest} covers the refusals. */
+@Tag("ci")
+class OwnCheckpointTest {
+
+  /**
+   * The spec {@code Relay}, its configurations, and a checkpoint in format 3 for each of them.
+   * Every later release must resume from these checkpoints, so the file must never be regenerated.
+   */
+  private static final String FIXTURE = "/checkpoints/format-3.zip";
+
+  private static final String MIGRATION_NOTE = "recomputing its fingerprints";
+
+  @TempDir private Path directory;
+
+  private final List<String> notes = new CopyOnWriteArrayList<>();
+
+  @ParameterizedTest
+  @CsvSource({"Symmetric, HOLDS", "Viewed, VIOLATED", "Live, HOLDS", "Failing, VIOLATED"})
+  void a_stored_checkpoint_resumes(String name, Verdict verdict) throws Exception {
+    SpecSource source = fixture(name);
+    SearchResult uninterrupted = uninterrupted(source);
+
+    SearchResult resumed = search(source, directory.resolve(name), 1, OptionalLong.empty(), true);
+
+    assertThat(resumed.result().verdict()).isEqualTo(verdict);
+    assertThat(kept(resumed).recovered().orElseThrow()).isGreaterThan(100);
+    assertThat(notes).anyMatch(note -> note.contains(MIGRATION_NOTE));
+    assertSame(resumed, uninterrupted);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Symmetric", "Failing"})
+  void a_check_that_is_interrupted_twice_has_the_result_of_an_uninterrupted_one(String name)
+      throws Exception {
+    SpecSource source = fixture(name);
+    SearchResult uninterrupted = uninterrupted(source);
+    Path folder = createCheckpoint(source);
+
+    // The budget is used up already, so this run ends soon after it has read the checkpoint.
+    SearchResult resumed = search(source, folder, 1, OptionalLong.of(1), true);
+    if (resumed.result().verdict() != Verdict.INCONCLUSIVE) {
+      // On a busy machine, the search may get far enough for a verdict before it is stopped.
+      assertThat(resumed.result().verdict()).isEqualTo(uninterrupted.result().verdict());
+      return;
+    }
+    int workers = uninterrupted.result().verdict() == Verdict.HOLDS ? 3 : 1;
+    resumed = search(source, folder, workers, OptionalLong.empty(), true);
+
+    assertSame(resumed, uninterrupted);
+    assertThat(notes).noneMatch(note -> note.contains(MIGRATION_NOTE));
+    assertThat(folder.toFile().list()).containsExactly("lockstep.lock");
+  }
+
+  @Test
+  void a_resumed_check_that_falls_back_to_tlc_begins_anew() throws Exception {
+    SpecSource source =
+        TestSpecs.source(
+            directory,
+            "Late",
+            """
+            ---- MODULE Late ----
+            EXTENDS Naturals, TLC
+            VARIABLE x
+            Init == x = 0
+            Next == x' = (x + 1) % 5000
+            Pair == {x, x + 1}
+            Shown == x = 4999 => ToString(Pair \\cup {}) # ""
+            ====
+            """,
+            "INIT Init NEXT Next INVARIANT Shown");
+    Path folder = createCheckpoint(source);
+
+    SearchResult resumed = search(source, folder, 1, OptionalLong.empty(), true);
+
+    assertThat(notes).anyMatch(note -> note.contains("TLC begins the search anew"));
+    assertThat(resumed.result().verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(resumed.result().distinct()).isEqualTo(5000);
+    assertThat(resumed.actions().getFirst().steps()).isEqualTo(5000);
+  }
+
+  private static void assertSame(SearchResult resumed, SearchResult uninterrupted) {
+    Result result = resumed.result();
+    TestSpecs.assertEqualResults(result, uninterrupted.result());
+    assertThat(result.warnings()).isEqualTo(uninterrupted.result().warnings());
+    assertThat(resumed.actions().stream().map(ActionCount::steps).toList())
+        .isEqualTo(uninterrupted.actions().stream().map(ActionCount::steps).toList());
+  }
+
+  /** Repeats a check until it is stopped before its end, and returns its checkpoint. */
+  private Path createCheckpoint(SpecSource source) throws Exception {
+    Path folder = directory.resolve("states");
+    SearchResult first;
+    do {
+      first = search(source, folder, 1, OptionalLong.of(200), false);
+    } while (kept(first).saved().isEmpty());
+    return folder;
+  }
+
+  private static Kept kept(SearchResult result) {
+    return (Kept) result.tally().orElseThrow();
+  }
+
+  private static SearchResult uninterrupted(SpecSource source) throws Exception {
+    return TestSpecs.search(source, new Search.Exhaustive(true, Optional.empty()), Engine.LOCKSTEP)
+        .search();
+  }
+
+  private SearchResult search(
+      SpecSource source, Path folder, int workers, OptionalLong maxStates, boolean recover)
+      throws Exception {
+    // With several workers, the search also gets so little memory that its queue spills to disk.
+    long memory = workers == 1 ? Options.deterministic().fingerprintBytes() : 1 << 16;
+    Options options =
+        new Options(
+            workers, Optional.empty(), maxStates, memory, progress -> {}, Duration.ofMillis(1));
+    Search.Checkpoints plan =
+        new Search.Checkpoints(folder, Duration.ofDays(1), recover, notes::add);
+    return ModelChecker.search(
+            source, options, new Search.Exhaustive(true, Optional.of(plan)), Engine.AUTO)
+        .search();
+  }
+
+  private SpecSource fixture(String name) throws IOException {
+    try (ZipInputStream zip =
+        new ZipInputStream(Objects.requireNonNull(getClass().getResourceAsStream(FIXTURE)))) {
+      for (ZipEntry entry; (entry = zip.getNextEntry()) != null; ) {
+        Path file = directory.resolve(entry.getName());
+        Files.createDirectories(file.getParent());
+        Files.copy(zip, file);
+      }
+    }
+    return TestSpecs.source(
+        directory,
+        "Relay",
+        Files.readString(directory.resolve("Relay.tla")),
+        Files.readString(directory.resolve(name + ".cfg")));
+  }
+}
