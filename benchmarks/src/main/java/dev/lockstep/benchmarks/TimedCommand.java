@@ -1,9 +1,11 @@
 package dev.lockstep.benchmarks;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -66,7 +68,12 @@ record TimedCommand(String line, String expected) {
 
   /** Returns this {@code lockstep} command with a maximum heap size. */
   TimedCommand withHeap(int megabytes) {
-    return new TimedCommand("LOCKSTEP_JAVA_OPTS=-Xmx" + megabytes + "m " + line, expected);
+    return withJavaOptions("-Xmx" + megabytes + "m");
+  }
+
+  /** Returns this {@code lockstep} command with further options for its JVM. */
+  TimedCommand withJavaOptions(String options) {
+    return new TimedCommand("LOCKSTEP_JAVA_OPTS='" + options + "' " + line, expected);
   }
 
   Time run() throws IOException {
@@ -89,10 +96,28 @@ record TimedCommand(String line, String expected) {
 
   /** Runs the command, and accepts any output and exit code. */
   Finished captureAnyResult() throws IOException {
+    return killAfter(printed -> false);
+  }
+
+  /** Runs the command, and sends its JVM SIGKILL once it has printed a matching line. */
+  Finished killAfter(Predicate<String> isLastLine) throws IOException {
     ProcessBuilder builder = new ProcessBuilder("time", "-f", "\n%e %U %S %M", "sh", "-c", line);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    StringBuilder text = new StringBuilder();
+    try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+      for (String printed; (printed = lines.readLine()) != null; ) {
+        text.append(printed).append('\n');
+        if (isLastLine.test(printed)) {
+          // The shell must survive, because it passes the JVM's use of resources on to time.
+          process
+              .descendants()
+              .filter(child -> child.info().command().orElse("").endsWith("/java"))
+              .forEach(ProcessHandle::destroyForcibly);
+        }
+      }
+    }
+    String output = text.toString();
     int exit = process.onExit().join().exitValue();
     String[] words = output.lines().toList().getLast().split(" ", -1);
     double[] used = Stream.of(words).mapToDouble(Double::parseDouble).toArray();

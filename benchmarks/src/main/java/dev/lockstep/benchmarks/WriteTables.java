@@ -39,6 +39,9 @@ public final class WriteTables {
     all.put("check-safety", () -> CheckTables.compareWithTlc(folder, "safety"));
     all.put("check-liveness", () -> CheckTables.compareWithTlc(folder, "liveness"));
     all.put("check-workers", () -> CheckTables.workers(folder));
+    all.put("check-scaling", () -> LongRunTables.scaling(folder));
+    all.put("check-checkpoints", () -> LongRunTables.checkpoints(folder));
+    all.put(LongRunTables.LARGE, () -> LongRunTables.large(folder));
     all.put("public-proofs", PublicProofs::measure);
     all.put(InferenceTables.ENDIVE, () -> InferenceTables.endive(folder));
     all.put(InferenceTables.CATALOG, () -> InferenceTables.catalog(folder));
@@ -87,6 +90,10 @@ public final class WriteTables {
       exit(2, "There is no table " + names.getFirst() + ". The tables are:", tables.keySet());
     }
     List<String> left = new ArrayList<>(names.isEmpty() ? tables.keySet() : names);
+    if (names.isEmpty()) {
+      left.remove(LongRunTables.LARGE);
+      System.err.println("The table check-large is measured only if it is named.");
+    }
     if (names.isEmpty() && !ExampleModel.isCheckoutGiven()) {
       left.removeAll(List.of("check-safety", "check-liveness"));
       System.err.println("Without TLA_EXAMPLES, check-safety and check-liveness stay as they are.");
