@@ -53,6 +53,7 @@ public final class WriteTables {
     all.put("long-logs", () -> CommandTables.longLogs(folder));
     all.put("sparse-logs", () -> CommandTables.sparseLogs(folder));
     all.put("long-runs", () -> CommandTables.longRuns(folder));
+    all.put(RaftWireComparison.TABLE, () -> RaftWireComparison.measure(folder));
     all.put("conform", TlcComparisonTables::conform);
     all.put("histories", () -> CommandTables.histories(folder));
     all.put("histories-direct", () -> CommandTables.directHistories(folder));
@@ -105,6 +106,10 @@ public final class WriteTables {
     if (names.isEmpty() && !InferenceTables.isCheckoutGiven()) {
       left.removeAll(List.of(InferenceTables.ENDIVE, InferenceTables.CATALOG));
       System.err.println("Without ENDIVE, the tables of inference stay as they are.");
+    }
+    if (names.isEmpty() && !RaftWireComparison.isReleaseGiven()) {
+      left.remove(RaftWireComparison.TABLE);
+      System.err.println("Without " + RaftWireComparison.RELEASE + ", raft-wire stays as it is.");
     }
     for (String name : List.copyOf(left)) {
       if (writes && !awaitIdle()) {

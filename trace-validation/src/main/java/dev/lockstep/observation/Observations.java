@@ -21,16 +21,21 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the values in a log with the states and steps of a spec. This class is thread-safe. */
 public final class Observations {
 
+  private static final int COMPARISONS_PER_ESTIMATE = 32;
   private static final int MAX_TEXT_LENGTH = 400;
 
   private final DeltaEvaluator deltas;
   private final StartStateBuilder start;
+  private final Map<String, Integer> estimatedSizes = new ConcurrentHashMap<>();
+  private final AtomicInteger comparisons = new AtomicInteger();
 
   private Observations(Spec spec, DeltaEvaluator deltas) {
     this.start = new StartStateBuilder(spec, deltas);
@@ -101,12 +106,28 @@ public final class Observations {
                 new VariableObservation(
                     name, ofName, event.delta().getOrDefault(name, List.of()))));
     if (variables.size() > 1) {
-      Map<String, Integer> weights = new HashMap<>();
-      variables.forEach(
-          variable -> weights.put(variable.name(), estimateSize(sample.get(variable.name()))));
+      Map<String, Integer> weights = sizes(variables, sample);
       variables.sort(Comparator.comparing(variable -> weights.getOrDefault(variable.name(), 0)));
     }
     return variables;
+  }
+
+  /**
+   * Returns the estimated sizes of the variables. An estimate is reused for many events, because it
+   * decides only the order of the comparisons.
+   */
+  private Map<String, Integer> sizes(List<VariableObservation> variables, SpecState sample) {
+    if (comparisons.incrementAndGet() % COMPARISONS_PER_ESTIMATE == 0) {
+      estimatedSizes.clear();
+    }
+    // Other threads may replace estimates, which must not change during a sort.
+    Map<String, Integer> sizes = new HashMap<>();
+    for (VariableObservation variable : variables) {
+      sizes.put(
+          variable.name(),
+          estimatedSizes.computeIfAbsent(variable.name(), name -> estimateSize(sample.get(name))));
+    }
+    return sizes;
   }
 
   /**

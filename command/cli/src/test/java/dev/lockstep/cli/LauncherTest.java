@@ -112,11 +112,21 @@ class LauncherTest {
   void only_a_short_validation_turns_off_the_optimizing_compiler() throws Exception {
     String quick = "word -XX:TieredStopAtLevel=1\n";
     String small = Files.writeString(folder.resolve("a small log"), "{}").toString();
-    String large = Files.write(folder.resolve("large"), new byte[3_000_000]).toString();
+    String large = Files.write(folder.resolve("large"), new byte[9_000_000]).toString();
 
     assertThat(lockstep("validate", "raft", small, large).out()).contains(quick);
     assertThat(lockstep("validate", "--tlc", large, "raft", large).out()).contains(quick);
-    for (String more : List.of(large, folder.toString(), "*.ndjson", "a.gz", "--budget-states=9")) {
+    assertThat(lockstep("validate", "--spec", "My.tla", small).out()).contains(quick);
+    for (String more :
+        List.of(
+            large,
+            folder.toString(),
+            "*.ndjson",
+            "a.gz",
+            "--budget-states=9",
+            "--spec=My.tla",
+            "--hidden=Lose",
+            "--merge")) {
       assertThat(lockstep("validate", "raft", large, more).out())
           .as(more)
           .contains("word validate")
