@@ -4,6 +4,7 @@ import static dev.lockstep.prover.internal.smt.AxiomSchemas.Strength.BASIC;
 import static dev.lockstep.prover.internal.smt.AxiomSchemas.Strength.QUORUMS;
 import static dev.lockstep.prover.internal.smt.AxiomSchemas.Strength.SIZES;
 import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.or;
 import static dev.lockstep.prover.internal.tactic.SolverAttempt.HypothesisSelection.ALL;
 import static dev.lockstep.prover.internal.tactic.SolverAttempt.HypothesisSelection.HINTED;
 import static dev.lockstep.prover.internal.tactic.SolverAttempt.HypothesisSelection.INDUCTIVE;
@@ -13,6 +14,8 @@ import static dev.lockstep.prover.internal.tactic.SolverAttempt.HypothesisSelect
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.smt.AxiomSchemas;
 import dev.lockstep.prover.internal.smt.Expr;
+import dev.lockstep.prover.internal.smt.Expr.Op;
+import dev.lockstep.prover.internal.smt.Quantifiers;
 import dev.lockstep.prover.internal.smt.SmtScript;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import java.util.ArrayList;
@@ -87,7 +90,9 @@ public final class AttemptPortfolio {
   public ObligationOutcome prove(Obligation obligation) throws InterruptedException {
     Search search = new Search(obligation.hypotheses());
     List<Expr> goals = queries.goals(obligation);
-    if (!goals.isEmpty() && !search.proves(and(goals), WHOLE, 1)) {
+    if (!goals.isEmpty()
+        && !(obligation.kind() == Obligation.Kind.DEFINED && search.provesInSmallContext(goals))
+        && !search.proves(and(goals), WHOLE, 1)) {
       for (Expr goal : goals) {
         if (!search.proves(goal, SERIES, effort)) {
           return new ObligationOutcome(
@@ -108,6 +113,20 @@ public final class AttemptPortfolio {
     return !COUNTING.contains(attempt) || AxiomSchemas.countsIn(script);
   }
 
+  /** Returns a clause that implies the given one, because it lacks some of its disjuncts. */
+  private static Expr withoutQuantifiedPremises(Expr clause) {
+    if (clause.op() == Op.FORALL) {
+      List<Expr> variables = Expr.variables(Expr.sorts(clause.bound()));
+      return Quantifiers.forall(
+          variables, withoutQuantifiedPremises(Quantifiers.instantiate(clause, variables)));
+    }
+    List<Expr> disjuncts = clause.split(Op.OR);
+    return or(
+        disjuncts.stream()
+            .filter(one -> one.height() == 0 || one.equals(disjuncts.getLast()))
+            .toList());
+  }
+
   private final class Search {
     private final Obligation.Hypotheses hypotheses;
     private final List<String> proofs = new ArrayList<>();
@@ -118,9 +137,29 @@ public final class AttemptPortfolio {
       this.hypotheses = hypotheses;
     }
 
+    /**
+     * Tries the goals without hints, and without the quantified parts of the guard and of their own
+     * premises. An expression is usually well defined without these, and they can be very large.
+     */
+    boolean provesInSmallContext(List<Expr> goals) throws InterruptedException {
+      Obligation.Hypotheses fewer =
+          new Obligation.Hypotheses(
+              hypotheses.assumptions(),
+              and(hypotheses.guard().split(Op.AND).stream().filter(one -> one.height() == 0).toList()),
+              hypotheses.near(),
+              List.of(),
+              List.of());
+      Expr goal = and(goals.stream().map(AttemptPortfolio::withoutQuantifiedPremises).toList());
+      return proves(queries.scripts(fewer, goal), WHOLE.subList(0, 1), 1);
+    }
+
     boolean proves(Expr goal, List<SolverAttempt> attempts, int rounds)
         throws InterruptedException {
-      Function<SolverAttempt, String> scripts = queries.scripts(hypotheses, goal);
+      return proves(queries.scripts(hypotheses, goal), attempts, rounds);
+    }
+
+    private boolean proves(Function<SolverAttempt, String> scripts, List<SolverAttempt> attempts, int rounds)
+        throws InterruptedException {
       for (int round = 0; round < rounds; round++) {
         for (SolverAttempt attempt : attempts) {
           String script = scripts.apply(attempt);

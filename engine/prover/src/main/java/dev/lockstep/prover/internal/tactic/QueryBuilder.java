@@ -14,6 +14,7 @@ import dev.lockstep.prover.internal.smt.Symbol;
 import dev.lockstep.prover.internal.tactic.SolverAttempt.HypothesisSelection;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +41,43 @@ final class QueryBuilder {
   List<Expr> goals(Obligation obligation) {
     Set<Expr> known = Set.copyOf(clauses(obligation.hypotheses().all()));
     List<Expr> near = clauses(obligation.hypotheses().near());
-    return NormalForms.clauses(obligation.goal()).stream()
-        .filter(
-            goal ->
-                !known.contains(goal)
-                    && near.stream().noneMatch(one -> disjuncts(goal).containsAll(disjuncts(one))))
-        .toList();
+    List<Expr> goals =
+        NormalForms.clauses(obligation.goal()).stream()
+            .filter(
+                goal ->
+                    !known.contains(goal)
+                        && near.stream().noneMatch(one -> disjuncts(goal).containsAll(disjuncts(one))))
+            .toList();
+    // A definition has to be well defined wherever it is used, so the same condition can recur in
+    // hundreds of contexts. One lemma that states the condition settles all of them.
+    return obligation.kind() == Obligation.Kind.DEFINED
+            && goals.stream().allMatch(goal -> followsFromInstance(goal, obligation.hypotheses().guard(), known))
+        ? List.of()
+        : goals;
+  }
+
+  /**
+   * Returns whether a goal follows from the guard and from one hypothesis {@code \A x : P(x)},
+   * without any reasoning beyond the choice of a variable for {@code x}.
+   */
+  private boolean followsFromInstance(Expr goal, Expr guard, Set<Expr> hypotheses) {
+    Set<Expr> cases = new HashSet<>(disjuncts(goal));
+    List<Expr> candidates = cases.stream().flatMap(one -> one.free().stream()).distinct().toList();
+    cases.addAll(not(guard).split(Op.OR));
+    Set<Object> relevant = symbols(goal);
+    for (Expr clause : hypotheses) {
+      if (clause.op() == Op.FORALL
+          && clause.bound().size() == 1
+          && relevant.containsAll(symbols.computeIfAbsent(clause, QueryBuilder::symbols))) {
+        for (Expr variable : candidates) {
+          if (variable.sort().equals(clause.operand(0).sort())
+              && cases.containsAll(Quantifiers.instantiate(clause, List.of(variable)).split(Op.OR))) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
   }
 
   /**
