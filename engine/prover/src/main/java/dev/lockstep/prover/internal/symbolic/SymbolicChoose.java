@@ -59,14 +59,10 @@ public final class SymbolicChoose {
       BiFunction<SymbolicValue, SymbolicValue, Expr> above,
       boolean byNumber) {
     Function<SymbolicValue, Expr> isGreatest = x -> set.forall(y -> above.apply(x, y));
-    Expr inhabited = and(Cardinalities.isSurelyFinite(scope, set), set.exists(x -> TRUE));
-    if (byNumber) {
-      return choose(
-          scope,
-          set,
-          isGreatest,
-          set.finite().isTrue() ? inhabited : or(inhabited, set.exists(isGreatest)));
+    if (byNumber || LexicographicOrders.isLexicographic(scope, set, above)) {
+      return bound(scope, set, isGreatest);
     }
+    Expr inhabited = isFiniteAndInhabited(scope, set);
     Expr total = set.forall(x -> set.forall(y -> or(above.apply(x, y), above.apply(y, x))));
     Expr transitive =
         set.forall(
@@ -80,6 +76,21 @@ public final class SymbolicChoose {
                                     above.apply(x, z)))));
     return choose(
         scope, set, isGreatest, or(and(inhabited, total, transitive), set.exists(isGreatest)));
+  }
+
+  /**
+   * Returns an element that bounds the set, or a subset of it, in an order that is total and
+   * transitive. A finite, non-empty set has such an element.
+   */
+  public static SymbolicValue bound(
+      EvaluationScope scope, SetValue set, Function<SymbolicValue, Expr> isBound) {
+    Expr inhabited = isFiniteAndInhabited(scope, set);
+    return choose(
+        scope, set, isBound, set.finite().isTrue() ? inhabited : or(inhabited, set.exists(isBound)));
+  }
+
+  private static Expr isFiniteAndInhabited(EvaluationScope scope, SetValue set) {
+    return and(Cardinalities.isSurelyFinite(scope, set), set.exists(x -> TRUE));
   }
 
   /** Returns the maximum or the minimum of a set of numbers. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -102,8 +103,20 @@ final class BinderEvaluation {
     }
     Parameter x = bound.names().getFirst();
     Parameter y = all.bounds().getFirst().names().getFirst();
-    if (!TermSyntax.areAlike(bound.set(), x, all.bounds().getFirst().set(), y)) {
-      return SymbolicChoose.any(scope, set, condition);
+    List<Term> sides = TermSyntax.parts(all.body());
+    boolean byNumber =
+        all.body() instanceof Term.Operation order
+            && ORDERS.contains(order.operator())
+            && (TermSyntax.areAlike(sides.get(0), x, sides.get(1), y)
+                || TermSyntax.areAlike(sides.get(0), y, sides.get(1), x));
+    Predicate<Term> isCompared = part -> TermSyntax.areAlike(part, x, all.bounds().getFirst().set(), y);
+    if (!isCompared.test(bound.set())) {
+      return byNumber
+              && bound.set() instanceof Term.Operation union
+              && union.operator() == Operator.CUP
+              && union.operands().stream().anyMatch(isCompared)
+          ? SymbolicChoose.bound(scope, set, condition)
+          : SymbolicChoose.any(scope, set, condition);
     }
     BiFunction<SymbolicValue, SymbolicValue, Expr> above =
         (a, b) ->
@@ -111,12 +124,6 @@ final class BinderEvaluation {
                 () ->
                     evaluator.formula(
                         new TermClosure(all.body(), outer.withValue(x, a).withValue(y, b))));
-    List<Term> sides = TermSyntax.parts(all.body());
-    boolean byNumber =
-        all.body() instanceof Term.Operation order
-            && ORDERS.contains(order.operator())
-            && (TermSyntax.areAlike(sides.get(0), x, sides.get(1), y)
-                || TermSyntax.areAlike(sides.get(0), y, sides.get(1), x));
     boolean ofNumbers =
         byNumber
             && sides.get(0) instanceof Term.Local name
