@@ -86,7 +86,10 @@ public final class SymbolicChoose {
       EvaluationScope scope, SetValue set, Function<SymbolicValue, Expr> isBound) {
     Expr inhabited = isFiniteAndInhabited(scope, set);
     return choose(
-        scope, set, isBound, set.finite().isTrue() ? inhabited : or(inhabited, set.exists(isBound)));
+        scope,
+        set,
+        isBound,
+        set.finite().isTrue() ? inhabited : or(inhabited, set.exists(isBound)));
   }
 
   private static Expr isFiniteAndInhabited(EvaluationScope scope, SetValue set) {

@@ -145,7 +145,10 @@ public final class AttemptPortfolio {
       Obligation.Hypotheses fewer =
           new Obligation.Hypotheses(
               hypotheses.assumptions(),
-              and(hypotheses.guard().split(Op.AND).stream().filter(one -> one.height() == 0).toList()),
+              and(
+                  hypotheses.guard().split(Op.AND).stream()
+                      .filter(one -> one.height() == 0)
+                      .toList()),
               hypotheses.near(),
               List.of(),
               List.of());
@@ -158,7 +161,8 @@ public final class AttemptPortfolio {
       return proves(queries.scripts(hypotheses, goal), attempts, rounds);
     }
 
-    private boolean proves(Function<SolverAttempt, String> scripts, List<SolverAttempt> attempts, int rounds)
+    private boolean proves(
+        Function<SolverAttempt, String> scripts, List<SolverAttempt> attempts, int rounds)
         throws InterruptedException {
       for (int round = 0; round < rounds; round++) {
         for (SolverAttempt attempt : attempts) {

@@ -46,12 +46,14 @@ final class QueryBuilder {
             .filter(
                 goal ->
                     !known.contains(goal)
-                        && near.stream().noneMatch(one -> disjuncts(goal).containsAll(disjuncts(one))))
+                        && near.stream()
+                            .noneMatch(one -> disjuncts(goal).containsAll(disjuncts(one))))
             .toList();
     // A definition has to be well defined wherever it is used, so the same condition can recur in
     // hundreds of contexts. One lemma that states the condition settles all of them.
     return obligation.kind() == Obligation.Kind.DEFINED
-            && goals.stream().allMatch(goal -> followsFromInstance(goal, obligation.hypotheses().guard(), known))
+            && goals.stream()
+                .allMatch(goal -> followsFromInstance(goal, obligation.hypotheses().guard(), known))
         ? List.of()
         : goals;
   }
@@ -71,7 +73,8 @@ final class QueryBuilder {
           && relevant.containsAll(symbols.computeIfAbsent(clause, QueryBuilder::symbols))) {
         for (Expr variable : candidates) {
           if (variable.sort().equals(clause.operand(0).sort())
-              && cases.containsAll(Quantifiers.instantiate(clause, List.of(variable)).split(Op.OR))) {
+              && cases.containsAll(
+                  Quantifiers.instantiate(clause, List.of(variable)).split(Op.OR))) {
             return true;
           }
         }

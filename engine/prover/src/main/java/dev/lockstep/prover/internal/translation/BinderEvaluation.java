@@ -109,7 +109,8 @@ final class BinderEvaluation {
             && ORDERS.contains(order.operator())
             && (TermSyntax.areAlike(sides.get(0), x, sides.get(1), y)
                 || TermSyntax.areAlike(sides.get(0), y, sides.get(1), x));
-    Predicate<Term> isCompared = part -> TermSyntax.areAlike(part, x, all.bounds().getFirst().set(), y);
+    Predicate<Term> isCompared =
+        part -> TermSyntax.areAlike(part, x, all.bounds().getFirst().set(), y);
     if (!isCompared.test(bound.set())) {
       return byNumber
               && bound.set() instanceof Term.Operation union

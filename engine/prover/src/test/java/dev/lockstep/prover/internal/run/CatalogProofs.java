@@ -23,7 +23,8 @@ public final class CatalogProofs {
   private static final String EXAMPLE_EXTENSION = "raft-read-index";
 
   /** The protocols other than Raft's extensions whose proofs are too slow for the level ci. */
-  private static final Set<String> SLOW = Set.of("shard-migration", "durable-execution");
+  private static final Set<String> SLOW =
+      Set.of("shard-migration", "durable-execution", "swim-group", "token-ring");
 
   private CatalogProofs() {}
 
