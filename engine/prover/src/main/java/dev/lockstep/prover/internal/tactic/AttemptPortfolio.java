@@ -71,6 +71,15 @@ public final class AttemptPortfolio {
   private static final List<SolverAttempt> SERIES =
       Stream.of(PARTS, COUNTING, WITNESSES).flatMap(List::stream).toList();
 
+  /** The attempts that are made with each of the {@link HypothesisSubsets}. */
+  private static final List<SolverAttempt> WITH_SUBSETS =
+      List.of(
+          new SolverAttempt(NEAR, TriggerStrategy.ANY, 8, QUORUMS, 500, 2),
+          new SolverAttempt(NEAR, TriggerStrategy.STATE, 8, QUORUMS, 500));
+
+  /** The resource units that one of these attempts may use for all subsets, per unit of effort. */
+  private static final long SUBSETS_BUDGET = 2_000_000;
+
   private final SmtSolver solver;
   private final int effort;
   private final int seed;
@@ -94,7 +103,7 @@ public final class AttemptPortfolio {
         && !(obligation.kind() == Obligation.Kind.DEFINED && search.provesInSmallContext(goals))
         && !search.proves(and(goals), WHOLE, 1)) {
       for (Expr goal : goals) {
-        if (!search.proves(goal, SERIES, effort)) {
+        if (!search.provesClause(goal)) {
           return new ObligationOutcome(
               obligation,
               false,
@@ -156,6 +165,28 @@ public final class AttemptPortfolio {
       return proves(queries.scripts(fewer, goal), WHOLE.subList(0, 1), 1);
     }
 
+    /** Tries all tactics on one clause of the goal. */
+    boolean provesClause(Expr goal) throws InterruptedException {
+      // A hint is already a selection, so higher limits are more likely to help than a subset.
+      int firstRounds = hypotheses.hinted().isEmpty() ? 1 : effort;
+      return proves(goal, SERIES, firstRounds)
+          || provesFromSubset(NormalForms.merged(goal))
+          || (firstRounds < effort && proves(goal, SERIES, effort));
+    }
+
+    private boolean provesFromSubset(Expr goal) throws InterruptedException {
+      List<Obligation.Hypotheses> subsets = new HypothesisSubsets(hypotheses).forGoal(goal);
+      for (SolverAttempt attempt : WITH_SUBSETS) {
+        long end = resources + SUBSETS_BUDGET * effort;
+        for (int i = 0; i < subsets.size() && resources < end; i++) {
+          if (succeeds(attempt, queries.scripts(subsets.get(i), goal).apply(attempt), 0)) {
+            return true;
+          }
+        }
+      }
+      return false;
+    }
+
     boolean proves(Expr goal, List<SolverAttempt> attempts, int rounds)
         throws InterruptedException {
       return proves(queries.scripts(hypotheses, goal), attempts, rounds);
@@ -167,20 +198,28 @@ public final class AttemptPortfolio {
       for (int round = 0; round < rounds; round++) {
         for (SolverAttempt attempt : attempts) {
           String script = scripts.apply(attempt);
-          Map<String, String> options = attempt.options(seed + round);
-          long limit = (attempt.limit() * 1000L) << round;
-          if (failed.contains(List.of(script, options, limit))
-              || !applies(attempt, script, round)) {
-            continue;
+          if (applies(attempt, script, round) && succeeds(attempt, script, round)) {
+            return true;
           }
-          SmtSolver.Answer answer = solver.check(script, limit, options);
-          resources += answer.resources();
-          if (answer.status() == SmtSolver.Status.UNSAT) {
-            return proofs.add(script);
-          }
-          failed.add(List.of(script, options, limit));
         }
       }
+      return false;
+    }
+
+    /** Runs the solver on a script, unless the same run has failed before. */
+    private boolean succeeds(SolverAttempt attempt, String script, int round)
+        throws InterruptedException {
+      Map<String, String> options = attempt.options(seed + round);
+      long limit = (attempt.limit() * 1000L) << round;
+      if (failed.contains(List.of(script, options, limit))) {
+        return false;
+      }
+      SmtSolver.Answer answer = solver.check(script, limit, options);
+      resources += answer.resources();
+      if (answer.status() == SmtSolver.Status.UNSAT) {
+        return proofs.add(script);
+      }
+      failed.add(List.of(script, options, limit));
       return false;
     }
   }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +61,26 @@ final class NormalForms {
                 .map(part -> part.height() == 0 ? part : and(clauses(part)))
                 .toList());
     return last.stream().map(conclusion -> or(others, conclusion)).toList();
+  }
+
+  /**
+   * Merges each quantifier with those of the same kind that its body allows to be moved outwards. A
+   * variable that an inner equation determines then disappears. For example, {@code \A b : P(b) =>
+   * \A m : m.bal # b} becomes {@code \A m : ~P(m.bal)}, which needs no trigger for {@code b}.
+   */
+  static Expr merged(Expr formula) {
+    return QuantifierRewriter.rewrite(formula, NormalForms::merged);
+  }
+
+  private static Expr merged(Op op, List<Expr> outer, Expr body, UnaryOperator<Expr> nested) {
+    List<Expr> variables = new ArrayList<>(outer);
+    List<Expr> parts = new ArrayList<>();
+    for (Expr part : nested.apply(body).split(op == Op.FORALL ? Op.OR : Op.AND)) {
+      parts.add(part.op() == op && part.body().op() != Op.TRIGGERED ? open(part, variables) : part);
+    }
+    return op == Op.FORALL
+        ? Quantifiers.forall(variables, or(parts))
+        : Quantifiers.exists(variables, and(parts));
   }
 
   /**
